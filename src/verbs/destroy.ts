@@ -171,7 +171,8 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
         claims: isLeft(one) ? [] : underEachUrn(ownership, one.owned),
         text: kept.text,
       };
-    else if (kept !== undefined) one.held = { reason: 'retained', text: kept.text };
+    else if (kept !== undefined)
+      one.held = { reason: 'retained', text: kept.text, isProtected: kept.kind === 'protected' };
     one.release = kept?.hint;
     if (gone.has(ownership.keyOf(one.owned.urn))) one.verdict ??= { kind: 'gone' };
   }

@@ -54,7 +54,6 @@ test.each(['inventory --from projects/acme-shop', 'drift', 'recover'])(
     const codes = async (name: string) => {
       const { stderr } = await infraInside([...line.split(' '), '--emulator', '--credential', name], {
         cwd: home,
-        home,
       });
       return stderr.match(/FLAG_UNUSED|UNKNOWN_CREDENTIAL/g);
     };

@@ -64,6 +64,7 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   const edit = await plan();
   expect(widerThan(100, edit)).toEqual([]);
   expect(edit).toContain(`    template.containers[app].image:\n        ${IMAGE}\n      → ${IMAGE}:v2\n`);
+  expect(edit).not.toContain('live: id');
   expect(edit).toContain('Waiting for a result (1):\n  push: Pub/Sub subscription\n');
   expect(edit).toContain(
     'Plan: 0 to create, 1 to change, 0 to delete; 1 waiting for a result, 21 already as declared.',
@@ -81,6 +82,8 @@ test('an apply leaves a row for each resource, and a new image plans as one chan
   expect(await history('app/service')).not.toEqual([]);
   expect(await history('service')).toEqual(await history('app/service'));
   expect(await history('reads')).toEqual(await history('app/reads[main-db-password]'));
+  expect((await run(['why', 'service'], { COLUMNS: '80' })).stdout).toMatch(/^ {4}stack shop, step app\/service/m);
+  expect((await run(['destroy', 'shop.yaml'])).stdout).toContain('first apply protect: false');
   expect((await run(['why', 'db'])).stdout).toMatch(/step db\/instance.*step db\/user/s);
 });
 
@@ -130,6 +133,11 @@ test("an apply's report leaves out the normal notes of a held step", async () =>
   const { stdout } = await shop(SERVICE.replace('step: db,', 'step: db, dry_run: true,')).apply();
   expect(stdout).toContain('held: dry_run');
   expect(stdout).not.toContain('WRITE_ONLY');
+});
+
+test('a reference to an unknown step lists the steps', async () => {
+  const { stderr } = await shop(SERVICE.replace('steps.db.', 'steps.database.')).run(['plan', 'shop.yaml']);
+  expect(stderr).toContain('hint: the steps are project, network, db, app');
 });
 
 test('DOT has a cluster for each project', async () => {

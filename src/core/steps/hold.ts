@@ -16,7 +16,7 @@ const WORDS = Object.freeze({
 export type Hold =
   | { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' }
   /** A rule of ownership/retention.ts keeps the resource. */
-  | { readonly reason: 'retained'; readonly text: string };
+  | { readonly reason: 'retained'; readonly text: string; readonly isProtected?: boolean };
 
 /** Why a step is not planned at all. */
 export type Skip =

@@ -95,7 +95,11 @@ function credentialSpec(name: string, { config }: Workspace, forOwnEndpoint: boo
   if (credential === undefined) {
     const known = names.length === 0 ? 'none is configured' : `there are ${names.join(', ')}`;
     const detail = `The credential ${name} is not in your config.yaml: ${known}.`;
-    throw failure('UNKNOWN_CREDENTIAL', detail, didYouMean(name, names));
+    throw failure(
+      'UNKNOWN_CREDENTIAL',
+      detail,
+      didYouMean(name, names) ?? 'add it under credentials in your config.yaml',
+    );
   }
   const tokenEnv = forOwnEndpoint ? (credential.token_env ?? null) : null;
   return { type: credential.type, credential: name, scopes: [], token: null, tokenEnv };

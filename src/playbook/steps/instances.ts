@@ -1,3 +1,4 @@
+import { shortList } from '../../core/diagnostics.ts';
 import { type Address, brackets } from '../../core/steps/address.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import type { Skip, Step, StepModule } from '../../core/steps/step.ts';
@@ -246,8 +247,10 @@ export class StepIndex implements StepResults {
     const all = this.#shared?.get(name) ?? [];
     const entry = this.own.get(name) ?? (all.length === 1 ? all[0] : undefined);
     if (entry !== undefined) return entry;
-    if (all.length === 0)
-      throw new TemplateError('UNKNOWN_STEP', `There is no step "${name}".`, didYouMean(name, this.names()));
+    if (all.length === 0) {
+      const hint = didYouMean(name, this.names()) ?? `the steps are ${shortList([...this.own.keys()])}`;
+      throw new TemplateError('UNKNOWN_STEP', `There is no step "${name}".`, hint);
+    }
     const hint = `write ${all.map(({ address }) => `'${address}'`).join(' or ')}`;
     throw new TemplateError('UNKNOWN_STEP', `Several other playbooks have a step "${name}".`, hint);
   }

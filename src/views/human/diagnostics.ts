@@ -4,7 +4,8 @@ import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { Ink } from '../model/view.ts';
-import { alignColumns, block, count, escapeText, paragraph, position } from '../text.ts';
+import { alignColumns, block, count, displayWidth, escapeText, paragraph, position, truncate } from '../text.ts';
+import { detailLines } from './details.ts';
 import { excerptLines, pointerLines } from './excerpt.ts';
 import { fitted } from './fit.ts';
 import { paint, type Style } from './style.ts';
@@ -107,10 +108,27 @@ export function renderRefusal(
 ): string {
   if (differences.length === 0) return renderDiagnostics(reasons, style);
   const rows = differences.slice(0, DIFFERENCES_LISTED).map((row) => COLUMNS.map((key) => escapeText(row[key])));
-  const table = alignColumns([COLUMNS, ...rows], WIDEST_COLUMN).map((cells) => `  ${cells.join('  ')}`);
+  const table = alignColumns([COLUMNS, ...rows], WIDEST_COLUMN).map((cells) => `  ${cells.join('  ')}`.trimEnd());
+  const fits = !style.hasWindow || table.every((line) => displayWidth(line) <= style.width);
   const hidden = differences.length - rows.length;
-  if (hidden > 0) table.push(`  … and ${hidden} more (--format json lists them all)`);
+  const more = hidden > 0 ? [`  … and ${hidden} more (--format json lists them all)`] : [];
+  const lines = [...(fits ? table : linesByStep(rows, style.width)), ...more];
   const advice = 'Review the new plan, then confirm its digest.';
-  const whatDiffers = block(['', 'What differs from the reviewed plan:', ...table, '', advice]);
+  const whatDiffers = block(['', 'What differs from the reviewed plan:', ...lines, '', advice]);
   return renderDiagnostics(reasons, style) + fitted(whatDiffers, style);
+}
+
+/** For a window that the table does not fit: each step with its fields, as in a plan. */
+function linesByStep(rows: readonly (readonly string[])[], width: number): readonly string[] {
+  return [...groupBy(rows, ([address]) => address)].flatMap(([address, fields]) => {
+    const changes = fields.map(([, field, then = '', now = '']) => `${field}: ${differingParts(then, now, width - 8)}`);
+    return [`  ${address}`, ...detailLines(changes, '    ', width)];
+  });
+}
+
+/** Long values are cut to their first difference, with some of the text before it. */
+function differingParts(then: string, now: string, width: number): string {
+  const same = [...then].findIndex((character, at) => character !== now[at]);
+  const start = same > width / 2 && Math.max(then.length, now.length) > width ? same - (width >> 2) : 0;
+  return [then, now].map((text) => truncate(start === 0 ? text : `…${text.slice(start)}`, width)).join(' → ');
 }

@@ -85,11 +85,14 @@ function checkLines(item: Entry, options: HumanOptions): readonly string[] {
 }
 
 const TIME_COLUMN = 24;
+/** In a narrower window, a row's details have no room to the right of its time. */
+const WIDE_HISTORY = 120;
 
 /** A row's sign is its sequence number, and its name is its time. */
 function historyLines(entries: readonly Entry[], options: HumanOptions): readonly string[] {
   const width = entries.reduce((widest, { sign }) => Math.max(widest, sign.length), 0);
-  const indent = ' '.repeat(width + TIME_COLUMN + 4);
+  const isNarrow = options.hasWindow && options.width < WIDE_HISTORY;
+  const indent = ' '.repeat(isNarrow ? 4 : width + TIME_COLUMN + 4);
   return entries.flatMap((item) => [
     `${item.sign.padStart(width)}  ${pad(item.name, TIME_COLUMN)}  ${item.text}`,
     ...bodyLines(item, indent, options),

@@ -220,7 +220,11 @@ function idleLines(plan: Plan): readonly string[] {
   const why = [...new Set(held.map((step) => escapeText(step.held ?? '')))].join('; ');
   const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
   if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
-  return reasons.map((reason) => `An apply would change nothing: ${reason}.`);
+  const isProtected = held.some(({ hold }) =>
+    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected',
+  );
+  const release = isProtected ? ['To delete a protected resource, first apply protect: false to its step.'] : [];
+  return [...reasons.map((reason) => `An apply would change nothing: ${reason}.`), ...release];
 }
 
 function noDigestLines(plan: Plan): readonly string[] {

@@ -149,8 +149,9 @@ function presenceRemark(step: PlanStep): string | null {
 
 function idRemark(step: PlanStep): string | null {
   if (step.change === 'none' || step.change === 'read') return null;
+  const id = step.resource_id;
   const known = [
-    step.resource_id === null ? null : `id ${step.resource_id}`,
+    id === null || subjectOf(step).text.includes(`"${id}"`) ? null : `id ${id}`,
     step.state === null || isStateObvious(step) ? null : `state ${step.state}`,
   ];
   const text = known.filter((part) => part !== null).join(', ');

@@ -178,6 +178,19 @@ describe('a refusal', () => {
     `);
   });
 
+  test('lists the differences by step in a narrow window, and cuts long values to where they differ', () => {
+    const template = (image: string) => `{"env":"${'x'.repeat(80)}","image":"${image}"}`;
+    const differences = [
+      { address: 'app/service', field: 'change', then: 'create', now: 'update' },
+      { address: 'app/service', field: 'desired.template', then: template('web:1'), now: template('web:2') },
+    ];
+    const text = renderRefusal(why, differences, { ...PLAIN, hasWindow: true, width: 60 });
+    expect(text).toContain(`  app/service
+    change: create → update
+    desired.template: …"image":"web:1"} → …"image":"web:2"}
+`);
+  });
+
   test('shows only the reason without the reviewed plan', () => {
     expect(renderRefusal(why, [], PLAIN)).toMatchInlineSnapshot(`
       "error[DIGEST_STALE]: The confirmed plan no longer holds
