@@ -83,6 +83,9 @@ export function findCommand(argv: readonly string[]): CommandLine {
 export function parseCommand({ words, command, rest, stray }: CommandLine, knobs: FakeYcKnobs) {
   // This comes first, because the flags of an unknown command can't be checked.
   if (command === undefined && stray !== undefined) throw unknownCommand(stray, words, '<command>');
+  const unknown = knobs.services?.unknownCommand?.split(' ');
+  if (unknown !== undefined && `${words} `.startsWith(`${unknown.join(' ')} `))
+    throw unknownCommand(unknown.at(-1) ?? '', unknown.slice(0, -1).join(' '), '<command>');
   const { flags, operands } = parseFlags(rest, { ...GLOBAL_FLAGS, ...(command?.flags ?? { version: 'bool' }) });
   // A group alone shows its help.
   if (command === undefined || flags.bool('help')) throw new FakeFailure('help is not emulated');

@@ -106,6 +106,7 @@ export const SHAPES: Readonly<Record<Shape, (text: string) => string>> = {
 
 /** Sets members of the answer; null removes one. */
 export function patch(output: Output, set: JsonObject): Output {
+  if (typeof output === 'string') return output;
   return isObject(output) ? merge(output, set) : output?.map((row) => merge(row, set));
 }
 

@@ -101,6 +101,12 @@ export interface ServiceKnobs {
   readonly upperCaseRegistry?: boolean;
   /** A password's final line break is dropped. */
   readonly trimsPassword?: boolean;
+  /** Whether `iam whoami` prints the account's id alone, or an object with it. */
+  readonly whoami?: 'text' | 'object';
+  /** A cluster's list of operations lacks those on its users and databases. */
+  readonly omitsPartOperations?: boolean;
+  /** `yc` has no commands that start with these words, such as `cloud-registry v0`. */
+  readonly unknownCommand?: string;
   /** The `--async` operation of this command ends in an error, without effect. */
   readonly failingOperation?: string;
 }

@@ -19,9 +19,9 @@ export async function runFakeYc(host: FakeYcHost, stateFile: string): Promise<nu
   const now = () => new Date().toISOString();
   try {
     // Fails on a missing state file before creating a log beside it.
-    const { knobs } = readState(stateFile);
+    const { knobs, faults } = readState(stateFile);
     appendLog(stateFile, { event: 'start', pid, time: now(), argv, cwd, env, stdin, files: metadataFiles(argv) });
-    const { stdout, stderr, exitCode } = await answerWithFaults(host, stateFile);
+    const { stdout, stderr, exitCode } = await answerWithFaults(host, stateFile, faults.length > 0);
     await host.write('stderr', knobs.updateNotice ? UPDATE_NOTICE + stderr : stderr);
     await host.write('stdout', stdout);
     appendLog(stateFile, { event: 'end', pid, time: now(), exitCode });
@@ -33,9 +33,9 @@ export async function runFakeYc(host: FakeYcHost, stateFile: string): Promise<nu
   }
 }
 
-async function answerWithFaults(host: FakeYcHost, stateFile: string): Promise<Answer> {
+async function answerWithFaults(host: FakeYcHost, stateFile: string, hasFaults: boolean): Promise<Answer> {
   const line = findCommand(host.argv);
-  const faults = transact(stateFile, (state) => dueFaults(state, line.words, host.argv));
+  const faults = hasFaults ? transact(stateFile, (state) => dueFaults(state, line.words, host.argv)) : [];
   const invocation = { host, stateFile, line, faults };
   let answer = await runFaults('before', invocation);
   if (answer === undefined) {

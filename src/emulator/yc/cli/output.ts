@@ -19,12 +19,13 @@ export function int64(value: number): string | undefined {
 }
 
 /** Undefined is the answer of a delete. */
-export type Output = JsonObject | readonly JsonObject[] | undefined;
+export type Output = JsonObject | readonly JsonObject[] | string | undefined;
 
 export function render(output: Output, format: string, columns: readonly string[], knobs: FakeYcKnobs): string {
   if (output === undefined) return knobs.deleteOutput ?? '';
   const isEmpty = isList(output) && output.length === 0;
   if (format === 'json') return isEmpty ? (knobs.emptyList ?? '[]') : JSON.stringify(output, null, 2);
+  if (typeof output === 'string') return output;
   if (format === 'text' && !isObject(output)) return table(output, columns);
   return isEmpty ? '[]' : yaml(output, '').join('\n');
 }

@@ -2,10 +2,15 @@ import { ownEntry } from '../../json.ts';
 import { notFound } from '../cli/failures.ts';
 import type { Command } from './command.ts';
 
-/** Every operation is by this account. */
+/** Every command runs as this account. */
 export const CALLER_ID = 'ajefakeuser000000001';
 
 export const accountCommands: readonly Command[] = [
+  {
+    words: 'iam whoami',
+    flags: {},
+    run: ({ world }) => ({ output: world.knobs.services?.whoami === 'object' ? { id: CALLER_ID } : CALLER_ID }),
+  },
   {
     words: 'iam user-account get',
     flags: { id: 'string' },

@@ -50,7 +50,7 @@ export function operationJson(operation: Operation, running = operation.pollsLef
     id: operation.id,
     description: operation.description,
     created_at: operation.createdAt,
-    created_by: CALLER_ID,
+    created_by: operation.createdBy ?? CALLER_ID,
     modified_at: operation.createdAt,
     done: !running,
     metadata: operation.metadata,

@@ -6,6 +6,9 @@ import { newId, VPC_PREFIX } from '../world/ids.ts';
 import type { Operation, Stored } from '../world/state.ts';
 import type { World } from '../world/world.ts';
 
+const PART_COMMAND = /^managed-postgresql (user|database) (\w+)$/;
+const capitalized = (word: string) => word.charAt(0).toUpperCase() + word.slice(1);
+
 interface Change {
   /** The resource that the operation occupies. */
   readonly stored?: Stored;
@@ -21,11 +24,12 @@ export function answer(call: Call, words: string, change: () => Change): Outcome
   const { operationPolls = 1, freshOperationMissing, services } = world.knobs;
   const fails = isAsync && services?.failingOperation === words;
   const { stored, id = stored?.id, response }: Change = fails ? {} : change();
+  const isUnlisted = services?.omitsPartOperations === true && PART_COMMAND.test(words);
   const operation: Operation = {
     id: newId(VPC_PREFIX),
     description: words,
     createdAt: new Date().toISOString(),
-    resourceId: id,
+    resourceId: isUnlisted ? undefined : (id ?? flags.text('cluster-id')),
     metadata: metadataOf(call, words, response),
     response: isAsync ? (response ?? {}) : {},
     ...(fails ? { error: { code: 13, message: 'Internal error' } } : {}),
@@ -42,8 +46,9 @@ export function answer(call: Call, words: string, change: () => Change): Outcome
 function metadataOf({ flags, operands: [name] }: Call, words: string, response: JsonObject = {}): JsonObject {
   const typed = (type: string, members = {}) =>
     message({ '@type': `type.googleapis.com/yandex.cloud.${type}Metadata`, ...members });
-  const part = /^managed-postgresql (user|database) /.exec(words)?.[1];
-  if (part !== undefined) return typed('mdb.postgresql.v1.', { [`${part}_name`]: name });
+  const [, part, verb = ''] = PART_COMMAND.exec(words) ?? [];
+  if (part !== undefined)
+    return typed(`mdb.postgresql.v1.${capitalized(verb)}${capitalized(part)}`, { [`${part}_name`]: name });
   if (words.endsWith('-records')) return typed('dns.v1.UpsertRecordSets');
   if (words.endsWith('-access-binding')) return typed('access.UpdateAccessBindings');
   if (words.endsWith('add-version')) return typed('lockbox.v1.AddVersion', { version_id: response['id'] });

@@ -1,5 +1,6 @@
 import { type Command, folderOf } from '../resources/command.ts';
 import { storedOf } from '../world/services.ts';
+import { limited } from './define.ts';
 
 /** The fake only lists these. A test puts their rows into the state. */
 const GROUPS = [
@@ -42,12 +43,12 @@ const GROUPS = [
 
 export const otherCommands: readonly Command[] = GROUPS.map((group) => ({
   words: `${group} list`,
-  flags: {},
+  flags: { limit: 'int' },
   columns: ['id', 'name'],
   run(call) {
     const folderId = folderOf(call);
     call.world.checkReadable(folderId);
     const own = storedOf(call.world.state, group).filter((one) => one.folderId === folderId);
-    return { output: own.map(({ row }) => row) };
+    return { output: limited(call, own).map(({ row }) => row) };
   },
 }));

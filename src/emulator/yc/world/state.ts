@@ -139,6 +139,8 @@ export interface Operation {
   readonly id: string;
   readonly description: string;
   readonly createdAt: string;
+  /** By default the caller. */
+  readonly createdBy?: string;
   /** The resource of a service among whose operations it is listed. */
   readonly resourceId?: string | undefined;
   readonly metadata: JsonObject;
