@@ -36,8 +36,21 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
     const { address, item, end, intent, provider, target } = run;
     if (end?.fact == null || intent === null || provider === null) return [];
     const isProtected = item.step.protect ?? run.ownership.isProtected({ ...item.spec, urn: end.fact.urn });
+    const made = {
+      declaration: item.declaration,
+      desired: run.desired,
+      live: null,
+      address,
+      stack: run.stack,
+      urn: end.fact.urn,
+    };
+    const losesData = run.ownership.hasTrait(item.spec, 'losesData');
     const access = async () =>
-      forbiddenRollback(execution.ports.policies, run) ?? { provider, target, timeoutMs: item.step.timeoutMs };
+      forbiddenRollback(execution.ports.policies, made, losesData) ?? {
+        provider,
+        target,
+        timeoutMs: item.step.timeoutMs,
+      };
     return [{ run, end, key: address, address, fact: end.fact, nonce: intent.nonce, isProtected, access }];
   });
   const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));

@@ -53,6 +53,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['plan', 'apply', 'adopt', 'destroy', 'exec'], ['impersonate'], EMULATED],
   [['drift', 'orphans', 'recover', 'inventory', 'doctor'], ['impersonate', 'credential', 'endpoint'], EMULATED],
   [['recover'], ['sets', 'workloads', 'allowPaths'], NO_PLAYBOOK],
+  [['recover'], ['policies', 'rulesFrom'], missing('rollbackInterrupted', '--rollback')],
   [['drift'], ['sets', 'workloads', 'allowPaths', 'guardOrg'], NO_PLAYBOOK_OR_STACK],
   [['drift', 'orphans'], ['leaveOut'], missing('grants', '--grants')],
   [['orphans'], ['from'], missing('unmanaged', '--unmanaged')],

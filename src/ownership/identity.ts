@@ -220,9 +220,10 @@ export class Ownership {
 
   /** An ephemeral stack created it, still is ephemeral, and is the only one to claim it. */
   isDisposable(urn: string): boolean {
-    const { ephemeralStack } = this.model;
-    const claims = ephemeralStack === undefined ? [] : this.ownedAs(urn).flatMap(claimsOn);
-    return claims.length > 0 && claims.every((one) => one.stack === ephemeralStack && one.isEphemeral && isMade(one));
+    const claims = this.model.isEphemeral === undefined ? [] : this.ownedAs(urn).flatMap(claimsOn);
+    const stack = claims[0]?.stack;
+    if (stack === undefined || !this.model.isEphemeral?.(stack)) return false;
+    return claims.every((one) => one.stack === stack && one.isEphemeral && isMade(one));
   }
 
   /** The field that has the cloud's deletion protection on, in the facts or in the `live` resource. */

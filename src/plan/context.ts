@@ -47,7 +47,7 @@ export async function startPlanning(
 ): Promise<Planning> {
   const open = providerOpener(ports, prepared);
   const seen = asSeenBy(log.model, stacksOfPlaybooks([prepared.playbook], prepared.options), older);
-  const model = { ...seen, ephemeralStack: prepared.playbook.ephemeralStack };
+  const model = { ...seen, isEphemeral: (stack: string) => stack === prepared.playbook.ephemeralStack };
   const logged = new Ownership(ports.catalogues, withoutMovedValues(model, prepared.playbook.steps));
   const resources = new StepResources(logged, prepared.declared);
   const questions = [...prepared.steps.values()].flatMap((item) => {

@@ -10,7 +10,7 @@ import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
 function isInEphemeralStack({ ownership, stack }: StepRun): boolean {
-  return ownership.model.ephemeralStack === stack;
+  return ownership.model.isEphemeral?.(stack) === true;
 }
 
 function hasDisposableResource({ ownership, urn }: StepRun): boolean {
@@ -27,7 +27,7 @@ export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
  * `isDisposableOrNew`.
  */
 export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
-  if (model.ephemeralStack !== item.stack || !followsEphemeralStack(item)) return null;
+  if (item.stack === null || !model.isEphemeral?.(item.stack) || !followsEphemeralStack(item)) return null;
   const desired = item.catalogue.withGuardOff?.(item.spec.resourceType, item.declaration.desired) ?? null;
   return desired && { ...item, declaration: { ...item.declaration, desired } };
 }

@@ -50,15 +50,14 @@ export function forbiddenWrite(policies: Policies | undefined, run: StepRun): re
   return found.filter(isPolicyError).map((one) => run.locate(one));
 }
 
-/** The error that forbids deleting a resource that this run has created. */
-export function forbiddenRollback(policies: Policies | undefined, run: StepRun): Diagnostic | undefined {
-  const subject = {
-    ...subjectOf(run),
-    live: null,
-    change: 'delete',
-    methods: METHODS.delete,
-    dangers: () => ['deletion'],
-  };
+/** The error that forbids deleting a resource that a failed or interrupted run has created. */
+export function forbiddenRollback(
+  policies: Policies | undefined,
+  created: Omit<PolicySubject, 'change' | 'methods' | 'isUnread' | 'dangers'>,
+  losesData: boolean,
+): Diagnostic | undefined {
+  const dangers = () => [losesData ? 'data-loss' : 'deletion'];
+  const subject = { ...created, change: 'delete', methods: METHODS.delete, isUnread: false, dangers };
   return policies?.judge(subject).map(findingDiagnostic).find(isPolicyError);
 }
 

@@ -5,6 +5,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { isPolicyError, type Policies } from '../core/policies/findings.ts';
 import type { ComparedObservation } from '../core/steps/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
@@ -19,6 +20,7 @@ import {
   operationStateOf,
   settleIntent,
 } from '../plan/decide/open-intents.ts';
+import { forbiddenRollback } from '../plan/policies.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
 
@@ -33,6 +35,9 @@ export interface RecoverRequest {
   readonly settings: RunSettings;
   authOf(stack: string, provider: string): OwnAuthority;
   readonly history: HasHistory;
+  isEphemeral(stack: string): boolean;
+  /** Reads the policies that bind a rollback in these stacks. Throws DiagnosticError. */
+  policiesOf(stacks: readonly string[]): Promise<Policies | undefined>;
 }
 
 interface Recovering {
@@ -40,6 +45,7 @@ interface Recovering {
   readonly request: RecoverRequest;
   readonly journal: Journal;
   readonly ownership: Ownership;
+  readonly policies: Policies | undefined;
 }
 
 /** A settlement, with its entry in the report and the read's error, if any. */
@@ -70,8 +76,11 @@ function openIntents(log: LogState, { stack }: RecoverRequest): readonly OpenInt
 
 async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journal: Journal): Promise<RecoverReport> {
   const log = await ports.log.read(request.target);
-  const recovering: Recovering = { ports, request, journal, ownership: new Ownership(ports.catalogues, log.model) };
   const open = openIntents(log, request);
+  // A broken policy must stop the run before it closes an intent: a later rollback starts from the open ones.
+  const policies = request.rollback ? await request.policiesOf(open.map(({ intent }) => intent.stack)) : undefined;
+  const ownership = new Ownership(ports.catalogues, { ...log.model, isEphemeral: request.isEphemeral });
+  const recovering: Recovering = { ports, request, journal, ownership, policies };
   const abandoned: RecoverEntry[] = [];
   const inspected: Inspection[] = [];
   for (const one of open) {
@@ -241,7 +250,14 @@ async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIn
     containment.ancestorsOf(ownership.keyOf(urn)).flatMap((key) => ownership.urnsOf(key));
   const creates = logged.toReversed().map(({ intent: { address, operation_id: nonce }, fact }): Create => {
     const isProtected = ownership.isProtected({ ...fact, resourceType: fact.resource_type });
-    return { key: fact.urn, address, fact, nonce, isProtected, access: () => accessTo(recovering, fact) };
+    return {
+      key: fact.urn,
+      address,
+      fact,
+      nonce,
+      isProtected,
+      access: () => accessToDelete(recovering, fact, address),
+    };
   });
   const uncertain = writes.map(({ urn, address }) => ({ key: urn, address }));
   const results = [];
@@ -250,6 +266,26 @@ async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIn
     results.push({ kind: undone.kind, why: 'why' in undone ? undone.why : null, entry: entryOf(create, undone) });
   }
   return results;
+}
+
+/** Like `accessTo`, unless a policy forbids deleting the resource as it is now. */
+async function accessToDelete(
+  recovering: Recovering,
+  fact: ProviderFact,
+  address: string,
+): ReturnType<Create['access']> {
+  const { policies, ownership } = recovering;
+  const access = await accessTo(recovering, fact);
+  if ('code' in access || policies === undefined) return access;
+  const { urn, stack } = fact;
+  const seen = await access.provider.openSession().observe(access.target);
+  if (seen.kind === 'unreadable') return { ...seen.why, urn };
+  // A list may not show a new resource yet. The values of its create then stand for it.
+  const live = seen.kind === 'present' ? seen : null;
+  const { declaration } = access.target;
+  const created = { declaration, desired: declaration.desired, live, address, stack, urn };
+  const forbidden = forbiddenRollback(policies, created, ownership.hasTrait(declaration.action, 'losesData'));
+  return forbidden === undefined ? access : { ...forbidden, detail: `Not undone: ${forbidden.detail}`, address, urn };
 }
 
 /** Identifies one run in one stack. */
@@ -320,7 +356,7 @@ function entryOf({ address, nonce, fact }: Create, undone: Undone): RecoverEntry
       happened: null,
     };
   }
-  const verdict = REFUSALS.includes(undone.why.code) ? 'conflict' : 'unreadable';
+  const verdict = REFUSALS.includes(undone.why.code) || isPolicyError(undone.why) ? 'conflict' : 'unreadable';
   const hint =
     hintOf(undone.why) ?? advice`The stack still owns it. ${infra('destroy')} removes it once nothing blocks that.`;
   return { ...head, verdict, ...hinted(hint), operation: 'delete', happened: false };

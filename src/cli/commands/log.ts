@@ -6,6 +6,7 @@ import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
 import type { Call } from '../../library/run/call.ts';
 import { readTargetState } from '../../library/run/log-target.ts';
 import { withLogs } from '../../library/wiring/logs.ts';
+import { withEphemeralStacks } from '../../library/workspace/configuration.ts';
 import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
@@ -100,9 +101,11 @@ async function showOwned(call: Call): Promise<ExitCode> {
     const detail = `--at ${flags.at}: a time is written 2026-01-31T12:00:00Z, a day 2026-01-31, and the calendar must have that day.`;
     throw failure('USAGE', detail);
   }
-  const { target, state } = await withLogs(call, await openWorkspace(call), ({ log }) =>
+  const workspace = await openWorkspace(call);
+  const { target, state: logged } = await withLogs(call, workspace, ({ log }) =>
     readTargetState(call, at === null ? log : { read: (name) => log.readAt(name, at) }),
   );
+  const state = withEphemeralStacks(logged, workspace.config);
   const report = listOwned({ catalogues: call.catalogues, state, target, stack: flags.stack, at });
   for (const resource of report.owned) output.stream({ type: 'owned_result', resource });
   output.stream({ type: 'summary', summary: { owned: report.owned.length, tombstoned: report.tombstoned } });

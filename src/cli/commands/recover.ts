@@ -1,14 +1,16 @@
-import { hasErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, hasErrors } from '../../core/diagnostics.ts';
 import type { RecoverReport } from '../../core/documents/reports.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
-import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, POLICY_FLAGS, reworded } from '../../library/flags.ts';
 import { completeHints, type HintContext } from '../../library/hints/next-command.ts';
 import { openPlaybook } from '../../library/playbooks/open.ts';
 import { type Call, runSettings } from '../../library/run/call.ts';
 import { authorityAt } from '../../library/run/log-target.ts';
+import { openPolicies } from '../../library/run/policies.ts';
 import { streamCounts } from '../../library/run/reporter.ts';
 import { removeLeftCopies } from '../../library/system/left-copies.ts';
 import { withPorts } from '../../library/wiring/providers.ts';
+import { isEphemeralIn } from '../../library/workspace/configuration.ts';
 import { localLogWarning, openWorkspace } from '../../library/workspace/workspace.ts';
 import { recover } from '../../verbs/recover.ts';
 import { recoverDocument } from '../../views/json/reports.ts';
@@ -22,6 +24,7 @@ export const command: CommandSpec = {
     reworded('stack', "only this stack's open requests"),
     'rollbackInterrupted',
     'abandon',
+    ...POLICY_FLAGS,
     'lockTimeoutMs',
     'actor',
     ...INPUT_FLAGS,
@@ -52,11 +55,17 @@ async function runRecover(call: Call): Promise<ExitCode> {
     const settings = runSettings(call, workspace, interrupts);
     const playbooks = loaded === null ? [] : [loaded];
     const context = { call, workspace, playbooks, mayWrite: true, readOnly: !rollback, signal: settings.abort };
+    const notices: Diagnostic[] = [...(loaded ?? workspace.config).notices];
+    const policiesOf = async (stacks: readonly string[]) => {
+      const opened = await openPolicies(call, workspace.config, stacks);
+      notices.push(...opened.notices);
+      return opened.policies;
+    };
+    const rules = { policiesOf, isEphemeral: isEphemeralIn(workspace.config) };
     const report = await withPorts(context, async (ports) => {
       const { authOf, target } = await authorityAt(call, workspace, loaded, ports.log);
-      return recover(ports, { target, stack, abandon, rollback, settings, authOf, history: ports.log });
+      return recover(ports, { target, stack, abandon, rollback, settings, authOf, history: ports.log, ...rules });
     });
-    const { notices } = loaded ?? workspace.config;
     const diagnostics = [...notices, ...localLogWarning(host, workspace, emulator), ...report.diagnostics];
     await printReport({ ...call, loaded }, { ...report, diagnostics });
     const failed = hasErrors(diagnostics) ? exitOfDiagnostics(diagnostics, interrupts.received()) : EXIT.done;

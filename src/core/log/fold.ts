@@ -130,8 +130,8 @@ export interface OwnershipModel {
   readonly protection: ReadonlyMap<string, boolean>;
   /** URNs by cloud id, as read from the cloud. They override the ids in facts. */
   readonly learned?: ReadonlyMap<string, readonly string[]>;
-  /** The run's stack, if infra.yaml calls it ephemeral today. */
-  readonly ephemeralStack?: string | undefined;
+  /** Whether infra.yaml calls a stack ephemeral today. A plan knows that only of its own stack. */
+  readonly isEphemeral?: (stack: string) => boolean;
 }
 
 /** A model that facts can be folded into. */

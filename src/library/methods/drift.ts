@@ -20,6 +20,7 @@ import { otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { type Readers, withReaders } from '../wiring/providers.ts';
+import { withEphemeralStacks } from '../workspace/configuration.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
 export const method: Method = {
@@ -54,7 +55,7 @@ async function drift(call: Call): Promise<ExitCode> {
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
     checkDrift(call, readers, {
       ...otherPlaybooksPort(call, loaded),
-      state,
+      state: withEphemeralStacks(state, workspace.config),
       catalogues,
       readers,
       target,

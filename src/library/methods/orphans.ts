@@ -25,6 +25,7 @@ import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
+import { withEphemeralStacks } from '../workspace/configuration.ts';
 import { configuredPaths } from '../workspace/configured-playbooks.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { writeRemoval } from './orphans-plan-destroy.ts';
@@ -57,7 +58,7 @@ async function listOrphans(call: Call): Promise<ExitCode> {
   if (file !== null) await refuseExisting(call.host.cwd, file, '--plan-destroy');
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   return withLogs(call, loaded, async ({ log }) => {
-    const state = await log.read(authority.target);
+    const state = withEphemeralStacks(await log.read(authority.target), loaded.config);
     const found = await withReaders(call, loaded, playbooks, (readers) =>
       checkOrphans(call, {
         ignores: loaded.config.ignore,

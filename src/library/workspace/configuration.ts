@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
-import type { Json, JsonObject } from '../../core/values/value.ts';
+import { type Json, type JsonObject, once } from '../../core/values/value.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import type { ConfigResult } from '../../playbook/config/config-file.ts';
 import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
@@ -99,6 +100,15 @@ export function selectStack(config: Omit<Configuration, 'selected' | 'playbooks'
 
 export function settingsOfStack({ project }: Pick<Configuration, 'project'>, stack: string): StackSettings | null {
   return project && entryOfStack(project.stacks, stack);
+}
+
+export function isEphemeralIn(config: Configuration): (stack: string) => boolean {
+  return once((stack) => settingsOfStack(config, stack)?.isEphemeral === true);
+}
+
+/** For a report, so that it calls no resource protected that a destroy would delete. */
+export function withEphemeralStacks(state: LogState, config: Configuration): LogState {
+  return { ...state, model: { ...state.model, isEphemeral: isEphemeralIn(config) } };
 }
 
 /** The names and patterns under `stacks` of infra.yaml. */

@@ -59,7 +59,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
 
 /** A restored resource is older than the stack's run, and so is one that it finds under a name that it once used. */
 function isMadeWhileEphemeral(run: DecidedStep): boolean {
-  if (CHANGE_TRAITS[run.change].write === 'create') return run.ownership.model.ephemeralStack === run.stack;
+  if (CHANGE_TRAITS[run.change].write === 'create') return run.ownership.model.isEphemeral?.(run.stack) === true;
   const own = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
   return own.flatMap(claimsOn).some(({ stack, isEphemeral }) => stack === run.stack && isEphemeral === true);
 }

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google, grant } from '../../support/e2e/playbooks.ts';
-import { EMPTY, openYcCloudInside, outcomes } from '../../support/e2e/yandex.ts';
+import { EMPTY, openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
 import { bucket, EU_ONLY, ensure, findings, openProject, PROJECT, policy, setPolicies } from './support.ts';
 
 const KEEP = policy('keep', 'google.storage.buckets', "resource.location == 'US'", { methodTypes: ['DELETE'] });
@@ -161,4 +161,48 @@ it('keeps a resource that a rollback may not delete', async () => {
   cloud.fake.addFaults({ match: 'vpc security-group create', action: { kind: 'fail', failure: 'unknown_flag' } });
   expect(outcomes(await cloud.converge())).toMatchObject({ firewall: 'failed', network: 'changed' });
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
+});
+
+async function interrupted() {
+  const cloud = await openYcCloudInside();
+  cloud.fake.addFaults({ match: 'vpc subnet create', action: { kind: 'exit', when: 'after' } });
+  const targets = ['--target', 'network', '--target', 'subnet'];
+  expectExit(await cloud.apply((await cloud.plan(...targets)).plan.digest, ...targets), 7);
+  cloud.fake.clearFaults();
+  cloud.fake.clearCommands();
+  return cloud;
+}
+
+const KEEP_HELD = policy('keep', 'yandex.vpc.*', "'held' in resource.labels", { methodTypes: ['DELETE'] });
+
+it.each<[string, (cloud: YcCloud) => void, string[]]>([
+  ['infra.yaml', (cloud) => setPolicies(cloud, [KEEP_HELD]), []],
+  [
+    'its stack',
+    (cloud) => setPolicies(cloud, [KEEP_HELD], { policies: [], stacks: { gateway: { policies: ['policies'] } } }),
+    [],
+  ],
+  ['--policy', (cloud) => cloud.writeText('keep.yaml', KEEP_HELD), ['--policy', 'keep.yaml']],
+])('recover --rollback judges each live resource by the policies of %s', async (_, setUp, flags) => {
+  const cloud = await interrupted();
+  for (const network of Object.values(cloud.fake.state().resources.network)) {
+    const labels = Object.entries({ ...network.labels, held: 'yes' }).map((pair) => pair.join('='));
+    await cloud.yc('vpc', 'network', 'update', '--id', network.id, '--labels', labels.join(','));
+  }
+  setUp(cloud);
+  const { code, document } = await cloud.recover('--rollback', ...flags);
+  expect(document.diagnostics).toMatchObject([{ code: 'POLICY_VIOLATED', address: 'network' }]);
+  expect(document.unresolved).toMatchObject([{ address: 'network', verdict: 'conflict' }]);
+  expect(cloud.writes.filter((words) => words.endsWith('delete'))).toEqual(['vpc subnet delete']);
+  expect(code).toBe(7);
+});
+
+it('recover --rollback leaves the interrupted run open while a policy is broken', async () => {
+  const cloud = await interrupted();
+  setPolicies(cloud, [policy('broken', '*', '1 +')]);
+  expectExit(await cloud.run(['recover', '--rollback']), 3);
+  expect(cloud.writes).toEqual([]);
+  setPolicies(cloud, [KEEP_HELD]);
+  expectExit(await cloud.recover('--rollback'), 0);
+  expect(cloud.counts).toEqual(EMPTY);
 });

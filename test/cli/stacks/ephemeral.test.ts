@@ -181,3 +181,26 @@ describe('a destroy from the log', () => {
     expect(await stacks.run(line)).toMatchObject(ended(0, '1 deleted'));
   });
 });
+
+describe('a bucket that has left the playbook', () => {
+  test.each([
+    ['is disposable in every report', {}, STACKS, false],
+    ['stays protected under protect: true', { protect: true }, STACKS, true],
+    ['is protected once the stack lasts', {}, LASTING, true],
+  ])('%s', async (_case, keys, config, isProtected) => {
+    const stacks = await withFilledBucket(keys);
+    stacks.cloud.writeText('infra.yaml', config);
+    stacks.write([topic('events')]);
+    const listed = [{ protected: isProtected }];
+    expect((await stacks.json('orphans --stack pr-1')).orphans).toMatchObject(listed);
+    expect((await stacks.json('log owned')).owned).toMatchObject(listed);
+    expect((await stacks.json('drift --stack pr-1')).undeclared).toMatchObject(listed);
+  });
+
+  test('is emptied and deleted by the clean-up that orphans writes', async () => {
+    const stacks = await withFilledBucket();
+    stacks.write([topic('events')]);
+    await stacks.run('orphans --stack pr-1 --plan-destroy clean-up.yaml');
+    expect(await stacks.confirm('apply clean-up.yaml')).toContain('1 deleted');
+  });
+});
