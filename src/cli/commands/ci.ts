@@ -12,6 +12,7 @@ import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import { withGapTexts } from '../../views/model/all-clear.ts';
 import { count } from '../../views/text.ts';
+import { requireStacksInMatrix } from '../ci/matrix.ts';
 import { applyPreview, destroyPreview } from '../ci/previews.ts';
 import { runVerb, type VerbResult } from '../ci/run-verb.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
@@ -75,7 +76,9 @@ async function runJob(invocation: Invocation): Promise<ExitCode> {
   try {
     const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(invocation.host));
     const job = { ...invocation, forge, name, words };
-    return await (JOBS[verb] ?? plan)(job);
+    const code = await (JOBS[verb] ?? plan)(job);
+    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
+    return code;
   } finally {
     await http.close();
   }

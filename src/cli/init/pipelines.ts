@@ -2,6 +2,8 @@ import type { Answers } from './answers.ts';
 
 /** The parts that differ between the forges. */
 interface Pipeline {
+  /** The file that has the matrix. */
+  readonly file: string;
   /** The template of each file. */
   readonly files: Readonly<Record<string, string>>;
   /** For the bootstrap playbook. The claims are those of a job's ID token. */
@@ -14,6 +16,7 @@ interface Pipeline {
   readonly variable: string;
 }
 
+const GITHUB_FILE = '.github/workflows/infra.yml';
 export const GITLAB_FILE = '.gitlab-ci.yml';
 const GITLAB_INCLUDE = '.gitlab/infra.yml';
 const INCLUDE_STEPS = [
@@ -25,8 +28,9 @@ const NEXT_CONDITION = '\n        - ';
 
 export function githubPipeline({ branch, issuer }: Answers, stacks: readonly string[], hasPreviews: boolean): Pipeline {
   return {
+    file: GITHUB_FILE,
     files: {
-      '.github/workflows/infra.yml': 'src/cli/init/templates/github.yml',
+      [GITHUB_FILE]: 'src/cli/init/templates/github.yml',
       ...(hasPreviews && { '.github/workflows/infra-previews.yml': 'src/cli/init/templates/github-previews.yml' }),
       '.github/actions/infra/action.yml': 'action.yml',
     },
@@ -58,8 +62,10 @@ export function githubPipeline({ branch, issuer }: Answers, stacks: readonly str
 
 /** GitLab reads one file, so a repository that has other jobs must include ours. */
 export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolean): Pipeline {
+  const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
   return {
-    files: { [hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE]: 'src/cli/init/templates/gitlab.yml' },
+    file,
+    files: { [file]: 'src/cli/init/templates/gitlab.yml' },
     trust: {
       issuer: issuer || 'https://gitlab.com',
       idClaim: 'project_id',

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { packageRoot } from '../../library/system/package-root.ts';
-import { entryOfStack, isPattern, type StackSettings } from '../../playbook/config/stacks.ts';
+import { entryOfStack, pipelineStacks, type StackSettings } from '../../playbook/config/stacks.ts';
 import { shellQuote } from '../../views/shell.ts';
 import type { Answers } from './answers.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
@@ -75,10 +75,11 @@ async function withoutPipeline(answers: Answers, playbooks: readonly string[]): 
 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
   const { cwd, answers, existing, hasPreviews } = request;
-  const named = pipelineStacks(request);
+  const named =
+    existing.stacks === null ? lastingStacks(answers).map(({ key }) => key) : pipelineStacks(existing.stacks);
   const stacks = named.length === 0 ? [answers.stack] : named;
   if (named.length === 0) playbooks.forEach(requirePlainPath);
-  const { files, trust, settings, variable } =
+  const { file, files, trust, settings, variable } =
     answers.ci === 'github'
       ? githubPipeline(answers, stacks, hasPreviews)
       : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
@@ -94,6 +95,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ...previews.values,
       ...matrixValues(stacks, named.length === 0 ? playbooks : null),
       bucket,
+      pipelineFile: file,
       billingAccount: answers.billingAccount || 'null',
       projectSteps,
     },
@@ -114,14 +116,6 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
     ],
   };
-}
-
-/** The lasting stacks of infra.yaml. The pipeline never applies its own bootstrap. */
-function pipelineStacks({ answers, existing: { stacks } }: Request): readonly string[] {
-  if (stacks === null) return lastingStacks(answers).map(({ key }) => key);
-  return [...stacks].flatMap(([key, { isEphemeral }]) =>
-    isPattern(key) || isEphemeral || key === 'bootstrap' ? [] : key,
-  );
 }
 
 async function previewPart(

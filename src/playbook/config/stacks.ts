@@ -41,6 +41,13 @@ export function isPattern(key: string): boolean {
   return key.includes('*');
 }
 
+/** The stacks that a pipeline plans and applies. It never applies its own bootstrap. */
+export function pipelineStacks(stacks: ReadonlyMap<string, StackSettings>): readonly string[] {
+  return [...stacks].flatMap(([key, { isEphemeral }]) =>
+    isPattern(key) || isEphemeral || key === 'bootstrap' ? [] : key,
+  );
+}
+
 /** An exact name wins. Among patterns the one with the most other characters does, and then the first. */
 export function entryOfStack<Entry>(entries: ReadonlyMap<string, Entry>, stack: string): Entry | null {
   if (isPattern(stack) || !STACK_PATTERN.test(stack)) return null;

@@ -21,6 +21,8 @@ env:
   INFRA_EVENTLOG: gs://__bucket__/infra
   INFRA_POOL: projects/${{ vars.INFRA_PROJECT_NUMBER }}/locations/global/workloadIdentityPools/infra-__repositoryId__
   INFRA_SOURCE: __source__
+  # The plan and drift jobs fail while a matrix of this file lacks a stack of infra.yaml.
+  INFRA_PIPELINE: __pipelineFile__
 
 jobs:
   # A fork's pull request is planned offline, without sign-in. The plan is in the job's summary.

@@ -19,6 +19,8 @@ workflow:
     # This overrides infra.yaml, so that a change there can't choose another log.
     INFRA_EVENTLOG: gs://__bucket__/infra
     INFRA_SOURCE: __source__
+    # The plan and drift jobs fail while the matrix of this file lacks a stack of infra.yaml.
+    INFRA_PIPELINE: __pipelineFile__
   before_script:
     - |
       if [ "${INFRA_SOURCE#./}" != "$INFRA_SOURCE" ] && [ ! -e "$INFRA_SOURCE" ]; then
