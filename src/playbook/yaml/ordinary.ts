@@ -29,6 +29,8 @@ const RARE_LINE = /(?:^|\n)(?:%|\.\.\.| +---)|\n *#[^\n]*\n\s*[,}\]]/;
 const COLON = /: */y;
 /** No indentation digit or `+`, text on the first line, and no line of spaces alone. */
 const ORDINARY_BLOCK = /^[|>]-?\r?\n +[^ \r\n](?!.*\n +(?:\r?\n|$))/s;
+/** From its key's colon: a plain text that a formatter has wrapped, without comments, colons or empty lines. */
+const WRAPPED = /^:(?:\r?\n +[A-Za-z][^\r\n#:]*)+$/;
 
 const WORDS = new Map<string, boolean | null>([
   ...['~', 'null', 'Null', 'NULL'].map((word) => [word, null] as const),
@@ -55,6 +57,8 @@ class EventReader {
   readonly #origin: Origin;
   readonly #base: number;
   #next = 0;
+  /** The latest scalar that is WRAPPED. It is ordinary only in a block mapping. */
+  #wrapped: TreeNode | null = null;
 
   constructor(text: string, events: readonly Event[], { origin, offset }: SourceLocation) {
     this.#text = text;
@@ -109,8 +113,8 @@ class EventReader {
       if (style === COLLECTION_STYLE.BLOCK) {
         // js-yaml takes `- "a"b: c` for an item and the next key.
         const isMisplaced = entries.size > 0 && !this.#startsLine(entry);
-        if (isMisplaced || this.#standsAlone(entry.value)) return null;
-      }
+        if (isMisplaced || (this.#standsAlone(entry.value) && entry.value !== this.#wrapped)) return null;
+      } else if (entry.value === this.#wrapped) return null;
       entries.set(entry.key, entry);
       size += entry.value.size;
       depth = Math.max(depth, entry.value.depth);
@@ -145,6 +149,10 @@ class EventReader {
     const { style, valueStart, valueEnd, fast } = event;
     const text = getScalarValue(this.#text, event);
     const isBlock = style === SCALAR_STYLE.LITERAL_BLOCK || style === SCALAR_STYLE.FOLDED_BLOCK;
+    if (style === SCALAR_STYLE.PLAIN && colon !== null && this.#isWrapped(colon, valueEnd)) {
+      this.#wrapped = this.#leaf(plainValue(text), valueStart);
+      return this.#wrapped;
+    }
     if (valueStart !== -1 && !isBlock) {
       const isFolded = !fast && this.#text.slice(valueStart, valueEnd).includes('\n');
       if (isFolded) return null;
@@ -157,6 +165,10 @@ class EventReader {
     const start = COLON.lastIndex;
     if (!isBlock) return this.#leaf(null, start);
     return ORDINARY_BLOCK.test(this.#text.slice(start, valueEnd)) ? this.#leaf(text, start) : null;
+  }
+
+  #isWrapped(colon: number, end: number): boolean {
+    return this.#text[colon + 1] !== ' ' && end > colon && WRAPPED.test(this.#text.slice(colon, end));
   }
 
   #leaf(value: ScalarNode['value'] | Decimal, start: number): ScalarNode {

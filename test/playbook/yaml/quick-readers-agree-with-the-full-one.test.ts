@@ -191,3 +191,14 @@ describe('the reader of large JSON gives the tree and the errors of the full rea
     expect([64, 65, 100_000].map((depth) => checkJson(nested(depth)))).toEqual([true, false, false]);
   });
 });
+
+it('reads a wrapped plain text as the full reader does', () => {
+  const wrapped = fc.constantFrom(
+    'a:\n  Some words\n  and more.\nb: 1\n',
+    'a:\r\n  One line\r\nb:\r\n  null\r\n',
+    'a:\n  - b:\n      Some words,\n      "more" [and] more\n    c:\n     True\n',
+    'a: {b:\n  Some words\n  , c: d}\n',
+  );
+  expect(checkOrdinary('a:\n  Some words\n  and more.\nb: 1\n')).toBe(true);
+  holdsFor(withTypos(wrapped), checkOrdinary, 0.05);
+});
