@@ -74,7 +74,7 @@ const signInWithoutDebugging = {
  * Ordinary playbooks don't need these packages, but synchronous code may call them at any time. So each is a file of its
  * own, which the first use of an export loads. A package's entries share their modules, so they share that file.
  */
-const ON_DEMAND = { yaml: ['yaml', 'yaml/util'], re2js: ['re2js'] };
+const ON_DEMAND = { yaml: ['yaml', 'yaml/util'], re2js: ['re2js'], cel: ['@bufbuild/cel', '@bufbuild/cel/ext'] };
 
 const wholePackage = {
   name: 'whole-package',
@@ -201,7 +201,15 @@ function warmCodeCache() {
   infra(preload, 'apply', ...emulated, '--confirm', digest);
   infra(preload, 'drift', '--emulator');
   infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
-  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
+  const policies = ['--policy', 'infra/baseline', '--policy', join(root, 'scripts/warm-up-policies.yaml')];
+  infra(
+    preload,
+    'plan',
+    join(root, 'fixtures/playbooks/web-service/playbook.yaml'),
+    '--offline',
+    '--no-save',
+    ...policies,
+  );
   infra(preload, 'explain', 'BUG');
   rmSync(cwd, { recursive: true, force: true });
 }

@@ -9,7 +9,8 @@ import { optional, required, type ValuesOf, valueType } from '../playbook/yaml/k
 import { readDocuments } from '../playbook/yaml/read.ts';
 import { asMap, checkShape, literalValue } from '../playbook/yaml/shape.ts';
 import { type Entry, type MapNode, positionOf } from '../playbook/yaml/tree.ts';
-import { type Expression, parseExpression } from './condition/syntax.ts';
+import { parseExpression } from './condition/parse.ts';
+import type { Expression } from './condition/syntax.ts';
 
 export interface Policy {
   readonly name: string;

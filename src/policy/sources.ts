@@ -1,7 +1,9 @@
 // Finds and reads policy files.
+import { readFileSync, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { failure, throwErrors } from '../core/diagnostics.ts';
+import { decodeText } from '../core/text/text-encoding.ts';
 import { expandGlobs } from '../playbook/files/globs.ts';
 import { readTextFile } from '../playbook/files/playbook-files.ts';
 import { Findings } from '../playbook/yaml/findings.ts';
@@ -11,8 +13,6 @@ import { type Policy, readPolicyFile } from './policy-file.ts';
 export const BASELINE = 'infra/baseline';
 const MOST_POLICIES = 1000;
 const MOST_BYTES = 1024 * 1024;
-const FILES_AT_ONCE = 16;
-const IN_FOLDER = ['**/*.yaml', '**/*.yml', '**/*.json'];
 
 /** Reads each file once, and all of them within the limits of one run. Its methods throw DiagnosticError. */
 export class PolicySources {
@@ -33,7 +33,7 @@ export class PolicySources {
     if (given === BASELINE) return this.#parse(BASELINE, BASELINE, baseline);
     const path = resolve(this.#cwd, given);
     if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFiles([path]);
-    const files = await expandGlobs(path, IN_FOLDER, (link) => followed(join(path, link)));
+    const files = await filesIn(path, '.', (link) => followed(join(path, link)));
     if (files.length === 0) throw failure('POLICY_INVALID', `The folder ${given} has no .yaml, .yml or .json file.`);
     return this.#ofFiles(files.map((file) => join(path, file)));
   }
@@ -46,14 +46,7 @@ export class PolicySources {
       throw failure('POLICY_INVALID', `${link} is a symbolic link, and --untrusted follows none.`);
     };
     const named = await expandGlobs(folder, [pattern], follow);
-    const files =
-      named.length > 0
-        ? named
-        : await expandGlobs(
-            folder,
-            IN_FOLDER.map((glob) => `${pattern}/${glob}`),
-            follow,
-          );
+    const files = named.length > 0 ? named : await filesIn(folder, pattern, follow);
     if (files.length > 0) return this.#ofFiles(files.map((file) => join(folder, file)));
     const hint = pattern.startsWith('infra/') ? `infra ships only ${BASELINE}` : 'correct the pattern, or remove it';
     throw failure('POLICY_INVALID', `${JSON.stringify(pattern)} under policies of infra.yaml matches no file.`, hint);
@@ -66,18 +59,11 @@ export class PolicySources {
 
   async #ofFiles(paths: readonly string[]): Promise<readonly Policy[]> {
     const policies: Policy[] = [];
-    for (let start = 0; start < paths.length; start += FILES_AT_ONCE) {
-      const texts = await Promise.all(paths.slice(start, start + FILES_AT_ONCE).map((path) => this.#text(path)));
-      for (const { path, shown, text } of texts) policies.push(...this.#parse(path, shown, text));
+    for (const path of paths) {
+      const shown = relative(this.#cwd, path);
+      policies.push(...(this.#read.get(path) ?? this.#parse(path, shown, await textOf(path, shown))));
     }
     return policies;
-  }
-
-  async #text(path: string) {
-    const shown = relative(this.#cwd, path);
-    if (this.#read.has(path)) return { path, shown, text: '' };
-    if (((await stat(path).catch(() => null))?.size ?? 0) > MOST_BYTES) throw tooLarge(shown);
-    return { path, shown, text: (await readTextFile(path, shown)).text };
   }
 
   #parse(key: string, shown: string, text: string): readonly Policy[] {
@@ -92,6 +78,28 @@ export class PolicySources {
     this.#read.set(key, policies);
     return policies;
   }
+}
+
+/** A library has many small files, and an asynchronous read of each takes longer than its parsing. */
+async function textOf(path: string, shown: string): Promise<string> {
+  const info = unlessFailed(() => statSync(path));
+  if (info !== null && info.size > MOST_BYTES) throw tooLarge(shown);
+  const decoded = info?.isFile() ? unlessFailed(() => decodeText(readFileSync(path))) : null;
+  // The usual reader takes a shell's pipe, and words every problem.
+  return decoded?.kind === 'text' ? decoded.text : (await readTextFile(path, shown)).text;
+}
+
+function unlessFailed<T>(read: () => T): T | null {
+  try {
+    return read();
+  } catch {
+    return null;
+  }
+}
+
+/** The policy files in a folder and its subfolders. */
+async function filesIn(folder: string, pattern: string, follow: typeof followed): Promise<readonly string[]> {
+  return (await expandGlobs(folder, [`${pattern}/**/*`], follow)).filter((file) => /\.(ya?ml|json)$/.test(file));
 }
 
 function followed(link: string) {

@@ -8,7 +8,7 @@ import { Budget, OverBudget } from '../../src/policy/condition/budget.ts';
 import { Compiler } from '../../src/policy/condition/compile.ts';
 import { readsOf, wrongRead } from '../../src/policy/condition/field-check.ts';
 import { Functions } from '../../src/policy/condition/functions.ts';
-import { parseExpression } from '../../src/policy/condition/syntax.ts';
+import { parseExpression } from '../../src/policy/condition/parse.ts';
 import { Failure, Fields, UNKNOWN } from '../../src/policy/condition/values.ts';
 import { googlePolicies } from '../../src/providers/google/policies/catalogue.ts';
 

@@ -55,6 +55,7 @@ async function expand(folder: string, at: string, segments: readonly string[], w
 
 /** Does not backtrack, so no pattern can make it slow. */
 export function matches(pattern: string, name: string): boolean {
+  if (pattern === '*') return true;
   // The positions in the pattern that the name so far can have reached. A `*` may match nothing.
   const skippingStars = (positions: readonly number[]): ReadonlySet<number> => {
     const all = new Set(positions);

@@ -13,11 +13,12 @@ export type Evaluate = (variables: Variables) => Value;
 /** A loop's variables, by name. A condition runs for one resource at a time, so each has one cell. */
 type Scope = ReadonlyMap<string, { value: Value }>;
 
-export const TYPE_NAMES: ReadonlyMap<string, Value> = new Map<string, Value>([
-  ['int', CelScalar.INT],
-  ['double', CelScalar.DOUBLE],
-  ['bool', CelScalar.BOOL],
-  ['string', CelScalar.STRING],
+/** Each is a function, so that only a condition that names a type loads the library. */
+export const TYPE_NAMES: ReadonlyMap<string, () => Value> = new Map<string, () => Value>([
+  ['int', () => CelScalar.INT],
+  ['double', () => CelScalar.DOUBLE],
+  ['bool', () => CelScalar.BOOL],
+  ['string', () => CelScalar.STRING],
 ]);
 
 const NO_BOOLEAN = new Failure('a part of it must be true or false, and is not.');
@@ -61,9 +62,12 @@ export class Compiler {
 
   #all(nodes: readonly Expression[], scope: Scope): (variables: Variables) => Value[] {
     const parts = nodes.map((node) => this.compile(node, scope));
+    const budget = this.#budget;
     return (variables) => {
-      this.#budget.spend(1 + parts.length);
-      return parts.map((part) => part(variables));
+      budget.spend(1 + parts.length);
+      const values: Value[] = [];
+      for (let at = 0; at < parts.length; at += 1) values.push((parts[at] as Evaluate)(variables));
+      return values;
     };
   }
 
@@ -117,19 +121,22 @@ export class Compiler {
     this.#budget.spend(1);
     if (of instanceof Failure) return of;
     if (of instanceof Fields && typeof key === 'string') return of.get(key);
+    if (of === null) return new Failure('it reads a field of null.');
+    if (Array.isArray(of)) {
+      const item = typeof key === 'bigint' ? of[Number(key)] : undefined;
+      return item === undefined ? new Failure('it reads an element that the list lacks.') : item;
+    }
     const found = isCelMap(of) ? of.get(key as string) : undefined;
-    if (found !== undefined) return this.#functions.fromLibrary(found);
-    if (!Array.isArray(of))
-      return new Failure(of === null ? 'it reads a field of null.' : 'it reads a field that is not there.');
-    const item = typeof key === 'bigint' ? of[Number(key)] : undefined;
-    return item === undefined ? new Failure('it reads an element that the list lacks.') : item;
+    return found === undefined
+      ? new Failure('it reads a field that is not there.')
+      : this.#functions.fromLibrary(found);
   }
 }
 
 function variable(name: string, scope: Scope): Evaluate {
   const cell = scope.get(name);
   if (cell !== undefined) return () => cell.value;
-  const otherwise = TYPE_NAMES.get(name) ?? new Failure(`there is no variable ${name}.`);
+  const otherwise = TYPE_NAMES.get(name)?.() ?? new Failure(`there is no variable ${name}.`);
   return (variables) => {
     const value = variables(name);
     return value === undefined ? otherwise : value;
@@ -153,8 +160,8 @@ function choice([test, then, otherwise]: readonly Evaluate[]): Evaluate {
 }
 
 function hasMember(of: Value, key: string): Value {
-  if (of instanceof Fields || isCelMap(of)) return of.has(key);
   if (of === null) return false;
+  if (of instanceof Fields || isCelMap(of)) return of.has(key);
   return of instanceof Failure ? of : new Failure(`it tests for "${key}" in a value that has no fields.`);
 }
 

@@ -2,7 +2,7 @@
 import { type FieldShape, shapeOf } from '../../core/policies/catalogue.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { TYPE_NAMES } from './compile.ts';
-import { type Expression, RESULT } from './syntax.ts';
+import { childrenOf, type Expression, type Loop, RESULT } from './syntax.ts';
 import type { Scalar } from './values.ts';
 
 export const STEP_SHAPE = shapeOf({
@@ -43,25 +43,32 @@ export interface Read {
 /** A loop's variable is null if it is no field. */
 type Scope = ReadonlyMap<string, Path | null>;
 
+const COMPARISONS = ['_==_', '_!=_', '@in'];
+
 export function readsOf(root: Expression): readonly Read[] {
-  const reads: Read[] = [];
-  const visit = (node: Expression, scope: Scope, literals: readonly Scalar[] = []): void => {
-    const path = pathOf(node, scope);
-    const isTest = node.kind === 'field' && node.isTest;
-    if (path !== null) reads.push({ path, literals: isTest ? [] : literals });
-    if (node.kind === 'loop') {
-      const over = pathOf(node.over, scope);
-      visit(node.over, scope);
-      visit(node.step, new Map([...scope, [node.name, over && [...over, ELEMENT]], [RESULT, null]]));
-    } else if (node.kind === 'call') {
-      const compared = ['_==_', '_!=_', '@in'].includes(node.name) ? node.args.flatMap(literalsIn) : [];
-      for (const arg of node.args) visit(arg, scope, compared);
-    } else if (node.kind === 'field' && (path === null || node.of.kind !== 'field')) visit(node.of, scope);
-    else if (node.kind === 'list') for (const item of node.items) visit(item, scope);
-    else if (node.kind === 'map') for (const item of node.entries.flat()) visit(item, scope);
-  };
-  visit(root, new Map());
-  return reads;
+  return readsIn(root, new Map(), []);
+}
+
+/** `compared`: the literals that the node is compared with. */
+function readsIn(node: Expression, scope: Scope, compared: readonly Scalar[]): readonly Read[] {
+  const path = pathOf(node, scope);
+  const isTest = node.kind === 'field' && node.isTest;
+  const own = path === null ? [] : [{ path, literals: isTest ? [] : compared }];
+  // The path of `a.b.c` covers that of `a.b`.
+  const coversChild = path !== null && node.kind === 'field' && node.of.kind === 'field';
+  return coversChild ? own : [...own, ...readsOfChildren(node, scope)];
+}
+
+function readsOfChildren(node: Expression, scope: Scope): readonly Read[] {
+  if (node.kind === 'loop') return [...readsIn(node.over, scope, []), ...readsIn(node.step, scopeIn(node, scope), [])];
+  const isComparison = node.kind === 'call' && COMPARISONS.includes(node.name);
+  const compared = isComparison ? node.args.flatMap(literalsIn) : [];
+  return childrenOf(node).flatMap((child) => readsIn(child, scope, compared));
+}
+
+function scopeIn(loop: Loop, outer: Scope): Scope {
+  const list = pathOf(loop.over, outer);
+  return new Map([...outer, [loop.name, list && [...list, ELEMENT]], [RESULT, null]]);
 }
 
 function pathOf(node: Expression, scope: Scope): Path | null {

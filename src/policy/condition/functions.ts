@@ -106,6 +106,14 @@ export class Functions {
           this.#budget.spend((a.length + b.length) / 4);
           return a.concat(b);
         };
+      case '_<_':
+        return ofIntegers((a, b) => a < b);
+      case '_<=_':
+        return ofIntegers((a, b) => a <= b);
+      case '_>_':
+        return ofIntegers((a, b) => a > b);
+      case '_>=_':
+        return ofIntegers((a, b) => a >= b);
       case 'startsWith':
         return ofTexts((text, start) => text.startsWith(start));
       case 'endsWith':
@@ -162,9 +170,9 @@ export class Functions {
   }
 
   #callStandard(name: string, isMethod: boolean, args: readonly Value[]): Value {
+    if (name === 'size' && args.length === 1 && Array.isArray(args[0])) return BigInt(args[0].length);
     const group = standard().find(name);
     if (group === undefined) return new Failure(`there is no function ${name}.`);
-    if (name === 'size' && args.length === 1 && Array.isArray(args[0])) return BigInt(args[0].length);
     const given = this.#allToLibrary(args);
     if (given instanceof Failure) return given;
     if (QUADRATIC.has(name)) this.#budget.spendOnText(lengthOf(args[0]) * Math.max(...args.slice(1).map(lengthOf), 1));
@@ -237,6 +245,10 @@ export class Functions {
     const items = value.map((item) => this.#toJson(item));
     return items.includes(undefined) ? undefined : (items as Json[]);
   }
+}
+
+function ofIntegers(test: (a: bigint, b: bigint) => boolean) {
+  return (a: Value, b: Value) => (typeof a === 'bigint' && typeof b === 'bigint' ? test(a, b) : undefined);
 }
 
 function lengthOf(value: Value | undefined): number {

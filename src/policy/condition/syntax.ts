@@ -1,5 +1,4 @@
 // The tree of a CEL expression, as the evaluator needs it.
-import { celUint, parse } from '@bufbuild/cel';
 import type { Scalar } from './values.ts';
 
 export type Expression =
@@ -27,56 +26,22 @@ export interface Loop {
 export const RESULT = '@result';
 
 /** Keeps every walk of the tree within the call stack. */
-const DEEPEST = 250;
+export const DEEPEST = 250;
 
-type Parsed = ReturnType<typeof parse>['expr'];
-
-/** Throws an Error that says where the text is wrong. */
-export function parseExpression(text: string): Expression {
-  return fromLibrary(parse(text).expr, 0);
-}
-
-function fromLibrary(parsed: Parsed | undefined, depth: number): Expression {
-  if (depth > DEEPEST) throw new Error('it nests too deep');
-  const inner = (part: Parsed | undefined) => fromLibrary(part, depth + 1);
-  const node = parsed?.exprKind;
-  switch (node?.case) {
-    case 'constExpr': {
-      const { case: type, value } = node.value.constantKind;
-      if (type === 'uint64Value') return { kind: 'literal', value: celUint(value) };
-      return { kind: 'literal', value: type === 'nullValue' ? null : (value as Scalar) };
-    }
-    case 'identExpr':
-      return { kind: 'name', name: node.value.name };
-    case 'selectExpr':
-      return { kind: 'field', of: inner(node.value.operand), key: node.value.field, isTest: node.value.testOnly };
-    case 'callExpr': {
-      const { function: name, target, args } = node.value;
-      const isMethod = target !== undefined;
-      return { kind: 'call', name, args: (isMethod ? [target, ...args] : args).map(inner), isMethod };
-    }
-    case 'listExpr':
-      return { kind: 'list', items: node.value.elements.map(inner) };
-    case 'structExpr': {
-      if (node.value.messageName !== '') throw new Error(`there is no type ${node.value.messageName}`);
-      const entries = node.value.entries.map(
-        ({ keyKind, value }) => [inner(keyKind.case === 'mapKey' ? keyKind.value : undefined), inner(value)] as const,
-      );
-      return { kind: 'map', entries };
-    }
-    case 'comprehensionExpr': {
-      const { iterVar, iterRange, accuInit, loopCondition, loopStep, result } = node.value;
-      return {
-        kind: 'loop',
-        name: iterVar,
-        over: inner(iterRange),
-        start: inner(accuInit),
-        goesOn: inner(loopCondition),
-        step: inner(loopStep),
-        result: inner(result),
-      };
-    }
-    default:
-      throw new Error('a part of it is no expression');
+export function childrenOf(node: Expression): readonly Expression[] {
+  switch (node.kind) {
+    case 'literal':
+    case 'name':
+      return [];
+    case 'field':
+      return [node.of];
+    case 'call':
+      return node.args;
+    case 'list':
+      return node.items;
+    case 'map':
+      return node.entries.flat();
+    case 'loop':
+      return [node.over, node.start, node.goesOn, node.step, node.result];
   }
 }
