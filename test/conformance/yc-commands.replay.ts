@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, inject, test } from 'vitest';
 import { GLOBAL_FLAGS } from '../../src/emulator/yc/cli/flags.ts';
 import { COMMANDS } from '../../src/emulator/yc/commands.ts';
+import { SETTINGS, SETTINGS_EDITS } from '../cli/yandex/services/settings.ts';
 import {
   applied,
   declare,
@@ -90,6 +91,7 @@ function problemsOf(argv: readonly string[]): readonly string[] {
 
 test.each([
   ['the services', EVERYTHING, EDITS],
+  ['nested settings', SETTINGS, SETTINGS_EDITS],
   ['a machine', MACHINE, MACHINE_EDITS],
 ])('the command lines for %s have only flags and properties of the reference', async (_, steps, edits) => {
   const cloud = await openCloud();

@@ -56,9 +56,24 @@ async function checkYandex({ readers, request, scope, hasAuth }: Probe): Promise
   // A program that is not yc gets no further command.
   if (program.status === 'fail') return [program];
   if (scope === null) return [program, skipped(who, NO_FOLDER)];
-  const opened = await readers.openOn(scope, { ...request, settings: { ...request.settings, folder_id: scope } });
+  const inFolder = { ...request, settings: { ...request.settings, folder_id: scope } };
+  const opened = await readers.openOn(scope, inFolder);
   if (opened.kind === 'unusable') return [program, failed(who, opened.why)];
-  return [program, await identityOf('yandex', opened.provider), await checkYandexAccess(opened.provider)];
+  const trees = await checkTrees(readers, inFolder);
+  return [program, await identityOf('yandex', opened.provider), await checkYandexAccess(opened.provider), trees];
+}
+
+async function checkTrees(readers: Readers, request: ProviderRequest): Promise<Finding> {
+  const what = 'yandex commands';
+  const { expected = [], moved = [], unread = [] } = (await readers.yandex.findMovedTrees(request)) ?? {};
+  if (moved.length > 0) {
+    const detail = `infra writes the commands of the tree v0, but yc has another default for ${moved.join(', ')}.`;
+    const hint = moved.map((service) => `yc config set services.${service}.version v0`).join('; ');
+    return warned(what, diagnostic('UNSUPPORTED', detail, { hint }));
+  }
+  if (unread.length > 0 || expected.length === 0)
+    return skipped(what, `yc shows no help for ${unread.join(', ') || 'its services'}.`);
+  return ok(what, `None of ${expected.length} services has another default command tree than v0.`);
 }
 
 async function checkYc(readers: Readers): Promise<Finding> {

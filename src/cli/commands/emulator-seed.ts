@@ -77,6 +77,7 @@ const ycSeed = z.strictObject({
       prefixRpcErrors: flag,
       version: text,
       updateNotice: flag,
+      movedTrees: z.optional(z.array(z.string())),
       positionalCreateName: flag,
       defaultFolderId: text,
       quotas: z.optional(z.record(z.string(), z.number())),

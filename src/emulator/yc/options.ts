@@ -43,6 +43,8 @@ export interface FakeYcKnobs {
   readonly prefixRpcErrors?: boolean;
   /** `1.40.0` or `0.131.1` when absent. */
   readonly version?: string;
+  /** The services whose help names v1 as the default command tree. Their commands stay those of v0. */
+  readonly movedTrees?: readonly string[];
   /** Each command announces a newer version on stderr. */
   readonly updateNotice?: boolean;
   /** `create NAME` is accepted. */

@@ -54,6 +54,8 @@ function answerOf(invocation: Invocation, state: FakeYcState): Answer {
     const version = state.knobs.version ?? (state.knobs.dialect === '0.x' ? '0.131.1' : '1.40.0');
     return { stdout: `Yandex Cloud CLI ${version} ${host.platform}\n`, stderr: '', exitCode: 0 };
   }
+  if (line.command === undefined && /^\S+$/.test(line.words) && line.rest.includes('--help'))
+    return { stdout: serviceHelp(line.words, state), stderr: '', exitCode: 0 };
   // A failed change leaves no trace, but a read that finds nothing still counts towards the lag.
   const afterFailure = line.command?.isChange ? structuredClone(state) : state;
   try {
@@ -62,6 +64,12 @@ function answerOf(invocation: Invocation, state: FakeYcState): Answer {
     Object.assign(state, afterFailure);
     return { stdout: '', stderr: reportFailure(failure, line.words, state.knobs), exitCode: 1 };
   }
+}
+
+/** Only the part that names the default command tree. */
+function serviceHelp(service: string, { knobs }: FakeYcState): string {
+  const moved = `Command tree v1 (new CLI interface) is the default. Run \`yc ${service} v1 <command>\`.\n`;
+  return `${knobs.movedTrees?.includes(service) ? moved : ''}Usage:\n  yc ${service} <group>\n`;
 }
 
 function runCommand({ host, line, faults }: Invocation, state: FakeYcState): Answer {

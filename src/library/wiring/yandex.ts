@@ -5,6 +5,7 @@ import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-
 import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
 import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';
 import type { ResolvedExecutable } from '../../providers/yandex/yc/executable.ts';
+import type { CommandTrees } from '../../providers/yandex/yc/trees.ts';
 import type { EmulatedYc } from '../emulators/yc.ts';
 import { claimOf, removeLeftCopies } from '../system/left-copies.ts';
 import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce } from './cloud.ts';
@@ -12,6 +13,7 @@ import { type Cloud, type CloudContext, modeOf, OFFLINE, openOnce } from './clou
 export interface YandexCloud extends Cloud {
   /** Checks that the `yc` executable exists and is `yc`. Needs no credential. */
   checkYc(): Promise<ProgramCheck>;
+  findMovedTrees(request: ProviderRequest): Promise<CommandTrees | null>;
 }
 
 /** The fake accepts any profile. */
@@ -51,10 +53,13 @@ export function yandexCloud(context: CloudContext): YandexCloud {
       ),
     openOn: async (_scopeId, request) => (offline ? OFFLINE : (await load()).openYandexReader(requestOf(request))),
     checkYc: async () => (await load()).checkProgram(program),
+    findMovedTrees: async (request) => (await load()).findMovedTrees(requestOf(request)),
     checkFiles: async (declaration) => {
       const { userDataProblems } = await import('../../providers/yandex/user-data/file.ts');
+      const { fileProblems } = await import('../../providers/yandex/local-files.ts');
       // An untrusted playbook must not learn which files the caller has.
-      return userDataProblems(declaration, call.flags.untrusted ? null : userDataPlace(context));
+      const place = call.flags.untrusted ? null : userDataPlace(context);
+      return [...(await userDataProblems(declaration, place)), ...(await fileProblems(declaration, place))];
     },
     close: async () => (await emulated)?.close(),
   };

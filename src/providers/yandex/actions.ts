@@ -4,7 +4,7 @@ import { type InputField, inputKeysOf, textField } from '../kit/inputs.ts';
 import { ReadFailed, unknownKind } from '../kit/reading.ts';
 import { isChild } from './children/child.ts';
 import { idRule } from './inputs/formats.ts';
-import { shortName } from './kind.ts';
+import { inputsOf, shortName } from './kind.ts';
 import type { KindDefinition } from './model.ts';
 
 /** Each file in `kinds/` exports one kind. The bundler finds the files. */
@@ -118,8 +118,7 @@ function writeTraits(
 }
 
 function actionsOf(definition: KindDefinition): readonly YandexAction[] {
-  const inputs = definition.fields.flatMap(({ input, needs }) => [input, ...(needs?.byId ? [needs.byId] : [])]);
-  const writes = [defineAction(definition, 'ensure', inputs), defineAction(definition, 'delete', [])];
+  const writes = [defineAction(definition, 'ensure', inputsOf(definition)), defineAction(definition, 'delete', [])];
   if (isChild(definition)) return writes;
   return [
     ...writes,

@@ -187,7 +187,9 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
   const definition = findKind(resourceType);
   if (definition === null || !isJsonObject(desired)) return [];
   const ids = definition.dependencies.map(({ field }) => textAt(desired, field));
-  return [...ids, ...peerIds(definition, desired)].filter((found) => found !== '');
+  const lists = definition.fields.filter(({ isListOf }) => isListOf !== undefined);
+  const listed = lists.flatMap(({ input }) => listAt(desired, input.key).map(String));
+  return [...ids, ...listed, ...peerIds(definition, desired)].filter((found) => found !== '');
 }
 
 /** The session checks the folder's cloud, which needs a read. */

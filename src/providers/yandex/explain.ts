@@ -5,7 +5,7 @@ import { didYouMean } from '../../core/text/nearest.ts';
 import { CONVERSION } from '../../core/values/json-schema.ts';
 import type { InputField } from '../kit/inputs.ts';
 import { ACTIONS, ALL_KINDS, kindName } from './actions.ts';
-import { changeText, withArticle } from './kind.ts';
+import { changeText, inputsOf, withArticle } from './kind.ts';
 import type { Field, KindDefinition } from './model.ts';
 
 /** Explains `yandex`, a service, a kind, one of its actions, or one of its inputs. Throws DiagnosticError. */
@@ -19,21 +19,25 @@ export function explainYandex(name: string): Explanation {
   }
   const key = name.slice(kindName(definition).length + 1);
   if (key === '' || ACTIONS.has(name)) return explainKind(definition);
-  const inputs = definition.fields.map(({ input }) => input);
-  const input = inputs.find((one) => one.key === key);
-  if (input === undefined)
-    throw failure(
-      'USAGE',
-      `${kindName(definition)} has no input ${key}.`,
-      didYouMean(
-        key,
-        inputs.map((one) => one.key),
-      ),
-    );
-  const members = (input.item ?? input).members;
-  const fields =
-    members?.map((member) => rowOf(member, [])) ?? explainKind(definition).fields.filter((row) => row.name === key);
-  return { name, facts: {}, fields, example: null };
+  const path = key.split('.');
+  const input = inputAt(definition, path);
+  const members = (input.item ?? input).members?.map((member) => rowOf(member, []));
+  const own = path.length > 1 ? [rowOf(input, [])] : explainKind(definition).fields.filter((row) => row.name === key);
+  return { name, facts: {}, fields: members ?? own, example: null };
+}
+
+/** Throws DiagnosticError. */
+function inputAt(definition: KindDefinition, path: readonly string[]): InputField {
+  const above = path.length > 1 ? inputAt(definition, path.slice(0, -1)) : null;
+  const inputs = above === null ? inputsOf(definition) : ((above.item ?? above).members ?? []);
+  const found = inputs.find(({ key }) => key === path.at(-1));
+  if (found !== undefined) return found;
+  const known = inputs.map(({ key }) => key);
+  throw failure(
+    'USAGE',
+    `${kindName(definition)} has no input ${path.join('.')}.`,
+    didYouMean(path.at(-1) ?? '', known),
+  );
 }
 
 function explainKind(definition: KindDefinition): Explanation {

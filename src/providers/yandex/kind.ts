@@ -3,6 +3,7 @@ import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
 import {
   display,
+  type JsonObject,
   listAt,
   objectOf,
   textAt,
@@ -10,7 +11,8 @@ import {
   unknownOf,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { mapField, problem, textField } from '../kit/inputs.ts';
+import { type InputField, mapField, problem, textField } from '../kit/inputs.ts';
+import { setField } from './inputs/fields.ts';
 import { descriptionRule, idRule, nameRule, zoneRule } from './inputs/formats.ts';
 import { readLabels } from './inputs/labels.ts';
 import {
@@ -85,6 +87,24 @@ export function reference(
   return { input, change, needs: { kind, field, isRequired: required, byId }, ...(flag === undefined ? {} : { flag }) };
 }
 
+/** A `reference`, and the input `<name>_ids` for several resources. `clear` is the flag that removes them all. */
+export function references(name: string, kind: KindDefinition, flag: string, clear?: string): readonly Field[] {
+  const ids = setField(textField(`${name}_ids`, { rule: idRule }), { min: clear === undefined ? 1 : 0, max: 100 });
+  const several: Field = {
+    input: ids,
+    change: 'in place',
+    isListOf: `${name}_id`,
+    flag: (list) => (list === '' ? [] : [flag, list]),
+    updateFlag: (list) => (list === '' && clear !== undefined ? [clear] : [flag, list]),
+  };
+  return [reference(name, kind, 'in place', { flag }), several];
+}
+
+/** The live values of both fields of `references`. */
+export function liveReferences(name: string, ids: readonly string[]): JsonObject {
+  return { [`${name}_id`]: ids.toSorted().join(','), [`${name}_ids`]: ids.toSorted() };
+}
+
 /** The field's key in a desired state. */
 export function fieldKey({ input, needs }: Field): string {
   return needs?.field ?? input.key;
@@ -145,6 +165,10 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
   };
 }
 
+export function inputsOf({ fields }: KindDefinition): InputField[] {
+  return fields.flatMap(({ input, needs }) => [input, ...(needs?.byId ? [needs.byId] : [])]);
+}
+
 /** The kind's name in its actions. */
 export function shortName({ service, kind }: KindTraits): string {
   return kind.startsWith(`${service}_`) ? kind.slice(service.length + 1) : kind;
@@ -192,10 +216,14 @@ export function liveOf(
 
 /** Checks that a step names each dependency in one way, and has one key of each `oneOf` group. */
 export function checkChoices(
-  { dependencies, oneOf = [] }: KindDefinition,
+  { dependencies, fields, oneOf = [] }: KindDefinition,
   values: ValueObject,
 ): readonly InputProblem[] {
-  const spellings = (key: string) => [dependencies.find(({ field }) => field === key)?.input ?? [], key].flat();
+  const spellings = (key: string) => [
+    ...dependencies.filter(({ field }) => field === key).map(({ input }) => input),
+    key,
+    ...fields.filter(({ isListOf }) => isListOf === key).map(fieldKey),
+  ];
   const groups = [
     ...dependencies
       .filter(({ takesId }) => takesId)
@@ -251,7 +279,8 @@ export function protectionObstacle(isOn: boolean): Live['deletionObstacle'] {
 }
 
 /** How a field changes, for `explain` and the docs. */
-export function changeText({ change }: Field, { noun }: KindTraits): string {
+export function changeText({ change, file }: Field, { noun }: KindTraits): string {
+  if (file !== undefined) return `the path of a local ${file.noun}`;
   if (change === null) return 'an option of the step';
   const way = CHANGES[change];
   return 'text' in way ? way.text : way.refusal.replace('NOUN', noun);

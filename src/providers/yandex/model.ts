@@ -2,7 +2,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
-import type { JsonObject, ValueObject } from '../../core/values/value.ts';
+import type { Json, JsonObject, ValueObject } from '../../core/values/value.ts';
 import type { DangerRules } from '../kit/dangers.ts';
 import type { InputField, Rule } from '../kit/inputs.ts';
 
@@ -112,6 +112,22 @@ export interface Field {
   readonly secret?: (value: string) => string | null;
   /** People put secrets there by hand, so live values are shown only if the step declares them. */
   readonly mayHoldSecrets?: true;
+  /** The input is a list of ids, instead of the one id in that field. */
+  readonly isListOf?: string;
+  /** Of this map, only the keys that the step declares are compared. */
+  readonly comparesDeclaredKeys?: true;
+  /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
+  readonly refusal?: (desired: Json, actual: Json) => string | null;
+  /** The input is the path of a local file, which `yc` reads. */
+  readonly file?: LocalFile;
+}
+
+export interface LocalFile {
+  readonly flag: string;
+  readonly noun: string;
+  readonly maxBytes: number;
+  /** Only its owner may read it. */
+  readonly isPrivate?: true;
 }
 
 /** An update of a resource with labels. */
@@ -159,7 +175,7 @@ export interface KindTraits {
   readonly subject?: string;
   /** The words before a verb of `yc`, if they are not those of its actions. */
   readonly command?: Words;
-  readonly createVerb?: string;
+  readonly createVerb?: (desired: JsonObject) => string;
   readonly getFlags?: Words;
   readonly deleteFlags?: Words;
   readonly labelsFlag?: string;
@@ -219,6 +235,8 @@ export interface KindTraits {
   readonly defaults?: (values: ValueObject) => ValueObject;
   /** Checks several inputs against each other. */
   readonly check?: (values: ValueObject) => readonly InputProblem[];
+  /** Checks the contents of its local files, by input, against the other inputs. */
+  readonly checkFiles?: (contents: ReadonlyMap<string, Buffer>, desired: ValueObject) => readonly InputProblem[];
   /** Checks all ensure steps of the kind against each other and against their dependencies. */
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Flags of `create` that combine several fields. They follow the fields' own flags. */
@@ -342,6 +360,10 @@ export interface ChildTraits {
   ) => Promise<Pick<Item, 'fields' | 'outputs'>> | Pick<Item, 'fields' | 'outputs'>;
   /** Why the parent can't have this child, or null. */
   readonly misfit?: (parentFields: JsonObject, desired: JsonObject) => string | null;
+  /** Its field `owner` names a child of this kind in the same parent, which the cloud then refuses to delete. */
+  readonly ownerKind?: string;
+  /** The remedy for a field that `yc` may leave as it was, by its key. */
+  readonly ifKept?: Readonly<Record<string, string>>;
   readonly create: (change: ChildChange) => ChildCommands;
   readonly update: (change: ChildChange) => ChildCommands;
   readonly remove: (change: ChildChange) => ChildCommands;

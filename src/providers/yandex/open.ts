@@ -14,6 +14,7 @@ import {
   unusable,
 } from './yc/executable.ts';
 import { COMMAND_TIMEOUT, readSettings } from './yc/settings.ts';
+import { type CommandTrees, readTrees } from './yc/trees.ts';
 
 export interface OpenYandexRequest {
   readonly auth: AuthSpec | null;
@@ -49,6 +50,12 @@ export function openYandex(request: OpenYandexRequest): Promise<Opened<Lifecycle
 
 export function openYandexReader(request: Omit<OpenYandexRequest, 'readOnly'>): Promise<Opened<InventoryProvider>> {
   return open({ ...request, readOnly: true }, createYandexReader);
+}
+
+/** Null if `yc` can't be run under that profile. */
+export async function findMovedTrees(request: OpenYandexRequest): Promise<CommandTrees | null> {
+  const opened = await open({ ...request, readOnly: false }, readTrees);
+  return opened.kind === 'open' ? await opened.provider : null;
 }
 
 export async function checkProgram(request: ProgramRequest): Promise<ProgramCheck> {

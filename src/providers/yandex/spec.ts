@@ -1,4 +1,5 @@
 import type { FindUndeclared } from '../../core/changes/baseline.ts';
+import type { Diff } from '../../core/changes/change.ts';
 import { droppedKeys } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { OTHER_SECRET, REDACTED } from '../../core/secrets/redaction.ts';
@@ -22,7 +23,7 @@ import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { fieldKey } from './kind.ts';
-import type { KindDefinition, Labels, Live } from './model.ts';
+import type { Field, KindDefinition, Labels, Live } from './model.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
 
 const DIGITS = 40;
@@ -76,7 +77,12 @@ export function compare(
   const state = hiddenState(live, target);
   // The live label stays, so that later plans can still warn.
   const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
-  const actual = { ...omit(live.fields, unset), ...concealed(live, target), labels: comparedLabels(live, target) };
+  const actual = {
+    ...omit(live.fields, unset),
+    ...concealed(live, target),
+    ...narrowed(live, desired),
+    labels: comparedLabels(live, target),
+  };
   const normalized = keepsLabel ? { ...actual, labels: { ...actual.labels, [SPEC_LABEL]: specOf(desired) } } : actual;
   const change = changeOfFields({ declaration, desired }, actual, normalized);
   const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
@@ -92,7 +98,11 @@ export function compare(
   return {
     actual,
     undeclared: undeclaredOf(live),
-    change: { ...change, fixed: [...hiddenFields, ...change.fixed] },
+    change: {
+      ...change,
+      fixed: [...hiddenFields, ...change.fixed],
+      refusal: change.refusal ?? refusalOf(fields, change.diff),
+    },
     warnings: [
       ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
       ...live.warnings,
@@ -105,7 +115,16 @@ export function compare(
 /** For the baseline: the fields that a step can set, and other people's labels. */
 export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fields' | 'labels'>): FindUndeclared {
   return (desired) => {
-    const settable = kindOf(kind).fields.filter((field) => field.change !== null && fieldKey(field) in fields);
+    const all = kindOf(kind).fields;
+    // A list of ids shows the same as the field of one id, so only one of them is watched.
+    const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
+    const settable = all.filter(
+      (field) =>
+        field.change !== null &&
+        field.isListOf === undefined &&
+        fieldKey(field) in fields &&
+        !listed.includes(fieldKey(field)),
+    );
     const values = settable.map((field) => {
       const value = fields[fieldKey(field)] ?? null;
       return [fieldKey(field), field.mayHoldSecrets || field.secret ? mapLeaves(value, () => REDACTED) : value];
@@ -114,6 +133,26 @@ export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fiel
     const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
     return undeclaredAmong({ ...Object.fromEntries(values), labels: foreign }, choices)(desired);
   };
+}
+
+/** These fields are not `fixed`, so that no plan suggests a replacement where another value will do. */
+function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
+  const reasons = fields.flatMap((field) => {
+    const sides = diff[fieldKey(field)];
+    const why = sides && field.refusal?.(sides.desired, sides.actual);
+    return why ? `${fieldKey(field)} ${why}.` : [];
+  });
+  return reasons.length === 0 ? null : diagnostic('UNSUPPORTED', reasons.join(' '));
+}
+
+/** The declared maps of which only some keys count. */
+function narrowed({ kind, fields }: Live, desired: ValueObject): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter((field) => field.comparesDeclaredKeys && fieldKey(field) in desired)
+    .map(fieldKey);
+  const declaredPart = (key: string) =>
+    Object.fromEntries(Object.entries(objectOf(fields[key])).filter(([name]) => name in mapAt(desired, key)));
+  return Object.fromEntries(keys.map((key) => [key, declaredPart(key)]));
 }
 
 /** infra's own labels without the nonce, and those that the step declares or has just dropped. */

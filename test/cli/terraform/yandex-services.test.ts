@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
+import { parse } from 'yaml';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
-import { changes, cloudWith, EVERYTHING, theOne, writesOf } from '../yandex/services/support.ts';
+import { changes, cloudWith, EVERYTHING, openCloud, theOne, writesOf } from '../yandex/services/support.ts';
 
 const zone = 'ru-central1-a';
 
@@ -183,6 +184,33 @@ function stateOf(cloud: YcCloud): string {
   }));
   return JSON.stringify({ version: 4, resources });
 }
+
+test("a bucket's nested settings come over in the API's spelling", async () => {
+  const attributes = {
+    ...{ id: 'files', bucket: 'files', folder_id: FOLDER, policy: '{"Statement":[]}' },
+    cors_rule: [{ allowed_methods: ['GET'], allowed_origins: ['*'], expose_headers: [], max_age_seconds: 0 }],
+    website: [{ index_document: 'index.html', error_document: '', routing_rules: '' }],
+    lifecycle_rule: [
+      { id: 'old', enabled: true, prefix: 'logs/', expiration: [{ days: 7, date: '' }], transition: [] },
+      { id: 'versions', enabled: false, noncurrent_version_transition: [{ days: 3, storage_class: 'STANDARD_IA' }] },
+    ],
+  };
+  const cloud = await openCloud();
+  const resources = [{ mode: 'managed', type: 'yandex_storage_bucket', name: 'files', instances: [{ attributes }] }];
+  cloud.writeText('terraform.tfstate', JSON.stringify({ version: 4, resources }));
+  const { stdout } = await cloud.run(['import', '--from-terraform', 'terraform.tfstate', '--stack', 'shop']);
+  expect(parse(stdout).workflow[0].input).toEqual({
+    name: 'files',
+    max_size_gib: 0,
+    cors: [{ allowed_methods: ['GET'], allowed_origins: ['*'] }],
+    lifecycle_rules: [
+      { id: 'versions', enabled: false, noncurrent_transitions: [{ noncurrent_days: 3, storage_class: 'COLD' }] },
+      { id: 'old', enabled: true, filter: { prefix: 'logs/' }, expiration: { days: 7 } },
+    ],
+    website_settings: { index: 'index.html' },
+    policy: { Statement: [] },
+  });
+});
 
 test('the services come over from Terraform without a change, with and without --live', {
   timeout: 60_000,

@@ -57,6 +57,13 @@ it('checks the identity and read access with a working yc', async () => {
   ]);
 });
 
+it('names a service whose default command tree has moved, and the command that moves it back', async () => {
+  expect((await doctor(await openYcCloudInside())).said['yandex commands']).toMatch(/^ok /);
+  const { code, said } = await doctor(await openYcCloudInside({ knobs: { movedTrees: ['vpc', 'cloud-registry'] } }));
+  expect(code).toBe(0);
+  expect(said['yandex commands']).toMatch(/^warn .* default for vpc\. .*yc config set services.vpc.version v0/);
+});
+
 it.each([
   [[], 4, 'fail AUTH_REQUIRED: No credential'],
   [['--folder', FOLDER], 4, 'fail AUTH_REQUIRED: No credential'],

@@ -28,6 +28,7 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
     ...[...UPDATE, 'platform', 'memory', 'cores', 'core-fraction', 'disk-type', 'disk-size', 'preemptible'],
     ...['fixed-size', 'auto-scale', 'location', 'version', 'network-interface'],
   ],
+  'managed-postgresql cluster update-config': [...CHANGE, 'set'],
   'managed-postgresql database delete': [...OF_CLUSTER, 'async'],
   'managed-postgresql database list': [...OF_CLUSTER, 'limit'],
   'managed-postgresql hosts list': [...OF_CLUSTER, 'limit'],

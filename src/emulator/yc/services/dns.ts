@@ -19,6 +19,7 @@ const ZONE: Service = {
     'public-visibility': { type: 'bool', path: 'public_visibility', value: () => ({}), only: 'create' },
     'private-visibility': { type: 'bool', path: 'private_visibility', value: () => ({}), only: 'create' },
     'network-ids': idsOf('network', 'private_visibility.network_ids'),
+    'clear-network-ids': { type: 'bool', path: 'private_visibility', value: () => ({}), only: 'update' },
     ...PROTECTION,
   },
   created(_call, zone) {

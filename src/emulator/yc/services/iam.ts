@@ -14,6 +14,7 @@ export const ACCOUNT: Service = {
   statuses: ['ACTIVE'],
   hasAddLabels: true,
   hasGrants: true,
+  settings: { 'expires-at': { type: 'string', path: 'expires_at', only: 'create' } },
   beforeDelete({ state }, { id }) {
     for (const [resource, bindings] of Object.entries(state.grants))
       state.grants[resource] = bindings.filter(({ subject }) => subject !== `serviceAccount:${id}`);

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type JsonObject, objectsAt } from '../../json.ts';
+import { type JsonObject, objectAt, objectsAt } from '../../json.ts';
 import {
   ClientFailure,
   FlagFailure,
@@ -16,7 +16,16 @@ import { byId } from '../resources/lookup.ts';
 import { partOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import { answer } from './changes.ts';
-import { applySettings, idle, partList, type Service, type Setting, serviceCommands, targetIn } from './define.ts';
+import {
+  applySettings,
+  edit,
+  idle,
+  partList,
+  type Service,
+  type Setting,
+  serviceCommands,
+  targetIn,
+} from './define.ts';
 import { bytes, choice, each, idOf, idsOf, PROTECTION } from './values.ts';
 
 const CLUSTER: Service = {
@@ -52,6 +61,21 @@ const CLUSTER: Service = {
     });
   },
 };
+
+/** As in the API, whole numbers are text, and fractions and booleans are not. */
+function updateConfig({ flags }: Call, { row }: Stored): void {
+  const config = objectAt(row, 'config') ?? {};
+  const key = Object.keys(config).find((one) => one.startsWith('postgresql_config_'));
+  const given = flags.texts('set').flatMap((text) => (text.startsWith('"') ? text.slice(1, -1) : text.split(',')));
+  const settings = given.map((pair) => {
+    const [, name, value = ''] = /^(\w+)=(.+)$/.exec(pair) ?? [];
+    if (name === undefined) throw new ClientFailure(`${pair} must be formatted as key=value`);
+    return [name, /^(true|false|\d+\.\d+)$/.test(value) ? JSON.parse(value) : value];
+  });
+  const before = objectAt(objectAt(config, key ?? '') ?? {}, 'user_config');
+  const user_config = { ...before, ...Object.fromEntries(settings) };
+  row['config'] = { ...config, [key ?? `postgresql_config_${config['version']}`]: { user_config } };
+}
 
 const OF_CLUSTER: FlagTypes = { 'cluster-id': 'string', 'cluster-name': 'string' };
 
@@ -178,6 +202,7 @@ function partCommands(part: Part): readonly Command[] {
 
 export const postgresqlCommands: readonly Command[] = [
   ...serviceCommands(CLUSTER),
+  edit(CLUSTER, 'update-config', { set: 'repeat' }, updateConfig),
   ...[USER, DATABASE].flatMap(partCommands),
   {
     words: 'managed-postgresql hosts list',

@@ -1,13 +1,14 @@
 // KMS, Lockbox and Certificate Manager.
+import { X509Certificate } from 'node:crypto';
 import { isList, isObject, type JsonObject, objectsAt } from '../../json.ts';
-import { ClientFailure, notFound, precondition } from '../cli/failures.ts';
+import { ClientFailure, invalid, notFound, precondition } from '../cli/failures.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
 import { newId } from '../world/ids.ts';
 import { partOf } from '../world/services.ts';
 import type { Row, Stored } from '../world/state.ts';
 import { timeAfter } from './changes.ts';
 import { edit, partList, type Service, serviceCommands, targetIn } from './define.ts';
-import { choice, duration, idOf, NEGATABLE_PROTECTION } from './values.ts';
+import { choice, duration, fileAt, idOf, NEGATABLE_PROTECTION } from './values.ts';
 
 export const KEY: Service = {
   words: 'kms symmetric-key',
@@ -41,12 +42,32 @@ const CERTIFICATE: Service = {
   createVerb: 'request',
   statuses: ['VALIDATING'],
   required: ['domains'],
+  lacks: { request: ['chain', 'key'] },
   settings: {
     domains: { type: 'list', path: 'domains', only: 'create' },
     challenge: { type: 'string', path: 'type', value: () => 'MANAGED', only: 'create' },
+    chain: { type: 'string', path: 'serial', value: (path, call) => serialOf(fileAt(path, call)) },
+    key: { type: 'string', path: 'status', value: (path, call) => fileAt(path, call) && 'ISSUED' },
     ...NEGATABLE_PROTECTION,
   },
 };
+
+/** Plain `create` imports a certificate. */
+const IMPORTED: Service = {
+  ...CERTIFICATE,
+  createVerb: 'create',
+  required: ['chain', 'key'],
+  lacks: { create: ['domains', 'challenge'] },
+  defaults: { type: 'IMPORTED' },
+};
+
+function serialOf(chain: string): string {
+  try {
+    return BigInt(`0x${new X509Certificate(chain).serialNumber}`).toString(16);
+  } catch {
+    throw invalid('The chain has no certificate');
+  }
+}
 
 /** An active version; by default the current one. */
 export function versionOf(secret: Stored, id: string | undefined): Row {
@@ -93,6 +114,7 @@ function withoutPayload({ entries, ...version }: Row): JsonObject {
 
 export const securityCommands: readonly Command[] = [
   ...[KEY, SECRET, CERTIFICATE].flatMap(serviceCommands),
+  ...serviceCommands(IMPORTED).filter(({ words }) => words.endsWith(' create')),
   edit(SECRET, 'add-version', { description: 'string', payload: 'string' }, addVersion),
   edit(SECRET, 'schedule-version-destruction', { 'version-id': 'string' }, ({ flags }, secret) =>
     withoutPayload(

@@ -1,5 +1,5 @@
 import { type JsonObject, objectsAt } from '../../json.ts';
-import { invalid } from '../cli/failures.ts';
+import { ClientFailure, invalid } from '../cli/failures.ts';
 import { message } from '../cli/output.ts';
 import type { Call, Command } from '../resources/command.ts';
 import { newId } from '../world/ids.ts';
@@ -19,7 +19,7 @@ import {
 import { checkRole } from './grants.ts';
 import { ACCOUNT } from './iam.ts';
 import { SECRET, versionOf } from './security.ts';
-import { bytes, duration, each, idOf } from './values.ts';
+import { bytes, duration, each, fileAt, idOf } from './values.ts';
 
 const CONTAINER: Service = {
   words: 'serverless container',
@@ -110,12 +110,13 @@ const VERSIONS: Deployments = {
   words: 'serverless function version',
   verb: 'create',
   parent: 'function-',
-  required: ['runtime', 'entrypoint', 'package-bucket-name', 'package-object-name'],
+  required: ['runtime', 'entrypoint'],
   settings: {
     ...SHARED,
     runtime: { type: 'string', path: 'runtime' },
     entrypoint: { type: 'string', path: 'entrypoint' },
     environment: { type: 'map', path: 'environment' },
+    'source-path': { type: 'string', path: 'image_size', value: (path, call) => String(fileAt(path, call).length) },
     'package-bucket-name': unshown,
     'package-object-name': unshown,
     'package-sha256': unshown,
@@ -124,6 +125,8 @@ const VERSIONS: Deployments = {
 
 function deploy({ service, parent, settings }: Deployments, call: Call) {
   const owner = idle(call.world, targetIn(service, call, parent));
+  if (service === FUNCTION && call.flags.has('source-path') === call.flags.has('package-object-name'))
+    throw new ClientFailure('exactly one of --source-path and a package must be specified');
   const earlier = partOf(owner, 'deployments');
   const row: Row = {
     ...(call.world.knobs.services?.deployInherits ? earlier.at(-1) : {}),

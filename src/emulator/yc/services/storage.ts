@@ -1,5 +1,5 @@
 // Object Storage and Cloud Registry.
-import { objectsAt, ownEntry } from '../../json.ts';
+import { isList, isObject, type Json, type JsonObject, objectsAt, ownEntry } from '../../json.ts';
 import { denied, invalidField, notFound, precondition, RpcFailure } from '../cli/failures.ts';
 import { type FlagTypes, parseProperties } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
@@ -9,7 +9,7 @@ import type { Stored } from '../world/state.ts';
 import { answer } from './changes.ts';
 import { applySettings, limited, type Service, type Setting, serviceCommands } from './define.ts';
 import { KEY } from './security.ts';
-import { choice, existing } from './values.ts';
+import { choice, each, existing } from './values.ts';
 
 const BUCKET = 'storage bucket';
 
@@ -27,7 +27,56 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
   },
   encryption: { type: 'string', path: 'encryption', value: encryption, only: 'update' },
   'remove-encryption': { type: 'bool', path: 'encryption', value: () => undefined, only: 'update' },
+  acl: { type: 'string', path: 'acl', value: aclOf },
+  cors: { type: 'repeat', path: 'cors', value: (_, call) => corsRules(call), only: 'update' },
+  'lifecycle-rules': jsonSetting('lifecycle_rules', (given) => asAnswered(given['lifecycle_rules'] ?? [])),
+  'website-settings': jsonSetting('website_settings', (given) => ({ redirect_all_requests: {}, ...given })),
+  policy: jsonSetting('policy', (given) => given),
+  ...Object.fromEntries(
+    ['cors', 'lifecycle-rules', 'website-settings'].map((flag): [string, Setting] => [
+      `remove-${flag}`,
+      { type: 'bool', path: flag.replaceAll('-', '_'), value: () => undefined, only: 'update' },
+    ]),
+  ),
 };
+
+function aclOf(name: string): JsonObject {
+  const [, group, writes] = /^(public|authenticated)-read(-write)?$/.exec(name) ?? [];
+  if (group === undefined && name !== 'private') throw invalidField('acl', `unknown value ${name}`);
+  const grant_type = group === 'public' ? 'GRANT_TYPE_ALL_USERS' : 'GRANT_TYPE_ALL_AUTHENTICATED_USERS';
+  const permissions = group === undefined ? [] : ['PERMISSION_READ', ...(writes ? ['PERMISSION_WRITE'] : [])];
+  return message({ grants: permissions.map((permission) => ({ permission, grant_type })) });
+}
+
+function corsRules(call: Call): readonly JsonObject[] {
+  const lists = ['allowed-origins', 'allowed-headers', 'expose-headers'];
+  return each(call, 'cors', ['id', 'allowed-methods', 'max-age-seconds', ...lists]).map((rule) =>
+    message({
+      id: rule.text('id'),
+      allowed_methods: rule.texts('allowed-methods').map((method) => method.toUpperCase().replace('-', '_')),
+      ...Object.fromEntries(lists.map((name) => [name.replace('-', '_'), rule.texts(name)])),
+      max_age_seconds: rule.text('max-age-seconds'),
+    }),
+  );
+}
+
+function jsonSetting(path: string, stored: (given: JsonObject) => Json): Setting {
+  const value = (text: string) => {
+    try {
+      return stored(JSON.parse(text));
+    } catch {
+      throw invalidField(path, 'invalid JSON');
+    }
+  };
+  return { type: 'string', path, value, only: 'update' };
+}
+
+/** Numbers come back as text, and `false` is left out. */
+function asAnswered(value: Json | undefined): Json {
+  if (isList(value)) return value.map(asAnswered);
+  if (!isObject(value)) return typeof value === 'number' ? String(value) : (value ?? null);
+  return message(Object.fromEntries(Object.entries(value).map(([key, member]) => [key, asAnswered(member)])));
+}
 
 function encryption(text: string, call: Call) {
   const keyId = existing(KEY, parseProperties('encryption', text, ['key-id']).text('key-id'), call);
@@ -62,8 +111,10 @@ function newBucket(call: Call): Stored {
   return bucket;
 }
 
-function basicView({ row: { tags: _tags, encryption: _encryption, ...row } }: Stored) {
-  return message(row);
+const ONLY_IN_FULL = ['tags', 'encryption', 'acl', 'cors', 'lifecycle_rules', 'website_settings', 'policy'];
+
+function basicView({ row }: Stored) {
+  return message(Object.fromEntries(Object.entries(row).filter(([key]) => !ONLY_IN_FULL.includes(key))));
 }
 
 function bucketChange(verb: 'create' | 'update'): Command {

@@ -50,6 +50,14 @@ export function choice(path: string, choices: readonly string[], only?: 'create'
   return { type: 'string', path, value, ...(only && { only }) };
 }
 
+export function fileAt(path: string, { host }: Call): string {
+  try {
+    return host.readFile(path);
+  } catch {
+    throw new ClientFailure(`open ${path}: no such file or directory`);
+  }
+}
+
 /** The properties of each use of a repeated flag. */
 export function each({ flags }: Call, flag: string, known: readonly string[]): readonly Flags[] {
   return flags.texts(flag).map((text) => parseProperties(flag, text, known));

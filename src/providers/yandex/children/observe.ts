@@ -76,9 +76,24 @@ async function inParent(
   return item === undefined ? null : { parent, item, older };
 }
 
-export async function observeChild(definition: ChildKind, target: ChildTarget, reads: Reads): Promise<Observation> {
+export async function observeChild(definition: ChildKind, target: Target, reads: Reads): Promise<Observation> {
   const found = await findChild(definition, target, reads);
-  return found === null ? { kind: 'absent' } : await describeChild(definition, target, reads, found);
+  if (found === null) return { kind: 'absent' };
+  const seen = await describeChild(definition, target, reads, found);
+  return target.forDelete ? { ...seen, blockers: await possessionsOf(definition, found, reads) } : seen;
+}
+
+/** The children that it owns. The engine drops those that the plan deletes first. */
+async function possessionsOf({ kind }: ChildKind, { parent, item }: Child, reads: Reads): Promise<Diagnostic[]> {
+  const blockers: Diagnostic[] = [];
+  for (const other of CHILD_KINDS.filter(({ child }) => child.ownerKind === kind))
+    for (const { key } of (await reads.items(other, parent)).filter(({ fields }) => fields['owner'] === item.key)) {
+      const hint = `Give the ${other.noun} another owner and apply that, or delete it first.`;
+      blockers.push(
+        diagnostic('CONFLICT', `It owns the ${other.noun} ${key}.`, { resourceId: childId(parent, key), hint }),
+      );
+    }
+  return blockers;
 }
 
 export async function describeChild(

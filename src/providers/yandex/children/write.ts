@@ -43,7 +43,9 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   }
   if (after === null) throw write.uncertain('a read does not show it yet.');
   const unchanged = Object.keys(diffFields(desired, after.observation.actual, declaration.fields));
-  if (unchanged.length > 0) throw write.uncertain(`a read does not show the declared ${unchanged.join(', ')}.`);
+  const remedies = unchanged.flatMap((key) => definition.child.ifKept?.[key] ?? []);
+  if (unchanged.length > 0)
+    throw write.uncertain([`a read does not show the declared ${unchanged.join(', ')}.`, ...remedies].join(' '));
   const { resource, undeclared } = after.observation;
   return { kind: 'done', id: after.observation.id, resource, warnings: [], undeclared };
 }

@@ -1,7 +1,7 @@
 import { isMap, type Json, type JsonObject, listAt, omit } from '../../../core/values/value.ts';
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
-import { checkValues } from '../kind.ts';
+import { checkValues, fieldKey } from '../kind.ts';
 import type { KindDefinition, Live } from '../model.ts';
 import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';
@@ -16,7 +16,9 @@ export interface ImportedInput {
 export function inputOf(definition: KindDefinition, { fields }: Live): ImportedInput | string {
   const inputs = visibleInputs(definition);
   const required = inputs.filter((field) => field.required).map(({ key }) => key);
-  const shown = inputs.map(({ key }) => [key, fields[key] ?? ''] as const);
+  // A single id becomes a dependency, which can name its step.
+  const single = definition.fields.filter(({ isListOf, input }) => isListOf && listAt(fields, input.key).length < 2);
+  const shown = inputs.map(({ key }) => [key, omit(fields, single.map(fieldKey))[key] ?? ''] as const);
   let input: JsonObject = Object.fromEntries(shown.filter(([, value]) => !isUnset(value)));
   // A step without one of these would reset it.
   const defaulted = Object.keys(definition.defaults?.({}) ?? {});

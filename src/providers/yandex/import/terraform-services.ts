@@ -1,14 +1,14 @@
 // Terraform's resources of the kinds beyond the basic ones, as `yc` would show them.
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { memberAt, objectsIn } from '../../kit/terraform/json.ts';
-import { GIB } from '../yc/answers.ts';
+import { GIB, oneDocument } from '../yc/answers.ts';
 import { blockOf, type TerraformType } from './terraform-rows.ts';
 
 const MIB = 2 ** 20;
 const RUNTIME_SETTINGS = ['async_invocation', 'mounts', 'storage_mounts', 'log_options'];
 
 export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
-  yandex_iam_service_account: { kind: 'service_account', undeclarable: ['expires_at'] },
+  yandex_iam_service_account: { kind: 'service_account' },
   yandex_vpc_gateway: { kind: 'gateway' },
   yandex_vpc_route_table: { kind: 'route_table', row: (table) => ({ static_routes: listOf(table['static_route']) }) },
   yandex_dns_zone: {
@@ -27,7 +27,9 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
       const config = blockOf(cluster['config']);
       const resources = blockOf(config['resources']);
       const sized = { ...resources, disk_size: Number(resources['disk_size']) * GIB };
-      return { config: { ...config, resources: sized, access: blockOf(config['access']) } };
+      const { postgresql_config: user_config = null, ...rest } = config;
+      const access = blockOf(config['access']);
+      return { config: { ...rest, resources: sized, access, postgresql_config_any: { user_config } } };
     },
     details: (cluster) => objectsIn(cluster['host']).map(inZone),
     undeclarable: [
@@ -36,7 +38,6 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
       'disk_encryption_key_id',
       'host_group_ids',
       'maintenance_window.0.day',
-      'config.0.postgresql_config',
       'config.0.pooler_config.0.pooling_mode',
       'config.0.disk_size_autoscaling.0.disk_size_limit',
       ...['data_lens', 'data_transfer', 'web_sql', 'yandex_query'].map((service) => `config.0.access.0.${service}`),
@@ -60,9 +61,10 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
           blockOf(rule['apply_server_side_encryption_by_default']),
         ),
       },
+      ...bucketSettings(bucket),
     }),
     undeclarable: [
-      ...['acl', 'grant', 'policy', 'cors_rule', 'lifecycle_rule', 'logging', 'website', 'https'],
+      ...['acl', 'grant', 'logging', 'website.0.routing_rules', 'website.0.redirect_all_requests_to', 'https'],
       ...['object_lock_configuration', 'disabled_statickey_auth', 'anonymous_access_flags.0.config_read'],
     ],
   },
@@ -178,6 +180,38 @@ function grantRows({ role = null, member, members }: JsonObject): readonly JsonO
     const [type = '', ...id] = String(subject).split(':');
     return { role_id: role, subject: { type, id: id.join(':') } };
   });
+}
+
+function bucketSettings(bucket: JsonObject): JsonObject {
+  const {
+    index_document: index = null,
+    error_document: error = null,
+    routing_rules: rules,
+  } = blockOf(bucket['website']);
+  return {
+    // The state does not say which grants an ACL has by now, so a step declares none.
+    acl: { grants: [{ grant_type: 'unknown', permission: 'unknown' }] },
+    cors: listOf(bucket['cors_rule']),
+    lifecycle_rules: objectsIn(bucket['lifecycle_rule']).map(lifecycleRow),
+    website_settings: rules ? null : { index, error },
+    policy: objectOf(oneDocument(textAt(bucket, 'policy'))),
+  };
+}
+
+function lifecycleRow(rule: JsonObject): JsonObject {
+  const { id = null, enabled = null, prefix, abort_incomplete_multipart_upload_days: abortDays = null } = rule;
+  const { and, ...conditions } = blockOf(rule['filter']);
+  const ofVersions = ({ days = null, ...rest }: JsonObject) => ({ ...rest, noncurrent_days: days });
+  return {
+    id,
+    enabled,
+    filter: { ...conditions, ...(prefix ? { prefix } : {}), and_operator: blockOf(and) },
+    expiration: blockOf(rule['expiration']),
+    transitions: listOf(rule['transition']),
+    noncurrent_expiration: ofVersions(blockOf(rule['noncurrent_version_expiration'])),
+    noncurrent_transitions: objectsIn(rule['noncurrent_version_transition']).map(ofVersions),
+    abort_incomplete_multipart_upload: { days_after_expiration: abortDays },
+  };
 }
 
 function inZone(place: JsonObject): JsonObject {

@@ -13,8 +13,8 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
-import type { Field, Words } from '../model.ts';
-import { idRule } from './formats.ts';
+import type { Field, LocalFile, Words } from '../model.ts';
+import { idRule, pathRule, versionRule } from './formats.ts';
 
 /** A boolean that `yc` takes as a switch. `off` turns it off again. */
 export function switchField(key: string, flag: string, off = `${flag}=false`): Field {
@@ -34,6 +34,16 @@ export const NEGATABLE_PROTECTION = switchField(
   '--no-deletion-protection',
 );
 
+export const KUBERNETES_VERSION: Field = {
+  input: textField('version', { rule: versionRule }),
+  change: 'in place',
+  flag: '--version',
+  refusal: (desired, actual) =>
+    versionRule(String(desired)) === null && String(desired).localeCompare(String(actual), 'en', { numeric: true }) < 0
+      ? `can't go back from ${actual}, to which the cloud may have upgraded it: raise it, or leave it out`
+      : null,
+};
+
 export function gibField(
   key: string,
   flag: string,
@@ -41,6 +51,16 @@ export function gibField(
   bounds: Parameters<typeof numberField>[1],
 ): Field {
   return { input: numberField(key, bounds), change, flag: (gib) => [flag, `${gib}G`] };
+}
+
+/** The path of a local file. It is an option, so the file can move without a change. */
+export function fileField(key: string, file: LocalFile): Field {
+  return { input: textField(key, { isStatic: true, rule: pathRule }), change: null, file };
+}
+
+/** A command has this placeholder until it is sent, so that no digest depends on a path. */
+export function fileFlag({ input, file }: Field): Words {
+  return file === undefined ? [] : [file.flag, `<${input.key}>`];
 }
 
 /** `revision` beside `input`: a new value sends a secret again, or makes a new one. */

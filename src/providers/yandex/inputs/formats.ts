@@ -172,5 +172,5 @@ function positiveInteger(bytes: Buffer): bigint {
 /** The file itself is checked when it is read. */
 export function pathRule(value: string): string | null {
   const isPlain = !/[\p{Cc},]/u.test(value) && value.length <= 1024 && !value.split('/').includes('..');
-  return isPlain ? null : 'user_data_file is a path without "..", commas and control characters.';
+  return isPlain ? null : 'A path has no "..", commas or control characters.';
 }

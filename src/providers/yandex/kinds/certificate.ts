@@ -1,21 +1,36 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import * as z from 'zod/mini';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
-import { choiceField, textField } from '../../kit/inputs.ts';
-import { NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
-import { domainRule } from '../inputs/formats.ts';
+import { choiceField, problem, textField } from '../../kit/inputs.ts';
+import { fileField, fileFlag, NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
+import { domainRule, matches } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
-import { anyBase, bool, listOf, statusOf, word } from '../yc/answers.ts';
+import { anyBase, bool, freeText, listOf, statusOf, word } from '../yc/answers.ts';
 
 const STATUSES = ['VALIDATING', 'INVALID', 'ISSUED', 'REVOKED', 'RENEWING', 'RENEWAL_FAILED'];
 
 const DOMAIN = textField('domains', { rule: domainRule, normalize: (name) => name.toLowerCase().replace(/\.$/, '') });
 
-/** A managed certificate. No step waits for it to be issued, because the record that proves the domain comes later. */
+const PEM_BYTES = 2 ** 21;
+const CHAIN = fileField('chain_file', { flag: '--chain', noun: 'certificate chain', maxBytes: PEM_BYTES });
+const KEY = fileField('key_file', { flag: '--key', noun: 'private key', maxBytes: PEM_BYTES, isPrivate: true });
+const IMPORT_INPUTS = ['serial', 'chain_file', 'key_file'];
+
+const serialRule = matches(/^[0-9a-f]{1,64}$/, '%s is not a serial number in hexadecimal digits.', /[0-9a-f]/);
+/** The cloud prints it as a number, without leading zeros. */
+const plainSerial = (serial: string) => serial.toLowerCase().replace(/:|^[0:]+(?=.)/g, '');
+
+/**
+ * A managed certificate, or an imported one. No step waits for a managed one to be issued, because the record that
+ * proves the domain comes later.
+ */
 export const certificate = defineKind({
   kind: 'certificate',
   service: 'certificatemanager',
   command: ['certificate-manager', 'certificate'],
-  createVerb: 'request',
+  createVerb: (desired) => ('serial' in desired ? 'create' : 'request'),
   noun: 'certificate',
   dangers: { deletion_protection: protects() },
   plural: 'certificates',
@@ -24,20 +39,32 @@ export const certificate = defineKind({
   outputs: ['challenge_cname'],
   fields: [
     DESCRIPTION,
-    { input: setField(DOMAIN, { required: true, min: 1, max: 100 }), change: 'replace', flag: '--domains' },
+    { input: setField(DOMAIN, { min: 1, max: 100 }), change: 'replace', flag: '--domains' },
     {
       input: choiceField('challenge', ['dns', 'http'], { isStatic: true }),
       change: 'create only',
       flag: '--challenge',
     },
+    {
+      // It stands for both files: the cloud shows it, and it tells nothing about the key.
+      input: textField('serial', { isStatic: true, rule: serialRule, normalize: plainSerial }),
+      change: 'in place',
+      flag: () => [CHAIN, KEY].flatMap(fileFlag),
+      refusal: (_, actual) => (actual === '' ? "can't be set for a managed certificate" : null),
+    },
+    CHAIN,
+    KEY,
     NEGATABLE_PROTECTION,
   ],
-  defaults: () => ({ challenge: 'dns' }),
+  defaults: (values) => ('domains' in values ? { challenge: 'dns' } : {}),
+  check: checkOrigin,
+  checkFiles: checkPair,
   row: z.object({
     ...anyBase,
     status: z.optional(word),
     type: z.optional(word),
     domains: listOf(z.string()),
+    serial: freeText,
     deletion_protection: bool,
   }),
   live: (found) => ({
@@ -47,9 +74,39 @@ export const certificate = defineKind({
     outputs: { challenge_cname: `${found.id}.cm.yandexcloud.net.` },
     fields: {
       description: found.description,
-      // No step can request an imported certificate.
+      // An imported certificate's domains follow from its files, and a managed one's serial changes by itself.
+      serial: found.type === 'IMPORTED' ? plainSerial(found.serial) : '',
       domains: found.type === 'IMPORTED' ? '' : sorted(found.domains),
       deletion_protection: found.deletion_protection,
     },
   }),
 });
+
+function checkOrigin(values: ValueObject): readonly InputProblem[] {
+  const given = IMPORT_INPUTS.filter((key) => key in values);
+  const detail = 'A certificate needs either "domains", or "serial", "chain_file" and "key_file".';
+  if (given.length > 0 && ('domains' in values || 'challenge' in values))
+    return [problem(given.slice(0, 1), detail, 'INPUT_CONFLICT', 'Keep one of them.')];
+  return 'domains' in values || given.length === IMPORT_INPUTS.length ? [] : [problem([], detail, 'MISSING_KEY')];
+}
+
+function checkPair(contents: ReadonlyMap<string, Buffer>, desired: ValueObject): readonly InputProblem[] {
+  const first = parsed(() => new X509Certificate(contents.get('chain_file') ?? ''));
+  if (first === null) return [problem(['chain_file'], 'The chain does not start with a certificate in PEM format.')];
+  const serial = plainSerial(first.serialNumber);
+  if (serial !== textAt(desired, 'serial')) {
+    const hint = `If it is the right one, set serial: "${serial}".`;
+    return [problem(['serial'], "The chain's first certificate has another serial number.", 'INVALID_VALUE', hint)];
+  }
+  const key = parsed(() => createPrivateKey(contents.get('key_file') ?? ''));
+  if (key === null) return [problem(['key_file'], 'The private key must be in PEM format, without a passphrase.')];
+  return first.checkPrivateKey(key) ? [] : [problem(['key_file'], 'The private key is not that of the certificate.')];
+}
+
+function parsed<T>(parse: () => T): T | null {
+  try {
+    return parse();
+  } catch {
+    return null;
+  }
+}

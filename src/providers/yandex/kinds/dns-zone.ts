@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
-import { DELETION_PROTECTION, sorted } from '../inputs/fields.ts';
+import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { domainRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
+import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../kind.ts';
 import { anyBase, bool, id, listOf } from '../yc/answers.ts';
 import { network } from './network.ts';
 
@@ -40,11 +40,12 @@ export const dnsZone = defineKind({
       flag: (visibility) =>
         (visibility === 'both' ? ['public', 'private'] : [visibility]).map((one) => `--${one}-visibility`),
     },
-    reference('network', network, 'in place', { flag: '--network-ids' }),
+    ...references('network', network, '--network-ids', '--clear-network-ids'),
     DELETION_PROTECTION,
   ],
   check: (values) =>
-    values['visibility'] === 'public' && ('network_id' in values || 'network_dependency' in values)
+    values['visibility'] === 'public' &&
+    ['network_dependency', 'network_id', 'network_ids'].some((key) => key in values)
       ? [problem(['visibility'], 'A public zone has no network.', 'INPUT_CONFLICT', 'visibility: private')]
       : [],
   row,
@@ -56,7 +57,7 @@ export const dnsZone = defineKind({
       description,
       zone,
       visibility: outside === undefined ? 'private' : inside === undefined ? 'public' : 'both',
-      network_id: sorted(inside?.network_ids ?? []).join(','),
+      ...liveReferences('network', inside?.network_ids ?? []),
       deletion_protection,
     },
   }),

@@ -2,9 +2,18 @@ import * as z from 'zod/mini';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { externalAddress, restricts } from '../../kit/dangers.ts';
 import { choiceField, textField } from '../../kit/inputs.ts';
-import { itemNaming, objectsAt, properties, repeated, setField, sorted, switchField } from '../inputs/fields.ts';
-import { cidrRule, versionRule, zoneRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, reference } from '../kind.ts';
+import {
+  itemNaming,
+  KUBERNETES_VERSION,
+  objectsAt,
+  properties,
+  repeated,
+  setField,
+  sorted,
+  switchField,
+} from '../inputs/fields.ts';
+import { cidrRule, zoneRule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, liveReferences, reference, references } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { anyBase, freeText, id, listOf, statusOf, word } from '../yc/answers.ts';
 import { kmsKey } from './kms-key.ts';
@@ -39,7 +48,7 @@ export const kubernetesCluster = defineKind({
   service: 'kubernetes',
   command: ['managed-kubernetes', 'cluster'],
   noun: 'Kubernetes cluster',
-  dangers: { public_ip: externalAddress, security_group_id: restricts() },
+  dangers: { public_ip: externalAddress, security_group_id: restricts(), security_group_ids: restricts() },
   plural: 'Kubernetes clusters',
   holdsData: true,
   isContainer: true,
@@ -55,7 +64,7 @@ export const kubernetesCluster = defineKind({
       flag: (_, desired) => locationFlags(desired),
     },
     { ...switchField('public_ip', '--public-ip'), change: 'replace' },
-    { input: textField('version', { rule: versionRule }), change: 'in place', flag: '--version' },
+    KUBERNETES_VERSION,
     {
       input: choiceField('release_channel', ['rapid', 'regular', 'stable']),
       change: 'replace',
@@ -66,7 +75,7 @@ export const kubernetesCluster = defineKind({
       required: true,
       flag: '--node-service-account-id',
     }),
-    reference('security_group', securityGroup, 'in place', { flag: '--security-group-ids' }),
+    ...references('security_group', securityGroup, '--security-group-ids'),
     reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }),
     { input: textField('cluster_ipv4_range', { rule: cidrRule }), change: 'replace', flag: '--cluster-ipv4-range' },
     { input: textField('service_ipv4_range', { rule: cidrRule }), change: 'replace', flag: '--service-ipv4-range' },
@@ -91,7 +100,7 @@ export const kubernetesCluster = defineKind({
         release_channel: found.release_channel.toLowerCase(),
         service_account_id,
         node_service_account_id,
-        security_group_id: sorted(master.security_group_ids).join(','),
+        ...liveReferences('security_group', master.security_group_ids),
         kms_key_id: keyId,
         cluster_ipv4_range: ranges?.cluster_ipv4_cidr_block ?? '',
         service_ipv4_range: ranges?.service_ipv4_cidr_block ?? '',

@@ -10,8 +10,8 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
-import { gibField, properties, sorted, switchField } from '../inputs/fields.ts';
-import { versionRule, wordRule, zoneRule } from '../inputs/formats.ts';
+import { gibField, KUBERNETES_VERSION, properties, sorted, switchField } from '../inputs/fields.ts';
+import { wordRule, zoneRule } from '../inputs/formats.ts';
 import { PLATFORM_IDS } from '../inputs/platforms.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Words } from '../model.ts';
@@ -90,7 +90,7 @@ export const kubernetesNodeGroup = defineKind({
     gibField('disk_size_gib', '--disk-size', 'in place', { min: 30, max: 4096 }),
     { input: textField('disk_type_id', { rule: wordRule }), change: 'in place', flag: '--disk-type' },
     switchField('preemptible', '--preemptible'),
-    { input: textField('version', { rule: versionRule }), change: 'in place', flag: '--version' },
+    KUBERNETES_VERSION,
     { input: numberField('fixed_size', { min: 0, max: 100 }), change: 'in place', flag: '--fixed-size' },
     { input: AUTO_SCALE, change: 'in place', flag: (_, desired) => autoScaleFlags(desired) },
   ],

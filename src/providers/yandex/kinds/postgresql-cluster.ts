@@ -1,7 +1,26 @@
 import * as z from 'zod/mini';
-import { type JsonObject, objectOf } from '../../../core/values/value.ts';
+import {
+  isUnknown,
+  type JsonObject,
+  mapMembers,
+  objectOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
-import { accepted, booleanField, choiceField, listField, numberField, textField } from '../../kit/inputs.ts';
+import {
+  accepted,
+  booleanField,
+  choiceField,
+  type InputPath,
+  listField,
+  mapField,
+  numberField,
+  problem,
+  type Reading,
+  scalar,
+  textField,
+} from '../../kit/inputs.ts';
 import {
   DELETION_PROTECTION,
   gibField,
@@ -12,14 +31,15 @@ import {
   sorted,
   switchField,
 } from '../inputs/fields.ts';
-import { wordRule, zoneRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
-import type { Words } from '../model.ts';
+import { quoted, wordRule, zoneRule } from '../inputs/formats.ts';
+import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference, references } from '../kind.ts';
+import type { Update, Words } from '../model.ts';
 import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 import { securityGroup } from './security-group.ts';
 import { subnet } from './subnet.ts';
 
+const COMMAND = ['managed-postgresql', 'cluster'];
 const STATUSES = ['CREATING', 'RUNNING', 'ERROR', 'UPDATING', 'STOPPING', 'STOPPED', 'STARTING'];
 /** Of the connection pooler. */
 const PORT = 6432;
@@ -40,7 +60,7 @@ const row = z.object({
   network_id: id,
   security_group_ids: listOf(id),
   deletion_protection: bool,
-  config: z.object({
+  config: z.looseObject({
     version: word,
     resources: z.object({ resource_preset_id: word, disk_size: int, disk_type_id: word }),
     backup_retain_period_days: z.optional(int),
@@ -53,12 +73,13 @@ const hostRows = z.array(z.object({ zone_id: word, subnet_id: z._default(id, '')
 export const postgresqlCluster = defineKind({
   kind: 'postgresql_cluster',
   service: 'postgresql',
-  command: ['managed-postgresql', 'cluster'],
+  command: COMMAND,
   noun: 'PostgreSQL cluster',
   dangers: {
     deletion_protection: protects(),
     'hosts.assign_public_ip': externalAddress,
     security_group_id: restricts(),
+    security_group_ids: restricts(),
     backup_retain_period_days: keepsFor,
   },
   plural: 'PostgreSQL clusters',
@@ -84,7 +105,7 @@ export const postgresqlCluster = defineKind({
     },
     gibField('disk_size_gib', '--disk-size', 'grow', { required: true, min: 10, max: 16_384 }),
     { input: textField('disk_type_id', { rule: wordRule }), change: 'in place', flag: '--disk-type' },
-    reference('security_group', securityGroup, 'in place', { flag: '--security-group-ids' }),
+    ...references('security_group', securityGroup, '--security-group-ids'),
     {
       input: numberField('backup_retain_period_days', { min: 7, max: 60 }),
       change: 'in place',
@@ -92,7 +113,15 @@ export const postgresqlCluster = defineKind({
     },
     switchField('serverless_access', '--serverless-access'),
     DELETION_PROTECTION,
+    {
+      input: mapField('postgresql_config', readSettings, false),
+      change: 'in place',
+      isSetAfterCreate: true,
+      // `yc` can't take a setting back.
+      comparesDeclaredKeys: true,
+    },
   ],
+  updateCommands: (change) => [...change.update, ...settingCommands(change)],
   peers: { list: 'hosts', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
   defaults: () => ({ environment: 'production' }),
   row,
@@ -110,7 +139,8 @@ export const postgresqlCluster = defineKind({
       resource_preset_id: config.resources.resource_preset_id,
       disk_size_gib: config.resources.disk_size / GIB,
       disk_type_id: config.resources.disk_type_id,
-      security_group_id: sorted(found.security_group_ids).join(','),
+      ...liveReferences('security_group', found.security_group_ids),
+      postgresql_config: liveSettings(config),
       backup_retain_period_days: config.backup_retain_period_days ?? '',
       serverless_access: config.access?.serverless ?? false,
       deletion_protection: found.deletion_protection,
@@ -124,6 +154,40 @@ export const postgresqlCluster = defineKind({
     },
   },
 });
+
+/** Values are kept as text, because `yc` prints some numbers as text and others not. */
+function readSettings(given: ValueObject, path: InputPath): Reading {
+  const settings = mapMembers(given, (value) => (isUnknown(value) ? value : scalar(value)));
+  const problems = Object.entries(settings).flatMap(([name, value]) => {
+    const wrong = settingProblem(name, value);
+    return wrong === null ? [] : problem([...path, name], `The setting ${quoted(name)} ${wrong}.`);
+  });
+  return { value: settings, problems };
+}
+
+function settingProblem(name: string, value: Value): string | null {
+  if (!/^[a-z][a-z0-9_]{0,99}$/.test(name)) return 'must be named as the API does, such as max_connections';
+  if (isUnknown(value)) return null;
+  if (typeof value !== 'string' || !/^[^"\p{Cc}]{1,1024}$/u.test(value))
+    return 'must be a number, a boolean, or a text without double quotes';
+  if (/^\d+ ?([kMGT]?B|ms|s|min|h|d)$/.test(value)) return 'takes no unit: write bytes or milliseconds';
+  return /^(on|off)$/.test(value) ? 'must be true or false, or a choice as the API spells it' : null;
+}
+
+/** The settings that somebody has chosen. They stand under a key with the cluster's version. */
+function liveSettings(config: Readonly<Record<string, unknown>>): JsonObject {
+  const [, versioned] = Object.entries(config).find(([key]) => key.startsWith('postgresql_config_')) ?? [];
+  return mapMembers(objectOf(objectOf(versioned)['user_config']), (value) => String(value));
+}
+
+function settingCommands({ id: clusterId, changed, actual }: Update): readonly Words[] {
+  const live = objectOf(actual['postgresql_config']);
+  const pairs = Object.entries(objectOf(changed['postgresql_config']))
+    .filter(([name, value]) => live[name] !== value)
+    .map(([name, value]) => `${name}=${value}`);
+  const flags = repeated('--set', pairs.sort(), (pair) => (pair.includes(',') ? `"${pair}"` : pair));
+  return pairs.length === 0 ? [] : [[...COMMAND, 'update-config', '--id', clusterId, ...flags]];
+}
 
 function hostFlags(desired: JsonObject): Words {
   return repeated('--host', objectsAt(desired, 'hosts'), (host) =>

@@ -57,6 +57,7 @@ export const postgresqlDatabase = defineChild(
     keyOf: (fields) => String(fields['name']),
     isWrittenBy: (metadata, key) => metadata['database_name'] === key,
     inDeletedParent: 'warning',
+    ownerKind: 'postgresql_user',
     create: (change) => command('create', change),
     update: (change) => (Object.keys(change.changed).length === 0 ? [] : command('update', change)),
     remove: ({ parent, key }) => [[...COMMAND, 'delete', key, '--cluster-id', parent.id]],

@@ -1,5 +1,8 @@
 import * as z from 'zod/mini';
-import { textField } from '../../kit/inputs.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { problem, textField } from '../../kit/inputs.ts';
+import { fileField, fileFlag } from '../inputs/fields.ts';
 import { digestRule, domainRule, matches, wordRule } from '../inputs/formats.ts';
 import {
   deploying,
@@ -18,7 +21,10 @@ import { serviceAccount } from './service-account.ts';
 
 const VERSIONS = ['serverless', 'function', 'version'];
 /** No answer names a version's package, so its description does. */
-const PACKAGE = /^infra package=([^/]+)\/(\S+) sha256=([0-9a-f]{64})$/;
+const PACKAGE = /^infra (?:package=([^/]+)\/(\S+) )?sha256=([0-9a-f]{64})$/;
+/** The cloud takes a larger archive only from a bucket. */
+const SOURCE = fileField('source_path', { flag: '--source-path', noun: 'archive', maxBytes: 3.5 * 2 ** 20 });
+const IN_BUCKET = ['package_bucket_name', 'package_object_name'];
 
 const objectRule = matches(
   /^\w[\w./+=-]{0,99}$/,
@@ -38,7 +44,7 @@ const versionRows = z.array(
   }),
 );
 
-/** A function with its latest version, whose code is an archive in a bucket. */
+/** A function with its latest version, whose code is a ZIP archive: a local one, or one in a bucket. */
 export const serverlessFunction = defineKind({
   kind: 'serverless_function',
   service: 'serverless',
@@ -51,12 +57,16 @@ export const serverlessFunction = defineKind({
     DESCRIPTION,
     { input: textField('runtime', { required: true, rule: wordRule }), change: 'deploy' },
     { input: textField('entrypoint', { required: true, rule: wordRule }), change: 'deploy' },
-    { input: textField('package_bucket_name', { required: true, rule: domainRule }), change: 'deploy' },
-    { input: textField('package_object_name', { required: true, rule: objectRule }), change: 'deploy' },
+    { input: textField('package_bucket_name', { rule: domainRule }), change: 'deploy' },
+    { input: textField('package_object_name', { rule: objectRule }), change: 'deploy' },
     { input: textField('package_sha256', { required: true, rule: digestRule }), change: 'deploy' },
+    SOURCE,
     ...runtimeFields(serviceAccount, network),
   ],
-  defaults: () => RUNTIME_DEFAULTS,
+  // Recorded, so that a move between a local archive and a bucket is a change.
+  defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
+  check: checkSource,
+  checkFiles: checkArchive,
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
   row: z.object({ ...anyBase, status: z.optional(word), http_invoke_url: freeText }),
   live: ({ description, status, http_invoke_url: url }) => ({
@@ -67,13 +77,32 @@ export const serverlessFunction = defineKind({
   details: { words: (functionId) => [...VERSIONS, 'list', '--function-id', functionId], read: latestVersion },
 });
 
+function checkSource(values: ValueObject): readonly InputProblem[] {
+  const given = IN_BUCKET.filter((key) => (values[key] ?? '') !== '');
+  const detail = 'A function needs either "source_path", or "package_bucket_name" and "package_object_name".';
+  if (!('source_path' in values)) return given.length === IN_BUCKET.length ? [] : [problem([], detail, 'MISSING_KEY')];
+  if (given.length > 0) return [problem(['source_path'], detail, 'INPUT_CONFLICT', 'Keep one of them.')];
+  const notZip = '"source_path" names a ZIP archive, and ends with .zip. Pack a folder or a single file first.';
+  return textAt(values, 'source_path').endsWith('.zip') ? [] : [problem(['source_path'], notZip)];
+}
+
+function checkArchive(contents: ReadonlyMap<string, Buffer>, desired: ValueObject): readonly InputProblem[] {
+  // The result of another step is checked just before the write.
+  const digest = textAt(desired, 'package_sha256');
+  if (digest === '' || digest === sha256Hex(contents.get('source_path') ?? '')) return [];
+  const hint = 'Review the archive, then set package_sha256 to what sha256sum prints for it.';
+  return [problem(['package_sha256'], 'The archive has another digest than package_sha256.', 'INVALID_VALUE', hint)];
+}
+
 function createVersion({ id: functionId, desired }: Pick<Update, 'id' | 'desired'>): Words {
-  const keys = ['runtime', 'entrypoint', 'package_bucket_name', 'package_object_name', 'package_sha256'];
+  const flagsOf = (...keys: readonly string[]) =>
+    keys.flatMap((key) => [`--${key.replaceAll('_', '-')}`, String(desired[key])]);
   const { package_bucket_name: bucket, package_object_name: object, package_sha256: digest } = desired;
+  const isLocal = bucket === '';
   return [
-    ...[...VERSIONS, 'create', '--function-id', functionId],
-    ...keys.flatMap((key) => [`--${key.replaceAll('_', '-')}`, String(desired[key])]),
-    ...['--description', `infra package=${bucket}/${object} sha256=${digest}`],
+    ...[...VERSIONS, 'create', '--function-id', functionId, ...flagsOf('runtime', 'entrypoint')],
+    ...(isLocal ? fileFlag(SOURCE) : flagsOf(...IN_BUCKET, 'package_sha256')),
+    ...['--description', `infra ${isLocal ? '' : `package=${bucket}/${object} `}sha256=${digest}`],
     ...runtimeFlags(desired),
   ];
 }

@@ -1,6 +1,10 @@
 import * as z from 'zod/mini';
+import { textField } from '../../kit/inputs.ts';
+import { quoted } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import { anyBase, statusOf, word } from '../yc/answers.ts';
+import { anyBase, freeText, statusOf, word } from '../yc/answers.ts';
+
+const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/;
 
 export const serviceAccount = defineKind({
   kind: 'service_account',
@@ -8,10 +12,25 @@ export const serviceAccount = defineKind({
   noun: 'service account',
   plural: 'service accounts',
   isAccount: true,
-  fields: [DESCRIPTION],
-  row: z.object({ ...anyBase, status: z.optional(word) }),
-  live: ({ description, status }) => ({
+  needsVersion: (desired) => ('expires_at' in desired ? '1.19.0' : null),
+  fields: [
+    DESCRIPTION,
+    { input: textField('expires_at', { rule: timeRule, normalize: inUtc }), change: 'replace', flag: '--expires-at' },
+  ],
+  row: z.object({ ...anyBase, status: z.optional(word), expires_at: freeText }),
+  live: ({ description, status, expires_at }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'SUSPENDED', 'DELETING']),
-    fields: { description },
+    fields: { description, expires_at: inUtc(expires_at) },
   }),
 });
+
+/** One spelling for each time. Any other text stays as it is. */
+function inUtc(text: string): string {
+  const time = TIME.test(text) ? Date.parse(text) : Number.NaN;
+  return Number.isNaN(time) ? text : new Date(time).toISOString().replace('.000Z', 'Z');
+}
+
+function timeRule(text: string): string | null {
+  const isTime = TIME.test(text) && !Number.isNaN(Date.parse(text));
+  return isTime ? null : `${quoted(text)} is not a time such as 2030-01-31T12:00:00Z.`;
+}

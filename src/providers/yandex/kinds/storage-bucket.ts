@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { opensWith, protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
+import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { defineKind, reference } from '../kind.ts';
@@ -16,8 +17,20 @@ const bucketNameRule = matches(
 /** All tags are sent back in one argument, so a tag that would not survive that fails the read. */
 const tag = z.string().check(z.regex(/^[^,="\p{Cc}]{0,256}$/u));
 
+/** The predefined ACLs, by the grants that they give to groups. */
+const ACLS: Readonly<Record<string, string>> = {
+  private: '',
+  'public-read': 'ALL_USERS READ',
+  'public-read-write': 'ALL_USERS READ,ALL_USERS WRITE',
+  'authenticated-read': 'ALL_AUTHENTICATED_USERS READ',
+};
+/** No step can declare these two. */
+const [OTHER_ACL, OTHER_PUBLIC_ACL] = ['custom', 'custom-public'];
+
+const aclGrant = z.object({ grant_type: word, permission: word });
+
 const row = z.pipe(
-  z.object({
+  z.looseObject({
     name: z.string().check(z.regex(/^[a-z0-9][-.a-z0-9]{2,62}$/)),
     folder_id: id,
     tags: listOf(z.object({ key: tag, value: z._default(tag, '') })),
@@ -25,6 +38,7 @@ const row = z.pipe(
     max_size: z._default(int, 0),
     versioning: z._default(word, 'VERSIONING_DISABLED'),
     anonymous_access_flags: z.optional(z.object({ read: bool, list: bool })),
+    acl: z.optional(z.object({ grants: listOf(aclGrant) })),
     encryption: z.optional(z.object({ rules: listOf(z.object({ kms_master_key_id: z._default(id, '') })) })),
   }),
   z.transform(({ tags, ...found }) => {
@@ -42,6 +56,8 @@ export const storageBucket = defineKind({
     public_list: opensWith(true),
     versioning: protects('enabled'),
     kms_key_id: protects(),
+    acl: opensWith('public-read', 'public-read-write', 'authenticated-read', OTHER_PUBLIC_ACL),
+    ...SETTING_DANGERS,
   },
   plural: 'buckets',
   holdsData: true,
@@ -65,17 +81,20 @@ export const storageBucket = defineKind({
     },
     switchField('public_read', '--public-read'),
     switchField('public_list', '--public-list'),
+    { input: choiceField('acl', Object.keys(ACLS)), change: 'in place', flag: '--acl' },
     {
       input: choiceField('versioning', ['enabled', 'suspended', 'disabled']),
       change: 'in place',
       isSetAfterCreate: true,
       updateFlag: (state) => ['--versioning', `versioning-${state}`],
+      refusal: (state) => (state === 'disabled' ? "can't be disabled once it was enabled: write suspended" : null),
     },
     {
       ...reference('kms_key', kmsKey, 'in place', { mayBeEmpty: true }),
       isSetAfterCreate: true,
       updateFlag: (keyId) => (keyId === '' ? ['--remove-encryption'] : ['--encryption', `key-id=${keyId}`]),
     },
+    ...BUCKET_SETTINGS,
   ],
   // Recorded, so that a bucket that somebody opens shows as drift.
   defaults: () => ({ public_read: false, public_list: false }),
@@ -91,7 +110,15 @@ export const storageBucket = defineKind({
         public_list: found.anonymous_access_flags?.list ?? false,
         versioning: found.versioning.replace('VERSIONING_', '').toLowerCase(),
         kms_key_id: keyId,
+        acl: aclOf(found.acl?.grants ?? []),
+        ...liveSettings(found),
       },
     };
   },
 });
+
+function aclOf(grants: readonly z.infer<typeof aclGrant>[]): string {
+  const given = grants.map((one) => `${one.grant_type} ${one.permission}`.replace(/GRANT_TYPE_|PERMISSION_/g, ''));
+  const [name] = Object.entries(ACLS).find(([, known]) => known === given.toSorted().join()) ?? [];
+  return name ?? (given.some((one) => one.startsWith('ALL_')) ? OTHER_PUBLIC_ACL : OTHER_ACL);
+}

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { type Document, isMap, isScalar, isSeq, parseDocument } from 'yaml';
-import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
+import type { Code } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import {
   display,
@@ -11,18 +11,16 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { problem } from '../../kit/inputs.ts';
+import { FileError } from '../local-files.ts';
 
 export interface UserData {
   readonly content: string;
   readonly warnings: readonly InputProblem[];
 }
 
-export class UserDataError extends DiagnosticError {
-  readonly problem: InputProblem;
-
+export class UserDataError extends FileError {
   constructor(code: Code, detail: string, hint?: string, input = 'user_data_file') {
-    super([diagnostic(code, detail, { hint: hint ?? null })]);
-    this.problem = problem([input], detail, code, hint);
+    super(problem([input], detail, code, hint));
   }
 }
 

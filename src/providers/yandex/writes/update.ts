@@ -41,7 +41,7 @@ export async function update(write: Write): Promise<WriteResult> {
 /** Sets the fields of a new resource that `create` has no flags for, such as a container's revision. */
 export async function complete(write: Write, created: Live): Promise<Live> {
   const { yc, definition, operation } = write;
-  if (setAfterCreate(definition).length === 0) return created;
+  if (setAfterCreate(definition, operation.desired).length === 0) return created;
   const desired = displayObject(operation.desired);
   const before = await write.whenIdle(() => readWhole(yc, definition, created.id));
   return await sendAll(write, before, (live) => completionWords(operation.declaration, desired, live.id, live.fields));

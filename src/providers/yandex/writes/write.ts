@@ -5,6 +5,7 @@ import type { CommandResult } from '../../command-runner.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
+import { type FilePlace, withFiles } from '../local-files.ts';
 import type { KindDefinition, Live, Words } from '../model.ts';
 import { type Owner, ownerOf } from '../ownership.ts';
 import { oneDocument, operationInAnswer } from '../yc/answers.ts';
@@ -19,6 +20,8 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   readonly id: string | null;
   readonly isRollback?: true;
 } & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation'>>;
+
+type WritingYc = Yc & { readonly userData: FilePlace };
 
 /** The means to wait. A rollback has no hooks. */
 export interface Waiting {
@@ -50,7 +53,7 @@ const NEXT_STEP = {
 
 /** One change of one resource. No command is sent twice, and a failure after sending is uncertain. */
 export class Write {
-  readonly yc: Yc;
+  readonly yc: WritingYc;
   readonly operation: Operation;
   readonly definition: KindDefinition;
   readonly owner: Owner;
@@ -61,7 +64,7 @@ export class Write {
   #elapsedMs = 0;
   #hasSent = false;
 
-  constructor(yc: Yc, operation: Operation, { hooks, sleep }: Waiting) {
+  constructor(yc: WritingYc, operation: Operation, { hooks, sleep }: Waiting) {
     this.isResumed = operation.pendingOperation != null;
     this.#hooks = hooks;
     this.#pauses = new Pauses(operation.poll ?? ROLLBACK_POLL, hooks, sleep);
@@ -117,8 +120,9 @@ export class Write {
 
   /** The shorter of the step's timeout and mutation_timeout applies. */
   async #dispatch(command: Words, secret: string | undefined): Promise<CommandResult> {
+    const { declaration, desired } = this.operation;
     const seconds = Math.min(this.yc.settings.mutationTimeout, (this.operation.timeoutMs ?? Infinity) / 1000);
-    const words = await withCloud(this.yc, command);
+    const words = await withFiles(await withCloud(this.yc, command), { ...declaration, desired }, this.yc.userData);
     await this.yc.fence?.();
     const result = await runYc(this.yc, words, seconds, secret);
     this.#elapsedMs += result.elapsedMs;

@@ -2,6 +2,8 @@ import { droppedKeys } from '../../../core/changes/diff.ts';
 import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
 import {
   displayObject,
+  isJsonObject,
+  type Json,
   type JsonObject,
   jsonEquals,
   objectOf,
@@ -77,13 +79,13 @@ function labelText(labels: JsonObject): string {
 }
 
 export function createWords(definition: KindDefinition, desired: JsonObject, extras: CreateExtras): Words {
-  const { fields, createFlags, createVerb = 'create', labelsFlag = '--labels' } = definition;
+  const { fields, createFlags, createVerb, labelsFlag = '--labels' } = definition;
   const given = Object.fromEntries(Object.entries(desired).filter(([, value]) => value !== ''));
   const own = fields.flatMap((field) => flagWords(field.flag, fieldKey(field), given));
   const labels = labelText({ ...ownLabels(desired), ...extras.labels });
   return command(
     definition,
-    createVerb,
+    createVerb?.(desired) ?? 'create',
     ...own,
     ...(createFlags?.(desired, extras) ?? []),
     labelsFlag,
@@ -92,9 +94,10 @@ export function createWords(definition: KindDefinition, desired: JsonObject, ext
   );
 }
 
-/** The keys of the fields that no flag of `create` sets. */
-export function setAfterCreate({ fields }: KindDefinition): readonly string[] {
-  return fields.filter(({ change, isSetAfterCreate }) => isSetAfterCreate || change === 'deploy').map(fieldKey);
+/** The desired keys that no flag of `create` sets. */
+export function setAfterCreate({ fields }: KindDefinition, desired: ValueObject): readonly string[] {
+  const later = fields.filter(({ change, isSetAfterCreate }) => isSetAfterCreate || change === 'deploy');
+  return later.map(fieldKey).filter((key) => key in desired);
 }
 
 /** The commands that complete a new resource, whose live fields are `live`. */
@@ -104,10 +107,15 @@ export function completionWords(
   id: string,
   live: JsonObject,
 ): readonly Words[] {
-  const later = setAfterCreate(kindOf(declaration.action.resourceType));
+  const later = setAfterCreate(kindOf(declaration.action.resourceType), desired);
   if (later.length === 0) return [];
-  const actual = { ...desired, ...Object.fromEntries(later.map((key) => [key, live[key] ?? ''])) };
+  const actual = { ...desired, ...Object.fromEntries(later.map((key) => [key, live[key] ?? emptyLike(desired[key])])) };
   return changeWords(declaration, desired, { id, actual, labels: {}, rules: null, status: '', restarts: false });
+}
+
+function emptyLike(value: Json | undefined): Json {
+  if (Array.isArray(value)) return [];
+  return isJsonObject(value) ? {} : '';
 }
 
 /** The labels that the playbook declares. */

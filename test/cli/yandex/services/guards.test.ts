@@ -53,11 +53,11 @@ describe('an answer that no document confirms fails closed', () => {
 });
 
 describe('replacement', () => {
-  test.each([false, true])('a new TTL needs it, whether or not yc would set one (%s)', async (replaceSetsTtl) => {
-    const cloud = await cloudWith(RECORDS, { services: { replaceSetsTtl } });
-    declare(cloud, edited(RECORDS, { web: { ttl: 60 } }));
-    expect(await changes(cloud)).toEqual({ web: 'blocked' });
-    await settled(cloud, '--replace', 'web');
+  test("a database's owner is refused in the plan", async () => {
+    const owner = ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] as const;
+    const cloud = await cloudWith({ ...NETWORK, ...only(EVERYTHING, 'pg', 'db'), owner }, { operationPolls: 0 });
+    expect((await cloud.plan('--replace', 'owner')).stdout).toContain('It owns the database shop.');
+    expect(await changes(cloud, '--replace', 'owner')).toMatchObject({ owner: 'blocked' });
   });
 
   test('a grant with another role is not left behind', async () => {
@@ -186,6 +186,8 @@ test('explain lists the kinds, and says how each input changes', async () => {
     /disk_size_gib +integer +required, can grow/,
   );
   expect((await cloud.run(['explain', 'yandex.postgresql.cluster.hosts'])).stdout).toContain('assign_public_ip');
+  expect((await cloud.run(['explain', 'yandex.vpc.subnet.route_table_id'])).stdout).toContain('instead of');
+  expect((await cloud.run(['explain', 'yandex.storage.bucket.lifecycle_rules.filter'])).stdout).toContain('prefix');
   expect((await cloud.run(['explain', 'yandex.postgresql.clustre'])).stderr).toContain('yandex.postgresql.cluster');
   for (const [kind] of Object.values(EVERYTHING)) expectExit(await cloud.run(['explain', `yandex.${kind}`]), 0);
 });

@@ -1,0 +1,142 @@
+// The caller's files that a step sends: user data, a function's archive, a certificate and its key.
+import { constants } from 'node:fs';
+import { open, realpath } from 'node:fs/promises';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
+import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
+import { textAt } from '../../core/values/value.ts';
+import { problem } from '../kit/inputs.ts';
+import { kindOf } from './actions.ts';
+import { fileFlag } from './inputs/fields.ts';
+import type { LocalFile, Words } from './model.ts';
+
+/** The folders that files may be read from. */
+export interface FilePlace {
+  /** The playbook's folder; null without a playbook. */
+  readonly folder: string | null;
+  /** In a plan of several playbooks: the folder of the step's own. */
+  readonly folderOf?: (address: string | undefined) => string | null;
+  /** `--allow-path`. */
+  readonly allowed: readonly string[];
+  /** The caller's user id; null where the system has none. */
+  readonly uid: number | null;
+}
+
+/** It never quotes a file's content. */
+export class FileError extends DiagnosticError {
+  readonly problem: InputProblem;
+
+  constructor(found: InputProblem) {
+    super([diagnostic(found.code, found.detail, { hint: found.hint ?? null })]);
+    this.problem = found;
+  }
+}
+
+interface WantedFile extends Omit<LocalFile, 'flag'> {
+  /** The path as the step has it. */
+  readonly file: string;
+  readonly input: string;
+}
+
+type FileStep = Pick<Declaration, 'action' | 'desired' | 'options'> & { readonly address: string };
+
+const GROUP_AND_OTHERS = 0o077;
+const KIB = 1024;
+
+/** Checks a step's files before a run starts. Without a place, as for an untrusted playbook, none is opened. */
+export async function fileProblems(step: FileStep, place: FilePlace | null): Promise<readonly InputProblem[]> {
+  if (place === null)
+    return filesOf(step).map((one) => flawOf(one, 'is not opened for an untrusted playbook.', 'FILE_NOT_READ').problem);
+  return await checkedPaths(step, place).then(
+    () => [],
+    (error: unknown) => (error instanceof FileError ? [error.problem] : Promise.reject(error)),
+  );
+}
+
+/** Puts the paths in place of their placeholders, after another check of the files. Throws FileError. */
+export async function withFiles(words: Words, step: FileStep, place: FilePlace): Promise<Words> {
+  const inputAt = (index: number) =>
+    kindOf(step.action.resourceType).fields.find((field) => {
+      const [flag, placeholder] = fileFlag(field);
+      return flag !== undefined && words[index - 1] === flag && words[index] === placeholder;
+    })?.input.key;
+  if (words.every((_, index) => inputAt(index) === undefined)) return words;
+  const paths = await checkedPaths(step, place);
+  return words.map((word, index) => paths.get(inputAt(index) ?? '') ?? word);
+}
+
+function filesOf({ action, options }: FileStep): readonly WantedFile[] {
+  return kindOf(action.resourceType).fields.flatMap(({ input: { key }, file }) =>
+    file === undefined || !(key in options) ? [] : { ...file, input: key, file: textAt(options, key) },
+  );
+}
+
+async function checkedPaths(step: FileStep, place: FilePlace): Promise<ReadonlyMap<string, string>> {
+  const [paths, contents] = [new Map<string, string>(), new Map<string, Buffer>()];
+  for (const wanted of filesOf(step)) {
+    const { path, content } = await readLocalFile(wanted, step.address, place);
+    if (content.length > wanted.maxBytes)
+      throw flawOf(wanted, `has more than ${wanted.maxBytes / KIB} KiB.`, 'INVALID_VALUE');
+    paths.set(wanted.input, path);
+    contents.set(wanted.input, content);
+  }
+  const [wrong] = paths.size === 0 ? [] : (kindOf(step.action.resourceType).checkFiles?.(contents, step.desired) ?? []);
+  if (wrong !== undefined) throw new FileError(wrong);
+  return paths;
+}
+
+/** The content ends one byte after `maxBytes`. Throws FileError. */
+export async function readLocalFile(wanted: WantedFile, address: string | undefined, place: FilePlace) {
+  try {
+    const path = await confinedPath(wanted, place.folderOf?.(address) ?? place.folder, place.allowed);
+    return { path, content: await readChecked(path, wanted, place.uid) };
+  } catch (error) {
+    throw error instanceof FileError ? error : flawOf(wanted, "does not exist or can't be read.", 'FILE_UNREADABLE');
+  }
+}
+
+function flawOf({ file, noun, input }: WantedFile, flaw: string, code: InputProblem['code'], hint?: string) {
+  return new FileError(problem([input], `The ${noun} ${JSON.stringify(file)} ${flaw}`, code, hint));
+}
+
+function unsafe(wanted: WantedFile, flaw: string, hint?: string): FileError {
+  return flawOf(wanted, flaw, 'UNSAFE_FILE', hint);
+}
+
+/** The path without symlinks, below the playbook's folder or an allowed one. */
+async function confinedPath(wanted: WantedFile, folder: string | null, allowed: readonly string[]): Promise<string> {
+  const { file } = wanted;
+  if (file.split('/').includes('..')) throw unsafe(wanted, 'has ".." in its path.');
+  if (folder === null && !isAbsolute(file))
+    throw unsafe(wanted, 'has a relative path, but the playbook has no folder.');
+  const written = folder === null ? file : resolve(folder, file);
+  for (const base of folder === null ? allowed : [folder, ...allowed]) {
+    const below = relative(base, written);
+    if (below === '' || below.startsWith('..') || isAbsolute(below)) continue;
+    const realBase = await realpath(base).catch(() => null);
+    if (realBase === null) continue;
+    const path = join(realBase, below);
+    if ((await realpath(path)) !== path) throw unsafe(wanted, 'is reached through a symlink.');
+    return path;
+  }
+  const hint = `If it is yours, pass --allow-path ${JSON.stringify(dirname(written))}.`;
+  throw unsafe(wanted, 'is outside the folder of the playbook.', hint);
+}
+
+/** Checks and reads through one handle, so the file can't be swapped. Follows no symlink and waits for no pipe. */
+async function readChecked(path: string, wanted: WantedFile, uid: number | null): Promise<Buffer> {
+  const handle = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  try {
+    const info = await handle.stat();
+    if (!info.isFile()) throw unsafe(wanted, 'is not a regular file.');
+    if (wanted.isPrivate && uid !== null) {
+      if (info.uid !== uid) throw unsafe(wanted, 'belongs to another user.');
+      if ((info.mode & GROUP_AND_OTHERS) !== 0)
+        throw unsafe(wanted, 'may be read or written by others.', `chmod go= ${wanted.file}`);
+    }
+    const { buffer, bytesRead } = await handle.read(Buffer.alloc(wanted.maxBytes + 1), 0, wanted.maxBytes + 1, 0);
+    return buffer.subarray(0, bytesRead);
+  } finally {
+    await handle.close();
+  }
+}

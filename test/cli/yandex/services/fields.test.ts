@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { SETTINGS, SETTINGS_EDITS } from './settings.ts';
+import {
+  applied,
+  changes,
+  cloudWith,
+  declare,
+  EVERYTHING,
+  edited,
+  only,
+  openCloud,
+  type Steps,
+  settled,
+  theOne,
+  writesOf,
+} from './support.ts';
+
+const RECORDS = only(EVERYTHING, 'net', 'zone', 'web');
+const BUCKET: Steps = { files: ['storage.bucket', { name: 'files' }] };
+
+async function json(cloud: YcCloud, line: string) {
+  return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
+}
+
+test('nested settings and lists of ids are created, imported, changed and removed', async () => {
+  const cloud = await cloudWith(SETTINGS, { operationPolls: 0 });
+  const { playbook } = await json(cloud, `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`);
+  for (const key of ['cors', 'lifecycle_rules', 'policy', 'postgresql_config', 'network_ids', 'expires_at'])
+    expect(playbook).toContain(` ${key}:`);
+  cloud.writeText('playbook.yaml', playbook);
+  expect(await changes(cloud)).toEqual({});
+
+  declare(cloud, edited(SETTINGS, SETTINGS_EDITS));
+  await settled(cloud);
+  expect(theOne(cloud, 'storage bucket').row).not.toHaveProperty('cors');
+  expect(theOne(cloud, 'dns zone').row['private_visibility']).toEqual({});
+  const sent = cloud.fake.commands().find(({ argv }) => argv.includes('update-config'))?.argv;
+  expect(sent?.filter((_, index) => sent[index - 1] === '--set')).toEqual(['max_connections=200']);
+});
+
+test.each([
+  ['--acl', 'public-read'],
+  ['--policy', '{"Statement":[{"Effect":"Allow","Principal":"*","Action":"s3:GetObject"}]}'],
+])('a bucket that somebody opens by %s is dangerous drift', async (...flag) => {
+  const cloud = await cloudWith(BUCKET);
+  await cloud.yc('storage', 'bucket', 'update', '--name', 'files', ...flag);
+  const drift = await cloud.run(['drift', '--credential', 'sandbox']);
+  expect([drift.code, drift.stdout]).toEqual([2, expect.stringContaining('public-access')]);
+});
+
+test('a new rule that deletes objects is a danger, and versioning cannot be disabled again', async () => {
+  const cloud = await cloudWith(edited(BUCKET, { files: { versioning: 'enabled' } }));
+  declare(cloud, edited(BUCKET, { files: { lifecycle_rules: [{ id: 'old', expiration: { days: 7 } }] } }));
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ dangers: ['data-expiry'] }]);
+  declare(cloud, edited(BUCKET, { files: { versioning: 'disabled' } }));
+  expect((await cloud.plan()).plan.steps).toMatchObject([
+    { change: 'blocked', diagnostics: [{ detail: expect.stringContaining('write suspended') }] },
+  ]);
+});
+
+test('a Kubernetes version that the cloud has left behind is refused in the plan', async () => {
+  const steps = { ...only(SETTINGS, 'net', 'sub'), ...only(EVERYTHING, 'account', 'editor', 'k8s') };
+  const cloud = await cloudWith(steps, { operationPolls: 0 });
+  await cloud.yc('managed-kubernetes', 'cluster', 'update', '--name', 'k8s', '--version', '1.32');
+  expect((await cloud.plan()).stdout).toContain("version can't go back from 1.32");
+  expect(await changes(cloud)).toEqual({ k8s: 'blocked' });
+});
+
+test('a new TTL is set in place, and a yc that keeps the old one is found out', async () => {
+  const shorter = edited(RECORDS, { web: { ttl: 60 } });
+  const cloud = await cloudWith(RECORDS, { services: { replaceSetsTtl: true } });
+  declare(cloud, shorter);
+  await settled(cloud);
+  expect(writesOf(cloud)).toEqual(['dns zone replace-records']);
+
+  const keeping = await cloudWith(RECORDS);
+  declare(keeping, shorter);
+  const ended = await keeping.converge();
+  expect([ended.code, ended.stdout]).toEqual([7, expect.stringContaining('plan with --replace')]);
+  await applied(keeping, '--replace', 'web');
+  expect(await changes(keeping)).toEqual({});
+});
+
+test.each<[string, string, object]>([
+  ['are both given', 'pg', { security_group_id: 'enp1', security_group_ids: ['enp2'] }],
+  ['takes no unit', 'pg', { postgresql_config: { work_mem: '4MB' } }],
+  ["can't remove a policy", 'bucket', { policy: {} }],
+  ['A rule needs one of', 'bucket', { lifecycle_rules: [{ id: 'idle' }] }],
+  ['has no key', 'nodes', { zone_ids: ['ru-central1-a', 'ru-central1-b'] }],
+  ['is not a time', 'account', { expires_at: 'tomorrow' }],
+])('a refusal says "%s"', async (text, step, input) => {
+  const cloud = await openCloud();
+  declare(cloud, edited(EVERYTHING, { [step]: input }));
+  const ended = await cloud.run(['plan', 'playbook.yaml', '--format', 'json']);
+  expectExit(ended, 3);
+  expect(ended.stdout).toContain(text);
+});

@@ -1,0 +1,121 @@
+import { generateKeyPairSync, sign } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { sha256Hex } from '../../../../src/core/values/value.ts';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { everythingIn, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { changes, declare, intercepted, openCloud, settled, theOne, writesOf } from './support.ts';
+
+async function refusal(cloud: YcCloud): Promise<string> {
+  const ended = await cloud.run(['plan', 'playbook.yaml']);
+  expectExit(ended, 3);
+  expect(cloud.commands).toEqual([]);
+  return ended.stderr.replace(/\s+/g, ' ');
+}
+
+describe("a function's local archive", () => {
+  const declareJob = (cloud: YcCloud, code: string, more: object = {}) => {
+    cloud.writeText('job.zip', code, 0o644);
+    const source = { source_path: 'job.zip', package_sha256: sha256Hex(code), ...more };
+    declare(cloud, { job: ['serverless.function', { name: 'job', runtime: 'bash', entrypoint: 'a.sh', ...source }] });
+  };
+
+  test('is sent when its digest is new, and can give way to a bucket', async () => {
+    const cloud = await openCloud({ operationPolls: 0 });
+    const bucket = { source_path: undefined, package_bucket_name: 'files', package_object_name: 'job.zip' };
+    for (const [code, more] of [['one'], ['three'], ['three', bucket], ['three']] as const) {
+      declareJob(cloud, code, more);
+      await settled(cloud);
+    }
+    const versions = theOne(cloud, 'serverless function').parts['deployments'];
+    expect(versions?.map((one) => one['image_size'])).toEqual(['3', '5', undefined, '5']);
+  });
+
+  test.each([
+    ['has another digest', { package_sha256: 'a'.repeat(64) }],
+    ['does not exist', { source_path: 'other.zip' }],
+    ['is outside the folder', { source_path: '/elsewhere/job.zip' }],
+    ['names a ZIP archive', { source_path: 'src' }],
+    ['needs either', { package_bucket_name: 'files' }],
+    ['needs either', { source_path: undefined }],
+  ])('is refused: %s', async (text, more) => {
+    const cloud = await openCloud();
+    declareJob(cloud, 'one', more);
+    expect(await refusal(cloud)).toContain(text);
+  });
+
+  test('is not sent if it changes during the apply', async () => {
+    const cloud = await openCloud({ operationPolls: 0 });
+    declareJob(cloud, 'one');
+    const rebuilding = intercepted(cloud, (run) => (command, ...rest) => {
+      if (command.includes('create')) cloud.writeText('job.zip', 'unreviewed');
+      return run(command, ...rest);
+    });
+    expect((await rebuilding.converge()).stdout).toContain('has another digest');
+    expect(writesOf(cloud)).toEqual(['serverless function create']);
+  });
+});
+
+function der(tag: number, ...parts: readonly Buffer[]): Buffer {
+  const body = Buffer.concat(parts);
+  return Buffer.concat([Buffer.from(body.length < 128 ? [tag, body.length] : [tag, 0x81, body.length]), body]);
+}
+
+/** A self-signed certificate without names, which Node can't make by itself. */
+function issue(serial: string): { readonly chain: string; readonly key: string } {
+  const { publicKey, privateKey } = generateKeyPairSync('ed25519');
+  const [algorithm, name] = [Buffer.from('300506032b6570', 'hex'), der(0x30)];
+  const validity = der(0x30, ...['260101000000Z', '360101000000Z'].map((time) => der(0x17, Buffer.from(time))));
+  const subjectKey = publicKey.export({ type: 'spki', format: 'der' });
+  const signed = der(0x30, der(0x02, Buffer.from(serial, 'hex')), algorithm, name, validity, name, subjectKey);
+  const whole = der(0x30, signed, algorithm, der(0x03, Buffer.from([0]), sign(null, signed, privateKey)));
+  return {
+    chain: `-----BEGIN CERTIFICATE-----\r\n${whole.toString('base64')}\r\n-----END CERTIFICATE-----\r\n`,
+    key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })),
+  };
+}
+
+describe('an imported certificate', () => {
+  const declareTls = (cloud: YcCloud, serial: string, { chain, key }: ReturnType<typeof issue>, mode = 0o600) => {
+    cloud.writeText('chain.pem', chain, 0o644);
+    cloud.writeText('key.pem', key, mode);
+    const input = { name: 'tls', serial, chain_file: 'chain.pem', key_file: 'key.pem' };
+    declare(cloud, { tls: ['certificatemanager.certificate', input] });
+  };
+
+  test('is renewed by a new serial, and its key is kept nowhere', async () => {
+    const cloud = await openCloud();
+    const renewed = issue('1b02');
+    declareTls(cloud, '0A:01', issue('0a01'));
+    await settled(cloud);
+    declareTls(cloud, '1B02', renewed);
+    const { stdout } = await cloud.plan();
+    await settled(cloud);
+    expect(writesOf(cloud)).toEqual([
+      'certificate-manager certificate create',
+      'certificate-manager certificate update',
+    ]);
+    expect(theOne(cloud, 'certificate-manager certificate').row).toMatchObject({ type: 'IMPORTED', serial: '1b02' });
+    const kept = stdout + everythingIn(cloud.tools) + everythingIn(`${cloud.folder}/.infra`);
+    expect(kept).not.toContain(renewed.key.split('\n')[1]);
+  });
+
+  test('does not take the place of a managed one', async () => {
+    const cloud = await openCloud();
+    declare(cloud, { tls: ['certificatemanager.certificate', { name: 'tls', domains: ['example.com'] }] });
+    await settled(cloud);
+    declareTls(cloud, 'a01', issue('0a01'));
+    expect(await changes(cloud)).toEqual({ tls: 'blocked' });
+    await settled(cloud, '--replace', 'tls');
+  });
+
+  test.each([
+    ['set serial: "b02"', issue('0b02'), 0o600],
+    ['is not that of the certificate', { ...issue('0a01'), key: issue('0a01').key }, 0o600],
+    ['does not start with a certificate', { ...issue('0a01'), chain: 'none' }, 0o600],
+    ['may be read or written by others', issue('0a01'), 0o644],
+  ])('is refused: %s', async (text, pair, mode) => {
+    const cloud = await openCloud();
+    declareTls(cloud, 'a01', pair, mode);
+    expect(await refusal(cloud)).toContain(text);
+  });
+});
