@@ -75,7 +75,7 @@ class Parser {
   }
 
   #operation(loosest: number): Expression {
-    let left = this.#skips('!') ? call('!_', this.#member()) : this.#member();
+    let left = this.#skips('!') ? negated(this.#member()) : this.#member();
     for (;;) {
       const sign = this.#tokens[this.#at] ?? '';
       const precedence = PRECEDENCE.get(sign) ?? -1;
@@ -151,6 +151,12 @@ function literal(value: Scalar): Expression {
 
 function call(name: string, ...args: readonly Expression[]): Expression {
   return { kind: 'call', name, args, isMethod: false };
+}
+
+/** The library folds a double negation. */
+function negated(operand: Expression): Expression {
+  if (operand.kind === 'call' && operand.name === '!_') throw new NotOrdinary();
+  return call('!_', operand);
 }
 
 /** Halving keeps a long chain shallow. */
