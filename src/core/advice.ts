@@ -1,5 +1,5 @@
-// Advice that names an `infra` command. The command stays data, so that the library can add the flags of the run to it:
-// without them, a command that was suggested on the emulator would act on the real cloud.
+// Advice that names a command. The command stays data, so that advice given on the emulator never acts on the real cloud:
+// the library adds the flags of the run to an `infra` command, and leaves out a command of the cloud's own tools.
 
 export type SuggestedVerb =
   | 'plan'
@@ -23,10 +23,19 @@ export interface Command {
   readonly words: readonly Word[];
 }
 
-export type Advice = readonly (string | Command)[];
+/** A command of `gcloud` or `yc`, or a page of a cloud's console. */
+interface CloudCommand {
+  readonly text: string;
+  readonly isHarmless: boolean;
+}
+
+export type Advice = readonly (string | Command | CloudCommand)[];
 
 /** A plain text, or one with commands. */
-export type Hint = string | Advice;
+export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
+
+/** A hint whose commands have become text. It is no `Hint`, so the compiler finds a copy that would lose them. */
+type HintText = string & { readonly passOnWithHintOf?: true };
 
 /** The library puts the run's playbooks here. */
 export const PLAYBOOK = { placeholder: '<playbook>' } as const;
@@ -37,13 +46,39 @@ export function infra(verb: SuggestedVerb, ...words: readonly Word[]): Advice {
   return [{ verb, words }];
 }
 
+/** A cloud's own command or console page. A run on the emulator leaves it out. */
+export function onRealCloud(text: string): Advice {
+  return [{ text, isHarmless: false }];
+}
+
+/** A cloud's own command that only reads or signs in. A run on the emulator shows it too. */
+export function harmless(text: string): Advice {
+  return [{ text, isHarmless: true }];
+}
+
 /** The tag of a template that has commands: advice`Then run ${infra('recover')}.` */
 export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Advice {
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
 }
 
 export function hintText(hint: Hint, write: (command: Command) => string = commandText): string {
-  return typeof hint === 'string' ? hint : hint.map((part) => (typeof part === 'string' ? part : write(part))).join('');
+  if (typeof hint === 'string') return hint;
+  return hint.map((part) => (typeof part === 'string' ? part : 'verb' in part ? write(part) : part.text)).join('');
+}
+
+export function joinHints(hints: readonly Hint[], separator: string): Hint {
+  const parts = hints.flatMap((hint, index) => (index === 0 ? hint : [separator, hint].flat()));
+  return parts.every((part) => typeof part === 'string') ? parts.join('') : parts;
+}
+
+/** Changes the text of each part. An `infra` command whose text changes is a command no more. */
+export function reword(hint: Hint, change: (text: string) => string): Hint {
+  if (typeof hint === 'string') return change(hint);
+  return hint.map((part) => {
+    const [before, after] = [hintText([part]), change(hintText([part]))];
+    if (after === before) return part;
+    return typeof part === 'string' || 'verb' in part ? after : { ...part, text: after };
+  });
 }
 
 export function commandText({ verb, words }: Command, quote = quoteArgument): string {
@@ -52,7 +87,7 @@ export function commandText({ verb, words }: Command, quote = quoteArgument): st
 
 export interface Hinted {
   /** Null if there is nothing to suggest. */
-  readonly hint: string | null;
+  readonly hint: HintText | null;
   /** The same with its commands as data, until they have the flags of the run. Not part of the JSON. */
   readonly advice?: Advice | undefined;
 }
@@ -62,7 +97,8 @@ export function hinted(hint: Hint | null): Hinted {
 }
 
 /** A copy of a diagnostic may have got another `hint`, and still have the `advice` of the first. */
-export function hintOf({ hint, advice: parts }: Hinted): Hint | null {
+export function hintOf({ hint: text, advice: parts }: Hinted): Hint | null {
+  const hint: string | null = text;
   return parts !== undefined && hintText(parts) === hint ? parts : hint;
 }
 

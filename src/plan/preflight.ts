@@ -1,3 +1,4 @@
+import { hintOf } from '../core/advice.ts';
 import { diagnostic } from '../core/diagnostics.ts';
 import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/plan.ts';
 import { closureOf, groupBy } from '../core/graph.ts';
@@ -68,7 +69,7 @@ function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCh
   const isUnread = run.change === 'unknown' || (run.change === 'blocked' && run.present === 'unknown');
   if (!isUnread || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;
   const disabled = run.diagnostics.find(({ code }) => code === 'API_DISABLED');
-  if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: disabled.hint })];
+  if (disabled !== undefined) return [checkOf({ answer: 'no', detail: disabled.detail, hint: hintOf(disabled) })];
   const detail = offline
     ? 'The plan is offline, so nothing was asked.'
     : 'The resource was not read, so its write is not known.';

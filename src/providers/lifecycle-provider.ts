@@ -1,3 +1,4 @@
+import type { Hint } from '../core/advice.ts';
 import type { FindUndeclared } from '../core/changes/baseline.ts';
 import type { FieldHistory } from '../core/changes/change.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
@@ -33,7 +34,7 @@ export interface ProviderStatus {
   readonly authenticated: boolean | null;
   readonly errorCode: string | null;
   /** Advice on the error. */
-  readonly hint?: string | null;
+  readonly hint?: Hint | null;
 }
 
 /** A declaration with the desired values that are known so far. */

@@ -1,3 +1,4 @@
+import type { Hint } from '../core/advice.ts';
 import type { ChangeContext } from '../core/steps/resource.ts';
 
 /** A write of a plan, as a preflight sees it. */
@@ -12,7 +13,7 @@ export interface PlannedWrite extends ChangeContext {
 export interface PreflightFinding {
   readonly answer: 'yes' | 'no' | 'unknown';
   readonly detail: string;
-  readonly hint?: string | null;
+  readonly hint?: Hint | null;
   /** The permission that the caller lacks. */
   readonly missing?: string;
 }

@@ -25,6 +25,7 @@ export interface Tape {
 
 const word = z.union([z.string(), z.object({ placeholder: z.string() })]);
 const command = z.object({ verb: z.string(), words: z.array(word) });
+const cloudCommand = z.object({ text: z.string(), isHarmless: z.boolean() });
 
 export const RECORDED_DIAGNOSTIC = z.looseObject({
   code: z.string(),
@@ -32,7 +33,7 @@ export const RECORDED_DIAGNOSTIC = z.looseObject({
   summary: z.string(),
   detail: z.string(),
   hint: z.nullable(z.string()),
-  advice: z.optional(z.array(z.union([z.string(), command]))),
+  advice: z.optional(z.array(z.union([z.string(), command, cloudCommand]))),
 });
 
 type SignIn = Exclude<OpenedProvider, { kind: 'open' }> | { readonly kind: 'open' };

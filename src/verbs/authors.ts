@@ -1,3 +1,4 @@
+import { hintOf } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../core/documents/reports.ts';
 import type { Author, Authored } from '../core/documents/watching.ts';
@@ -161,7 +162,7 @@ function unreadWarning(
   const needs = roles === '' ? '' : `, which takes the role ${roles}`;
   return [
     diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${first.why.detail}`, {
-      hint: first.why.hint,
+      hint: hintOf(first.why),
     }),
   ];
 }

@@ -1,3 +1,4 @@
+import { hintOf } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, isError } from '../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants } from '../core/documents/reports.ts';
@@ -99,7 +100,7 @@ export async function withGrants(
   const grants = new Map(found.flatMap((one) => one.grants).map((grant) => [grant.urn, grant]));
   const warnings = found
     .flatMap(({ diagnostics }) => diagnostics)
-    .map((why) => (isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: why.hint }) : why));
+    .map((why) => (isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: hintOf(why) }) : why));
   return {
     ...report,
     grants: [...grants.values()].filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null),

@@ -15,13 +15,60 @@ const EXCEPTIONS = [
   'providers/google/terraform/attributes.ts',
 ];
 
+const SOURCES = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.ts'))
+  .sort()
+  .map((path) => {
+    const lines = readFileSync(new URL(path, SRC), 'utf8').split('\n');
+    return { path, code: lines.filter((line) => !COMMENT.test(line)).join('\n') };
+  });
+
 // A command in a plain string would lack --emulator and --eventlog, and so act on another cloud or log.
 test('a suggested command is written with `infra` of core/advice.ts', () => {
-  const paths = readdirSync(SRC, { recursive: true, encoding: 'utf8' });
-  const spellsCommand = (path: string) =>
-    readFileSync(new URL(path, SRC), 'utf8')
-      .split('\n')
-      .some((line) => COMMAND.test(line) && !COMMENT.test(line));
-  const found = paths.filter((path) => path.endsWith('.ts') && !NOT_SEARCHED.test(path) && spellsCommand(path));
-  expect(found.sort()).toEqual(EXCEPTIONS);
+  const found = SOURCES.filter(({ path, code }) => !NOT_SEARCHED.test(path) && COMMAND.test(code));
+  expect(found.map(({ path }) => path)).toEqual(EXCEPTIONS);
+});
+
+/** A call of `onRealCloud` or `harmless`, up to the end of its first text. */
+const AS_DATA = /\b(onRealCloud|harmless)\(\s*(?:commandLine\()?(['"`])(.*?)\2/g;
+const CLOUD_COMMAND = new RegExp(
+  [
+    String.raw`\bgcloud (?!login\b|first\b)[a-z$]\S*`,
+    String.raw`commandLine\('(gcloud|yc)'`,
+    String.raw`\byc (\$\{|(compute|vpc|iam|resource-manager|operation|dns|storage|serverless|lockbox|kms|container|managed-\w+) )`,
+    String.raw`\b(gsutil|bq) [a-z-]+`,
+    String.raw`https://console\.[\w.]+`,
+  ].join('|'),
+  'g',
+);
+
+/** By file: the texts that look like a cloud's command, and are no hint. */
+const NO_HINTS: Readonly<Record<string, readonly string[]>> = {
+  // It recognises a pasted address.
+  'providers/google/definition/inputs.ts': ['https://console.cloud.google.com'],
+  // A detail names the command without its operands.
+  'providers/yandex/model.ts': ['yc compute '],
+  // The lookup of an interrupted write is made of the provider's own reads.
+  'providers/yandex/yc/commands.ts': ['yc ${', 'yc operation '],
+  // These tell which version or command failed, or was recorded.
+  'providers/yandex/yc/errors.ts': ['yc ${'],
+  'providers/yandex/yc/other-services.ts': ['yc ${'],
+  'providers/yandex/yc/reads.ts': ['yc ${'],
+  'providers/yandex/yc/taped-read.ts': ['yc ${'],
+};
+
+// Under --emulator, a command in a plain string would be shown, and would change the real cloud.
+test("a cloud's own command or console page is written with `onRealCloud` or `harmless`", () => {
+  const found = SOURCES.filter(({ path }) => !/^(emulator|views|core\/codes)\//.test(path))
+    .map(({ path, code }) => [path, [...new Set(code.replace(AS_DATA, '').match(CLOUD_COMMAND))]] as const)
+    .filter(([, texts]) => texts.length > 0);
+  expect(Object.fromEntries(found)).toEqual(NO_HINTS);
+});
+
+test('a harmless command only reads or signs in', () => {
+  const calls = SOURCES.flatMap(({ code }) => [...code.matchAll(AS_DATA)]);
+  const commands = calls.flatMap(([, marker, , text = '']) => (marker === 'harmless' ? text : []));
+  expect(commands.length).toBeGreaterThan(5);
+  const onlyReads = /^gcloud auth |^(gcloud|yc)( [a-z-]+){1,2} (list|describe|get)\b/;
+  expect(commands.filter((command) => !onlyReads.test(command))).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { emulatorHint } from '../../src/library/hints/emulator-hints.ts';
 import { infraInside } from '../support/cli-host.ts';
 import { expectExit, ORG, parsed, stepAt } from '../support/e2e/cloud.ts';
 import { applySchema, planSchema } from '../support/e2e/contract.ts';
@@ -101,26 +100,4 @@ it('gives no gcloud command to remove a lien', async () => {
   ]);
   expect(stdout).toContain('make that change with a step');
   expect(stdout + stderr).not.toContain('gcloud');
-});
-
-const LEFT_OUT = '[left out: it would change the real cloud]';
-const INSTEAD = 'On the emulator, make that change with a step of a playbook.';
-
-it.each([
-  ['gcloud services enable run.googleapis.com --project=acme-shop', INSTEAD],
-  ['Add one with `gcloud secrets versions add`.', `Add one with \`${LEFT_OUT}\`. ${INSTEAD}`],
-  ['Run gcloud storage rm gs://acme/**, then plan again.', `Run ${LEFT_OUT}, then plan again. ${INSTEAD}`],
-  ['gcloud compute instances start list --zone a', INSTEAD],
-  ['gcloud auth application-default login', 'gcloud auth application-default login'],
-  ['bq rm -r acme:logs', INSTEAD],
-  ['by hand (yc compute instance update-network-interface)', `by hand (${LEFT_OUT}). ${INSTEAD}`],
-  ['ask at https://console.cloud.google.com/iam-admin/quotas.', `ask at ${LEFT_OUT}. ${INSTEAD}`],
-  ['`gcloud organizations list` shows the number.', '`gcloud organizations list` shows the number.'],
-  [
-    'yc compute disk list --folder-id b1g; yc operation get e1',
-    'yc compute disk list --folder-id b1g; yc operation get e1',
-  ],
-])('rewords the hint "%s" once', (hint, expected) => {
-  expect(emulatorHint({ hint })).toBe(expected);
-  expect(emulatorHint({ hint: expected })).toBe(expected);
 });

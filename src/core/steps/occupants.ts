@@ -1,3 +1,4 @@
+import { type Hint, hintText, joinHints } from '../advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../diagnostics.ts';
 import { groupBy } from '../graph.ts';
 
@@ -9,14 +10,15 @@ export interface Occupant {
   /** Its cloud id and its URN, by which a plan finds its step. Null if no step can take it out of the way. */
   readonly id: string | null;
   readonly urn: string | null;
-  readonly remedy: string;
+  readonly remedy: Hint;
 }
 
 /** The words of a plan, and of an apply that the cloud refuses. */
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
   return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);
-    const hint = [...new Set(group.map(({ remedy }) => remedy))].join(' ');
+    const remedies = new Map(group.map(({ remedy }) => [hintText(remedy), remedy]));
+    const hint = joinHints([...remedies.values()], ' ');
     return relation === 'contents'
       ? diagnostic('NOT_EMPTY', `It can't be deleted while it contains ${names}.`, { hint })
       : diagnostic('IN_USE', `It can't be deleted while it is used by ${names}.`, { hint });

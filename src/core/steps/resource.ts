@@ -1,3 +1,4 @@
+import type { Hint } from '../advice.ts';
 import type { FindUndeclared } from '../changes/baseline.ts';
 import type { Change } from '../changes/change.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
@@ -55,7 +56,7 @@ export interface InputProblem {
   readonly path: readonly (string | number)[];
   readonly code: Code;
   readonly detail: string;
-  readonly hint?: string;
+  readonly hint?: Hint;
 }
 
 /**

@@ -1,4 +1,4 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, infra, type Hint } from '../../core/advice.ts';
 import type { DiagnosticError } from '../../core/diagnostics.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Answered, HttpClient, HttpRequest } from '../../http/client.ts';
@@ -13,7 +13,7 @@ export interface Cause {
   /** Finds the cause where the code is missing or too general. */
   readonly message?: RegExp;
   readonly means: string;
-  readonly hint: string;
+  readonly hint: Hint;
   /** Whether another attempt may do better, and whether the identity is at fault. Absent: the status decides. */
   readonly isPassing?: boolean;
   readonly isDenial?: true;

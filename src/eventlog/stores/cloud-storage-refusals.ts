@@ -1,3 +1,4 @@
+import { advice, onRealCloud, harmless } from '../../core/advice.ts';
 import { listOf, objectOf, textAt } from '../../core/values/value.ts';
 import { tryParse } from '../rows/lossless.ts';
 import { type BucketAnswer, type Cause, type Reason, reasonAmong } from './bucket.ts';
@@ -8,13 +9,13 @@ const CAUSES: readonly Cause[] = [
     codes: ['accountDisabled', 'UserProjectAccountProblem', 'BILLING_DISABLED'],
     message: /billing account/i,
     means: "billing is disabled for the bucket's project",
-    hint: 'link that project to an open billing account: gcloud billing projects link PROJECT --billing-account=ACCOUNT',
+    hint: advice`link that project to an open billing account: ${onRealCloud('gcloud billing projects link PROJECT --billing-account=ACCOUNT')}`,
   },
   {
     codes: [],
     message: /Permission denied on Cloud KMS key/i,
     means: "Cloud Storage may not use the bucket's Cloud KMS key",
-    hint: 'gcloud storage service-agent --project=PROJECT --authorize-cmek=KEY',
+    hint: onRealCloud('gcloud storage service-agent --project=PROJECT --authorize-cmek=KEY'),
   },
   {
     codes: [
@@ -55,18 +56,18 @@ const CAUSES: readonly Cause[] = [
     codes: ['orgPolicyConstraintFailed'],
     message: /violates constraint/i,
     means: 'an organisation policy forbids the request',
-    hint: "gcloud org-policies list --project=PROJECT, for the bucket's project",
+    hint: advice`${harmless('gcloud org-policies list --project=PROJECT')}, for the bucket's project`,
   },
   {
     codes: ['userProjectMissing', 'AuthenticationRequiredRequesterPays'],
     message: /requester pays/i,
     means: 'the bucket has Requester Pays, and infra names no project to bill',
-    hint: 'gcloud storage buckets update gs://BUCKET --no-requester-pays',
+    hint: onRealCloud('gcloud storage buckets update gs://BUCKET --no-requester-pays'),
   },
   {
     codes: ['accessNotConfigured', 'SERVICE_DISABLED'],
     means: "the Cloud Storage API is disabled in the caller's project",
-    hint: 'gcloud services enable storage.googleapis.com storage-api.googleapis.com --project=PROJECT',
+    hint: onRealCloud('gcloud services enable storage.googleapis.com storage-api.googleapis.com --project=PROJECT'),
   },
   {
     codes: ['ACCESS_TOKEN_SCOPE_INSUFFICIENT'],
@@ -84,7 +85,7 @@ const CAUSES: readonly Cause[] = [
     codes: ['authError'],
     message: /^Invalid Credentials/,
     means: 'the token has expired or is not valid',
-    hint: 'renew GOOGLE_OAUTH_ACCESS_TOKEN, or: gcloud auth application-default login',
+    hint: advice`renew GOOGLE_OAUTH_ACCESS_TOKEN, or: ${harmless('gcloud auth application-default login')}`,
   },
 ];
 

@@ -45,15 +45,15 @@ export interface ObjectStore {
 /** The store is busy or gave no answer. A create may have taken effect. The message holds no secret. */
 export class TryAgain extends Error {
   /** The remedy if the trouble lasts. */
-  readonly hint: string | null;
+  readonly hint: Hint | null;
 
-  constructor(message: string, hint: string | null = null) {
+  constructor(message: string, hint: Hint | null = null) {
     super(message);
     this.hint = hint;
   }
 }
 
-export function accessDenied(url: string, why: string, hint: string | null): DiagnosticError {
+export function accessDenied(url: string, why: string, hint: Hint | null): DiagnosticError {
   return failure('LOG_DENIED', `The store of ${url} refused: ${why}.`, hint);
 }
 

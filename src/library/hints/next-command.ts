@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { dirname, sep } from 'node:path';
 import {
   type Command,
@@ -15,7 +16,7 @@ import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.t
 import { shellCommand, shellQuote } from '../../views/shell.ts';
 import { type Flags, flagWords, OVERRIDE_FLAGS } from '../flags.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
-import { emulatorHint, withoutRealCloud } from './emulator-hints.ts';
+import { emulatorHint, withoutConsoleLinks, withoutRealCloud } from './emulator-hints.ts';
 
 /** Every command that a run prints must lead to the same cloud, log and configuration as the run itself. */
 export interface HintContext {
@@ -26,8 +27,7 @@ export interface HintContext {
 
 /** The hint's text, with the run's flags in each of its commands. */
 export function completeCommands(run: HintContext, hint: Hint): string {
-  const text = withRunFlags(run, hint);
-  return run.flags.emulator ? withoutRealCloud(text) : text;
+  return run.flags.emulator ? withoutConsoleLinks(withRunFlags(run, withoutRealCloud(hint))) : withRunFlags(run, hint);
 }
 
 function withRunFlags(run: HintContext, hint: Hint): string {
@@ -50,18 +50,18 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
 }
 
-type Problem = Hinted & { readonly detail?: string };
+type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail'>>;
 
 /** The result has no `advice`, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
   if (item.advice === undefined && !emulator) return item;
   const given = hintOf(item);
-  const completed = given && withRunFlags(run, given);
-  const hint = emulator ? emulatorHint({ ...item, hint: completed }) : completed;
+  const write = (one: Hint) => withRunFlags(run, one);
+  const hint = emulator ? emulatorHint(given, item, write) : given && write(given);
   // A detail may repeat the hint.
   const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
-  return { ...item, hint, advice: undefined, ...(detail && { detail: emulator ? withoutRealCloud(detail) : detail }) };
+  return { ...item, hint, advice: undefined, ...(detail && { detail: emulator ? withoutConsoleLinks(detail) : detail }) };
 }
 
 export function completeHints<T extends Problem>(run: HintContext, items: readonly T[]): readonly T[] {

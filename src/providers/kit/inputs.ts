@@ -1,3 +1,4 @@
+import type { Hint } from '../../core/advice.ts';
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
@@ -42,7 +43,7 @@ export interface InputReading {
   readonly problems: readonly LinkProblem[];
 }
 
-export function problem(path: InputPath, detail: string, code: Code = 'INVALID_VALUE', hint?: string): LinkProblem {
+export function problem(path: InputPath, detail: string, code: Code = 'INVALID_VALUE', hint?: Hint): LinkProblem {
   return { path, code, detail, isFormat: false, ...(hint === undefined ? {} : { hint }) };
 }
 
@@ -115,7 +116,7 @@ export type Rule = (value: string) => string | null;
 
 export interface FormatProblem {
   readonly detail: string;
-  readonly hint?: string;
+  readonly hint?: Hint;
   /** The cloud may accept the value after all, so this is never more than a warning. */
   readonly isDoubt?: boolean;
   /** No server accepts the value, so this is an error even with an endpoint. */

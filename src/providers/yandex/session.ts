@@ -1,3 +1,4 @@
+import { hintOf } from '../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { ComparedObservation, Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
@@ -132,8 +133,8 @@ async function checkGuard(guard: GuardSpec, reads: Reads, folderId: string): Pro
   try {
     if ((await reads.folder()).cloud_id === guard.requireCloudId) return [];
   } catch (error) {
-    const { detail, hint } = causeOf(error);
-    return [diagnostic('GUARD', `The guard can't be verified. ${detail}`, { hint })];
+    const why = causeOf(error);
+    return [diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { hint: hintOf(why) })];
   }
   const detail = `The folder ${folderId} is not in the cloud ${guard.requireCloudId} that the guard pins.`;
   return [diagnostic('GUARD', detail, { hint: 'Correct settings.folder_id, or use the guard of that folder.' })];

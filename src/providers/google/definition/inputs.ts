@@ -1,3 +1,4 @@
+import { advice, harmless, type Hint } from '../../../core/advice.ts';
 import type { Code } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { refusedCharacter } from '../../../core/text/characters.ts';
@@ -18,7 +19,7 @@ import { hasWildcard, withCollection } from '../names.ts';
 // The inputs that several kinds have. An input of one kind is in that kind's file.
 
 const BY_DISPLAY_NAME = 'folders/by-display-name/';
-const FIND_ORGANIZATION = '`gcloud organizations list` shows the number.';
+const FIND_ORGANIZATION = advice`\`${harmless('gcloud organizations list')}\` shows the number.`;
 
 /** A text that is part of the resource's URN, so it must be there before anything runs. */
 export function identityField(key: string, options: TextOptions = {}): InputField {
@@ -114,7 +115,7 @@ export function parentFormat(name: string): FormatProblem | null {
   return { detail, hint: parentHint(name), certain: meantParent(name) !== null };
 }
 
-function parentHint(name: string): string {
+function parentHint(name: string): Hint {
   const meant = meantParent(name);
   if (meant !== null) return `Write ${meant}.`;
   const names = name.replace(/^folders\/(by-display-name\b)?/, '').match(/[^/]+/g);

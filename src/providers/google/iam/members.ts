@@ -1,3 +1,4 @@
+import { advice, harmless, type Hint } from '../../../core/advice.ts';
 import type { FormatProblem } from '../../kit/inputs.ts';
 import { hasWildcard } from '../names.ts';
 
@@ -117,7 +118,7 @@ function poolMemberProblem(member: string): FormatProblem | null {
     'Write principal://iam.googleapis.com/projects/<number>/locations/global/workloadIdentityPools/<pool>/subject/<subject>. With principalSet:// it ends in <pool>/attribute.<name>/<value>, <pool>/group/<group> or <pool>/*.';
   if (!fits) return likely(`"${member}" is not the full form of a member of a workload identity pool.`, forms);
   if (/^[0-9]+$/.test(project)) return null;
-  const hint = `\`gcloud projects describe ${project}\` shows the number.`;
+  const hint = advice`\`${harmless(`gcloud projects describe ${project}`)}\` shows the number.`;
   return likely(`"${member}" names the pool's project by its id; Google needs the project number.`, hint);
 }
 
@@ -144,8 +145,8 @@ function unknownPrefix(member: string, prefix: string): FormatProblem {
   return certainly(detail, `Write user:${member}, group:${member} or serviceAccount:${member}.`);
 }
 
-const certainly = (detail: string, hint?: string): FormatProblem => ({ ...likely(detail, hint), certain: true });
-const likely = (detail: string, hint?: string): FormatProblem => ({ detail, ...(hint && { hint }), certain: false });
+const certainly = (detail: string, hint?: Hint): FormatProblem => ({ ...likely(detail, hint), certain: true });
+const likely = (detail: string, hint?: Hint): FormatProblem => ({ detail, ...(hint && { hint }), certain: false });
 
 /**
  * Google's service agents, whose grants Google manages. In a pattern, `#` is a number and `*` any text without `@`.

@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
 import { isJsonObject, textAt } from '../../../core/values/value.ts';
@@ -85,13 +86,13 @@ async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Pr
   if (answer.kind === 'ok') return { identity, available: true, authenticated: true, errorCode: null };
   const why = answer.kind === 'refused' ? answer.failure.diagnostic : answer.diagnostic;
   if (why.code === 'AUTHENTICATION')
-    return { identity, available: true, authenticated: false, errorCode: why.code, hint: why.hint };
+    return { identity, available: true, authenticated: false, errorCode: why.code, hint: hintOf(why) };
   return {
     identity,
     available: answer.kind === 'refused' && answer.failure.status < 500,
     authenticated: answer.kind === 'refused' ? true : null,
     errorCode: why.code,
-    hint: why.hint,
+    hint: hintOf(why),
   };
 }
 

@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
@@ -94,7 +95,7 @@ async function liveGrants({ resource, stack, holder, isRequired }: Policy, reads
   const read = policy.kind === 'failed' ? policy : await discovery(async () => grantsIn(resource, policy));
   if (read.kind === 'failed') {
     const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
-    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: read.why.hint });
+    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(read.why) });
     return { grants: [], diagnostics: [isRequired ? { ...read.why, severity: 'error', detail } : warning] };
   }
   const { coversGrant } = spellingsOf(splitFullName(resource)?.service ?? '');

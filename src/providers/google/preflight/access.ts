@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
@@ -179,7 +180,7 @@ const UNNAMED: PreflightFinding = { answer: 'unknown', detail: 'infra does not k
 
 function unanswered(permission: string, on: string, why: Diagnostic | undefined): PreflightFinding {
   const detail = `Google did not say whether you have ${permission} on ${on}. ${why?.detail ?? ''}`.trim();
-  return { answer: 'unknown', detail, hint: why?.hint ?? null };
+  return { answer: 'unknown', detail, hint: why === undefined ? null : hintOf(why) };
 }
 
 /** An account that does not exist yet is not the caller. */

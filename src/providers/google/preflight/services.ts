@@ -1,3 +1,4 @@
+import { type Hint, hintOf } from '../../../core/advice.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { cloudUrl, isShortName } from '../../../core/steps/services.ts';
 import { listOf, textAt } from '../../../core/values/value.ts';
@@ -6,7 +7,7 @@ import { kindOf } from '../actions.ts';
 import { nameSegments } from '../names.ts';
 import type { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
-import { safeId } from '../transport/gcloud-command.ts';
+import { enableCommand, LIST_OPEN_ACCOUNTS, linkCommand } from '../transport/gcloud-command.ts';
 import type { Preflight } from './access.ts';
 import { containerName, isContainer, isKnownName } from './places.ts';
 import { preflightRulesOf } from './service-rules.ts';
@@ -15,10 +16,6 @@ const hostOf = (service: string) => `${service}.googleapis.com`;
 
 /** The APIs that infra itself calls in every run. */
 export const BASE_APIS = ['cloudresourcemanager', 'cloudbilling', 'serviceusage'].map(hostOf);
-
-export function enableCommand(apis: readonly string[], project: string): string {
-  return `gcloud services enable ${apis.map((api) => safeId('service', api)).join(' ')} --project=${safeId('project', project)}`;
-}
 
 const projectOf = ({ declaration, desired }: PlannedWrite) => kindOf(declaration).order.project?.(desired) ?? '';
 const isEnable = ({ declaration, change }: PlannedWrite) =>
@@ -110,14 +107,14 @@ export class Services {
     const link = isNew ? null : await this.#reads.billingInfo(project);
     if (link?.kind === 'failed') {
       const detail = `${api} needs billing, and the link of ${project} can't be read. ${link.why.detail}`;
-      return isEnable(write) ? { answer: 'unknown', detail, hint: link.why.hint } : null;
+      return isEnable(write) ? { answer: 'unknown', detail, hint: hintOf(link.why) } : null;
     }
     const account = textAt(link?.value ?? {}, 'billingAccountName');
     if (link?.value['billingEnabled'] === true || (account === '' && !isEnable(write))) return null;
     const state = account === '' ? 'has no billing account' : `is linked to ${account}, which is closed or suspended`;
     const hint = isNew
       ? 'Add a google.cloudbilling.projects.link step.'
-      : `gcloud billing projects link ${safeId('project', project)} --billing-account=BILLING_ACCOUNT_ID`;
+      : linkCommand(project);
     return { answer: 'no', detail: `${api} needs billing, and the project ${project} ${state}.`, hint };
   }
 
@@ -126,13 +123,14 @@ export class Services {
     if (!isKnownName(account)) return { answer: 'unknown', detail: 'The billing account is not known yet.' };
     const read = await this.#reads.billingAccount(account);
     if (read.kind === 'failed') {
-      const { code, detail, hint } = read.why;
+      const { code, detail } = read.why;
+      const hint = hintOf(read.why);
       const willBeOn = [...this.#enables.keys()].some((one) => this.#willEnable('cloudbilling.googleapis.com', one));
       if (code === 'API_DISABLED' && !willBeOn) return { answer: 'no', detail, hint };
       return { answer: 'unknown', detail: `Google did not say whether ${account} is open. ${detail}`, hint };
     }
     if (read.value['open'] === true) return null;
-    return { answer: 'no', detail: `${account} is closed.`, hint: 'gcloud billing accounts list --filter=open=true' };
+    return { answer: 'no', detail: `${account} is closed.`, hint: LIST_OPEN_ACCOUNTS };
   }
 
   /** No API tells an account's limit of projects, so the user gets the count. */
@@ -158,7 +156,7 @@ function apiOf(write: PlannedWrite): string {
   return order.api ?? (policyEdit && granted) ?? service;
 }
 
-function notEnabled({ api, where }: NeededApi, hint: string): PreflightFinding {
+function notEnabled({ api, where }: NeededApi, hint: Hint): PreflightFinding {
   return { answer: 'no', detail: `${api} is not enabled in ${where}, and this plan does not enable it.`, hint };
 }
 
@@ -171,7 +169,8 @@ async function inLiveProject(needed: NeededApi, reads: Reads): Promise<Preflight
   const { api, project, where } = needed;
   const enabled = await enabledServices(project, reads);
   if (enabled.kind === 'ok') return enabled.value.has(api) ? null : notEnabled(needed, enableCommand([api], project));
-  const { code, detail, hint } = enabled.why;
+  const { code, detail } = enabled.why;
+  const hint = hintOf(enabled.why);
   if (code === 'API_DISABLED' && api === 'serviceusage.googleapis.com') return { answer: 'no', detail, hint };
   // The questions about permissions and accounts go through these APIs, and fail if they are off.
   if (BASE_APIS.includes(api)) return null;

@@ -1,10 +1,11 @@
+import { onRealCloud, hintText } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
-import { grantCommand } from '../transport/gcloud-command.ts';
+import { enableCommand, grantCommand } from '../transport/gcloud-command.ts';
 import { smallestRole, smallestRoles } from './roles.ts';
-import { BASE_APIS, enableCommand } from './services.ts';
+import { BASE_APIS } from './services.ts';
 import { testPermissions } from './test-permissions.ts';
 
 /** The preflight's questions without a plan, as `doctor` asks them. Each diagnostic is null if all is well. */
@@ -62,9 +63,10 @@ async function permissionsOn(client: GoogleClient, scope: string): Promise<Setup
   const unanswered = [...held.values()].find((answer) => typeof answer !== 'boolean') ?? null;
   const lacking = asked.filter((permission) => held.get(permission) === false);
   const commands = smallestRoles(lacking).flatMap((role) => grantCommand(scope, role) ?? []);
+  const hint = commands.length === 0 ? null : onRealCloud(commands.map((one) => hintText([one])).join(' && '));
   const named = lacking.map((permission) => `${permission} (${smallestRole(permission)})`);
   const detail = `Missing on ${scope}: ${named.join(', ')}.`;
   const missing =
-    lacking.length === 0 ? null : diagnostic('PERMISSION_DENIED', detail, { hint: commands.join(' && ') || null });
+    lacking.length === 0 ? null : diagnostic('PERMISSION_DENIED', detail, { hint });
   return { asked: asked.length, unanswered, missing };
 }

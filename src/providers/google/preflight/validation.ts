@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isKnown, objectOf } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
@@ -89,7 +90,7 @@ const ABOUT_THE_REQUEST = [400, 403];
 function refusal(write: PlannedWrite, { status, message, diagnostic: why }: ApiFailure): PreflightFinding {
   const isPassing = why.code === 'THROTTLED' || why.code === 'CONFLICT';
   if (!ABOUT_THE_REQUEST.includes(status) || isPassing || /validate_?only/i.test(message)) return unchecked(why);
-  const { detail, hint } = why;
+  const [{ detail }, hint] = [why, hintOf(why)];
   if (!write.waitsFor()) return { answer: 'no', detail: `Google refuses the request. ${detail}`, hint };
   return {
     answer: 'unknown',
@@ -98,6 +99,6 @@ function refusal(write: PlannedWrite, { status, message, diagnostic: why }: ApiF
   };
 }
 
-function unchecked({ detail, hint }: ApiFailure['diagnostic']): PreflightFinding {
-  return { answer: 'unknown', detail: `Google did not validate the request. ${detail}`, hint };
+function unchecked(why: ApiFailure['diagnostic']): PreflightFinding {
+  return { answer: 'unknown', detail: `Google did not validate the request. ${why.detail}`, hint: hintOf(why) };
 }

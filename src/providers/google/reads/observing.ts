@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
@@ -46,7 +47,7 @@ export async function afterFailedRead(
 /** A 403 or 404 may mean that the resource does not exist. Any other failure leaves it unreadable. */
 export function invisible(answer: FailedRead, target: Target, name: string): Observation {
   if (answer.status !== 403 && answer.status !== 404) return unreadable(answer, target);
-  const { detail, hint } = answer.why;
+  const [{ detail }, hint] = [answer.why, hintOf(answer.why)];
   const why = diagnostic('NOT_VISIBLE', `${name}: ${detail}`, { severity: 'warning', hint });
   return { kind: 'not_visible', why: about(target.declaration, why) };
 }

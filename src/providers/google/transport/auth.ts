@@ -1,3 +1,4 @@
+import { onRealCloud, advice, type Hint } from '../../../core/advice.ts';
 import type { AuthClient } from 'google-auth-library';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, objectOf, textAt } from '../../../core/values/value.ts';
@@ -5,7 +6,7 @@ import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
 import type { CredentialFile } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { safeId } from './gcloud-command.ts';
+import { safeId, SIGN_IN } from './gcloud-command.ts';
 import { vendorText } from './vendor-text.ts';
 
 export type TokenResult =
@@ -255,17 +256,17 @@ function statusOf(error: unknown): number | null {
   return typeof status === 'number' && status >= 300 && status < 600 ? status : null;
 }
 
-function hintFor(error: unknown, message: string, { proxy, impersonate, file }: GoogleCredential): string | null {
+function hintFor(error: unknown, message: string, { proxy, impersonate, file }: GoogleCredential): Hint | null {
   if (isUntrustedCertificate(error)) return CERTIFICATE_HINT;
   if (proxy !== null && (isNetwork(error) || statusOf(error) === 407)) return PROXY_HINT;
   if (/unable to impersonate/i.test(message) && !message.includes('invalid_grant')) {
     const account = safeId('serviceAccount', impersonate[0]);
-    const grant = `gcloud iam service-accounts add-iam-policy-binding ${account} --member=MEMBER --role=roles/iam.serviceAccountTokenCreator`;
+    const grant = onRealCloud(`gcloud iam service-accounts add-iam-policy-binding ${account} --member=MEMBER --role=roles/iam.serviceAccountTokenCreator`);
     return impersonate.length > 1
-      ? `Each delegate needs this role on the next account, and you on the first: ${grant}`
+      ? advice`Each delegate needs this role on the next account, and you on the first: ${grant}`
       : grant;
   }
-  return file?.type === 'authorized_user' ? 'gcloud auth application-default login' : null;
+  return file?.type === 'authorized_user' ? SIGN_IN : null;
 }
 
 const PUBLIC_KEYS = ['type', 'universe_domain', 'project_id', 'quota_project_id', 'client_email'];

@@ -1,6 +1,7 @@
+import { onRealCloud, harmless, advice } from '../../../core/advice.ts';
 import { type Details, isActivationBusy, servicesNamed, unbilledProject } from './failure-details.ts';
 import type { FailureRule } from './failure-rule.ts';
-import { safeId } from './gcloud-command.ts';
+import { safeId, LIST_OPEN_ACCOUNTS, linkCommand } from './gcloud-command.ts';
 
 const NAME_TAKEN = 'A sibling folder has this name; names are unique under a parent.';
 const PARENT_DELETED = 'The parent is pending deletion; undelete it or name another one.';
@@ -55,8 +56,8 @@ export const CONTAINER_FAILURES: readonly FailureRule[] = [
     cause: 'A lien protects the project against deletion; to delete the project, remove the lien first.',
     hint: ({ violations }) => {
       const name = /^(?:liens\/)?(p(\d+)-.+)$/.exec(violations.find(({ type }) => type === 'LIEN')?.subject ?? '');
-      if (name === null) return 'gcloud alpha resource-manager liens list --project=PROJECT_ID';
-      return `gcloud alpha resource-manager liens delete ${safeId('lien', name[1])} --project=${safeId('number', name[2])}`;
+      if (name === null) return onRealCloud('gcloud alpha resource-manager liens list --project=PROJECT_ID');
+      return onRealCloud(`gcloud alpha resource-manager liens delete ${safeId('lien', name[1])} --project=${safeId('number', name[2])}`);
     },
   },
   {
@@ -87,7 +88,7 @@ export const CONTAINER_FAILURES: readonly FailureRule[] = [
     when: [{ reason: /^UREQ_PROJECT_BILLING_NOT_OPEN$/ }],
     code: 'BILLING_CLOSED',
     cause: 'The billing account that the project is linked to is closed; reopen it or link an open one.',
-    hint: 'gcloud billing accounts list --filter=open=true',
+    hint: LIST_OPEN_ACCOUNTS,
   },
   {
     when: [
@@ -104,7 +105,7 @@ export const CONTAINER_FAILURES: readonly FailureRule[] = [
       return `${servicesNamed(details).join(', ') || 'This'} needs billing, and ${project} has no open billing account linked.`;
     },
     hint: (details) =>
-      `gcloud billing projects link ${safeId('project', unbilledProject(details))} --billing-account=BILLING_ACCOUNT_ID`,
+      linkCommand(unbilledProject(details)),
   },
   {
     when: [{ canonical: 'FAILED_PRECONDITION', test: isBillingQuota }],
@@ -119,7 +120,7 @@ export const CONTAINER_FAILURES: readonly FailureRule[] = [
     when: [{ reason: /^UREQ_TOS_NOT_ACCEPTED$/ }, { violation: /(^|_)TOS(_|$)/ }, { text: /terms of service/i }],
     code: 'TERMS_OF_SERVICE',
     cause: 'Terms of service are not accepted yet, and only a person can accept them.',
-    hint: 'sign in at https://console.cloud.google.com/apis/library as a person with rights on the project and enable the API once',
+    hint: advice`sign in at ${onRealCloud('https://console.cloud.google.com/apis/library')} as a person with rights on the project and enable the API once`,
   },
   {
     when: [
@@ -130,7 +131,7 @@ export const CONTAINER_FAILURES: readonly FailureRule[] = [
     cause: (details) =>
       `${servicesNamed(details).join(', ') || 'The service'} does not exist, or is not shared with this identity. A project that is seconds old can cause this too.`,
     hint: (details) =>
-      `gcloud services list --available --filter=config.name:${safeId('service', servicesNamed(details)[0])}`,
+      harmless(`gcloud services list --available --filter=config.name:${safeId('service', servicesNamed(details)[0])}`),
   },
   {
     when: [

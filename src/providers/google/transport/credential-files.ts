@@ -1,3 +1,5 @@
+import type { Hint } from '../../../core/advice.ts';
+import { SIGN_IN } from './gcloud-command.ts';
 import { constants, open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
@@ -65,7 +67,7 @@ function isGoogleUrl(text: string): boolean {
 }
 
 /** The error of a credential that no retry can fix. */
-export function unusable(code: Code, detail: string, hint: string | null = null): DiagnosticError {
+export function unusable(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint, retryable: false })]);
 }
 
@@ -149,6 +151,6 @@ function explain(error: z.core.$ZodError): string {
 }
 
 function badFile(role: string, problem: string): DiagnosticError {
-  const hint = role === 'key_file' ? null : 'gcloud auth application-default login';
+  const hint = role === 'key_file' ? null : SIGN_IN;
   return unusable('AUTHENTICATION', `The credential file (${role}) can't be used: ${problem}.`, hint);
 }

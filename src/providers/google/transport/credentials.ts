@@ -14,7 +14,7 @@ import {
 } from './auth.ts';
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { commandLine, safeId } from './gcloud-command.ts';
+import { commandLine, safeId, SIGN_IN } from './gcloud-command.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {
@@ -165,7 +165,7 @@ async function defaultLogin(environment: Environment): Promise<Login> {
     return { description: 'metadata server' };
   const detail =
     'There are no application default credentials: no GOOGLE_APPLICATION_CREDENTIALS, no gcloud login, no metadata server.';
-  throw unusable('AUTHENTICATION', detail, 'gcloud auth application-default login');
+  throw unusable('AUTHENTICATION', detail, SIGN_IN);
 }
 
 function callerBearer(caller: CallerCredential | undefined, environment: Environment): TokenSource | null {

@@ -1,3 +1,4 @@
+import type { Advice } from '../../../core/advice.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
 import { grantCommand } from './gcloud-command.ts';
 
@@ -120,7 +121,7 @@ function parameter({ metadata, violations }: Pick<Details, 'metadata' | 'violati
 }
 
 /** The command that grants the denied permission, if its role is known. */
-export function missingGrant(details: Details): string | null {
+export function missingGrant(details: Details): Advice | null {
   const role = usualRole(deniedPermission(details) ?? '');
   return role === undefined ? null : grantCommand(deniedResource(details) ?? '', role);
 }

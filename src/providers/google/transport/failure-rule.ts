@@ -1,10 +1,11 @@
+import type { Hint } from '../../../core/advice.ts';
 import type { Code } from '../../../core/diagnostics.ts';
 import type { Details } from './failure-details.ts';
 
 export interface Meaning {
   readonly code: Code;
   readonly cause: string | ((details: Details) => string);
-  readonly hint?: string | ((details: Details) => string | null);
+  readonly hint?: Hint | ((details: Details) => Hint | null);
 }
 
 /** Every given field must match. */

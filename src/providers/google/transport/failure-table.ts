@@ -1,3 +1,4 @@
+import { harmless, advice, onRealCloud } from '../../../core/advice.ts';
 import { isShortName } from '../../../core/steps/services.ts';
 import { CONTAINER_FAILURES } from './container-failures.ts';
 import {
@@ -16,7 +17,7 @@ import {
   unsupportedRole,
 } from './failure-details.ts';
 import type { FailureRule, Match, Meaning } from './failure-rule.ts';
-import { grantCommand, safeId } from './gcloud-command.ts';
+import { enableCommand, grantCommand, SIGN_IN } from './gcloud-command.ts';
 
 /** The first rule of the table that has a match decides. */
 export function meaningOf(details: Details): Meaning {
@@ -32,10 +33,12 @@ export function meaningOf(details: Details): Meaning {
   return rule ?? { code: 'REQUEST_REFUSED', cause: `The service refused the request (HTTP ${details.status}).` };
 }
 
+const QUOTAS = onRealCloud('https://console.cloud.google.com/iam-admin/quotas');
+
 const NO_QUOTA_PROJECT: Meaning = {
   code: 'QUOTA_PROJECT',
   cause: 'No quota project is set: Google needs one for calls with user credentials.',
-  hint: 'gcloud auth application-default set-quota-project PROJECT_ID',
+  hint: harmless('gcloud auth application-default set-quota-project PROJECT_ID'),
 };
 const API_DISABLED: Meaning = {
   code: 'API_DISABLED',
@@ -47,13 +50,13 @@ const API_DISABLED: Meaning = {
     return `The API ${details.metadata['service'] ?? ''} is disabled in the project ${consumer ?? '(not named)'}${role}. If it was enabled just now, it takes a few minutes.`;
   },
   hint: (details) =>
-    `gcloud services enable ${safeId('service', details.metadata['service'])} --project=${safeId('project', consumerOf(details))}`,
+    enableCommand([details.metadata['service']], consumerOf(details)),
 };
 const ZERO_QUOTA: Meaning = {
   code: 'RATE_NEVER_GRANTED',
   cause: ({ metadata }) =>
     `The quota ${metadata['quota_metric'] ?? ''} is zero: it was never granted, waiting does not help.`,
-  hint: 'ask for it at https://console.cloud.google.com/iam-admin/quotas',
+  hint: advice`ask for it at ${QUOTAS}`,
 };
 const THROTTLED: Meaning = {
   code: 'THROTTLED',
@@ -94,7 +97,7 @@ const TABLE: readonly FailureRule[] = [
     when: [{ reason: /^ACCESS_TOKEN_SCOPE_INSUFFICIENT$/ }],
     code: 'AUTHENTICATION',
     cause: 'The access token lacks a scope; https://www.googleapis.com/auth/cloud-platform covers all calls.',
-    hint: 'gcloud auth application-default login --scopes=openid,https://www.googleapis.com/auth/userinfo.email,https://www.googleapis.com/auth/cloud-platform',
+    hint: harmless('gcloud auth application-default login --scopes=openid,https://www.googleapis.com/auth/userinfo.email,https://www.googleapis.com/auth/cloud-platform'),
   },
   { when: [{ reason: /^(RATE_LIMIT|RESOURCE_QUOTA)_EXCEEDED$/, test: isZeroQuota }], ...ZERO_QUOTA },
   { when: [{ reason: /^(RATE_LIMIT|CONCURRENT_OPERATIONS_QUOTA)_EXCEEDED$/ }], ...THROTTLED },
@@ -136,7 +139,7 @@ const TABLE: readonly FailureRule[] = [
     when: [{ test: (details) => isAllocationQuota(details) && !isZeroQuota(details) }],
     code: 'REQUEST_REFUSED',
     cause: 'A quota is used up, or the location has no capacity left.',
-    hint: 'declare less, delete resources, or ask for more at https://console.cloud.google.com/iam-admin/quotas',
+    hint: advice`declare less, delete resources, or ask for more at ${QUOTAS}`,
   },
   {
     when: [{ text: /instance is not running|when the instance is stopped/i }],
@@ -156,7 +159,7 @@ const TABLE: readonly FailureRule[] = [
     code: 'REQUEST_REFUSED',
     cause: ({ violations }) =>
       `${violations.find(({ type }) => type.endsWith('_OWNERS'))?.subject} can be made an owner by an invitation in the console only, not through the API.`,
-    hint: 'invite the owner at https://console.cloud.google.com/iam-admin/iam',
+    hint: advice`invite the owner at ${onRealCloud('https://console.cloud.google.com/iam-admin/iam')}`,
   },
   {
     when: [{ test: missingMember }],
@@ -181,7 +184,7 @@ const TABLE: readonly FailureRule[] = [
     code: 'AUTHENTICATION',
     cause: ({ reason }) =>
       `The access token ${reason === 'ACCESS_TOKEN_EXPIRED' ? 'has expired' : 'was not accepted'}.`,
-    hint: 'gcloud auth application-default login',
+    hint: SIGN_IN,
   },
   { when: [{ status: 429, test: isZeroQuota }], ...ZERO_QUOTA },
   { when: [{ status: 429 }, { text: RATE_TEXT }], ...THROTTLED },

@@ -1,3 +1,5 @@
+import { type Advice, onRealCloud, harmless } from '../../../core/advice.ts';
+
 /** The ids that are safe in a printed command. */
 const PATTERNS = {
   project: /^[a-z0-9][a-z0-9.:-]{0,99}$/,
@@ -31,11 +33,23 @@ export function commandLine(...words: readonly string[]): string {
     .join(' ');
 }
 
+export const SIGN_IN = harmless('gcloud auth application-default login');
+export const LIST_OPEN_ACCOUNTS = harmless('gcloud billing accounts list --filter=open=true');
+
+export function enableCommand(apis: readonly (string | undefined)[], project: string | undefined): Advice {
+  const names = apis.map((api) => safeId('service', api)).join(' ');
+  return onRealCloud(`gcloud services enable ${names} --project=${safeId('project', project)}`);
+}
+
+export function linkCommand(project: string | undefined): Advice {
+  return onRealCloud(`gcloud billing projects link ${safeId('project', project)} --billing-account=BILLING_ACCOUNT_ID`);
+}
+
 /** The command that grants a role on a resource (`projects/p`, `folders/1`, ...); null for other resources. */
-export function grantCommand(resource: string, role: string, member = 'MEMBER'): string | null {
+export function grantCommand(resource: string, role: string, member = 'MEMBER'): Advice | null {
   const [collection = '', id] = resource.replace('//cloudresourcemanager.googleapis.com/', '').split('/');
   const grant = (...words: readonly string[]) =>
-    commandLine('gcloud', ...words, `--member=${member}`, `--role=${role}`);
+    onRealCloud(commandLine('gcloud', ...words, `--member=${member}`, `--role=${role}`));
   if (collection === 'projects') return grant('projects', 'add-iam-policy-binding', safeId('project', id));
   if (collection === 'folders')
     return grant('resource-manager', 'folders', 'add-iam-policy-binding', safeId('number', id));

@@ -1,3 +1,4 @@
+import { hinted, hintOf } from '../../../core/advice.ts';
 import { setMaxListeners } from 'node:events';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isGoogleHost } from '../../../core/steps/services.ts';
@@ -159,5 +160,5 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
 /** Adds to a 401 why the token could not be refreshed. */
 function notRefreshed(failure: ApiFailure, why: Diagnostic): Attempt {
   const detail = `${why.detail} ${failure.diagnostic.detail}`;
-  return { kind: 'refused', failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, hint: why.hint } } };
+  return { kind: 'refused', failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, ...hinted(hintOf(why)) } } };
 }

@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { LeftOut, UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
@@ -120,7 +121,7 @@ class Judge {
     if (first === undefined) return [];
     const names = shortList(this.#unread.map(({ name }) => name));
     const detail = `The inventory has ${names}, which can't be read and may be gone already: ${first.why.detail}`;
-    return [diagnostic('PARTIAL_SEARCH', detail, { hint: first.why.hint })];
+    return [diagnostic('PARTIAL_SEARCH', detail, { hint: hintOf(first.why) })];
   }
 
   async verdictOn(asset: SeenAsset): Promise<Verdict> {

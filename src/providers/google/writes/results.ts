@@ -1,3 +1,4 @@
+import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
@@ -28,7 +29,7 @@ export function stale(operation: WriteOperation, evidence: string): WriteResult 
 }
 
 export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
-  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: why.hint });
+  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: hintOf(why) });
   return { kind: 'uncertain', why: about(operation.declaration, unknown) };
 }
 

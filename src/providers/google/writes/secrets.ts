@@ -1,3 +1,4 @@
+import { hintOf, hinted, reword } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { mapLeaves, type Secrets } from '../../../core/secrets/secret.ts';
@@ -31,7 +32,9 @@ export class OpenSecrets {
   /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */
   scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
     const forms = [...this.#texts, ...carried.flatMap(textsIn)].flatMap(formsOf).sort((a, b) => b.length - a.length);
-    return { ...why, detail: scrub(why.detail, forms), hint: why.hint && scrub(why.hint, forms) };
+    const hint = hintOf(why);
+    const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, forms)));
+    return { ...why, detail: scrub(why.detail, forms), ...scrubbed };
   }
 }
 

@@ -1,3 +1,4 @@
+import type { Hint } from '../../../../core/advice.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { isKnown, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
@@ -84,7 +85,7 @@ function isFixed(path: string): Diagnostic {
   return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
 }
 
-function needsOtherTool(path: string, hint = ''): Diagnostic {
+function needsOtherTool(path: string, hint: Hint = ''): Diagnostic {
   return diagnostic('UNSUPPORTED', `infra has no method for this change of ${path}.`, { hint });
 }
 

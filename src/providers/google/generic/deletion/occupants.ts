@@ -1,3 +1,4 @@
+import { hintOf, type Hint, joinHints } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
@@ -34,7 +35,7 @@ export async function withOccupants(resource: Resource, seen: Observation, reads
 
 function unlisted({ why }: FailedRead): Diagnostic {
   const detail = `Google refuses the delete if it has contents or users, and they can't be listed: ${why.detail}`;
-  return diagnostic('DELETE_UNCHECKED', detail, { hint: why.hint });
+  return diagnostic('DELETE_UNCHECKED', detail, { hint: hintOf(why) });
 }
 
 const SAYS_NOT_EMPTY = /not ?empty|non-empty|(nested|child) resources|has children|Dataset \S+ is still in use/i;
@@ -57,19 +58,19 @@ function byWords(resource: Resource, id: string, quote: string): Diagnostic | nu
   if (SAYS_NOT_EMPTY.test(quote))
     return diagnostic('NOT_EMPTY', "It can't be deleted while it has contents.", { hint: remedy(resource, EMPTY_IT) });
   if (!SAYS_IN_USE.test(quote)) return null;
-  const hint = remedy(resource, resource.rules.deletion.refused?.unlistedUsers?.replace('{name}', id) ?? FREE_IT);
+  const hint = remedy(resource, resource.rules.deletion.refused?.unlistedUsers?.(id) ?? FREE_IT);
   return diagnostic('IN_USE', "It can't be deleted while it is in use.", { hint });
 }
 
 const EMPTY_IT = 'Empty it first: delete or move its contents.';
 const FREE_IT = 'Delete or change its users first.';
 
-function remedy(resource: Resource, usual: string): string {
+function remedy(resource: Resource, usual: Hint): Hint {
   const hasForce = resource.collection.delete?.options?.['force'] !== undefined;
   const option = resource.rules.deletion.refused?.option ?? (hasForce ? 'force' : null);
   return option === null
     ? usual
-    : `${usual} Or apply options: { ${option}: true } to its step, to delete it regardless.`;
+    : joinHints([usual, `Or apply options: { ${option}: true } to its step, to delete it regardless.`], ' ');
 }
 
 async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promise<readonly Found[]> {

@@ -1,3 +1,4 @@
+import type { Hint } from '../../../../core/advice.ts';
 import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
@@ -79,7 +80,7 @@ interface ChangeRules {
   /** Fields that change in one direction only. The function says whether the declared value can be reached. */
   readonly canUpdateTo?: ByPath<(declared: Json, live: Json | undefined, resource: JsonObject) => boolean>;
   /** The hints for changes that Google can make and this step cannot. A plan advises no replacement for them. */
-  readonly changedElsewhere?: ByPath<string>;
+  readonly changedElsewhere?: ByPath<Hint>;
   /** Fields that change only between the resource's `stop` and `start`. */
   readonly needsStop?: Paths;
 }

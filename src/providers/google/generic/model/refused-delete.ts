@@ -1,3 +1,4 @@
+import type { Hint } from '../../../../core/advice.ts';
 import type { Occupant } from '../../../../core/steps/occupants.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import type { ListAnswer, Reads } from '../../reads/reads.ts';
@@ -55,8 +56,8 @@ export interface RefusedDelete {
   readonly contents?: readonly (string | Contents)[];
   readonly users?: Users;
   readonly listsUsers?: OwnList;
-  /** The remedy for users that no read shows before Google refuses. `{name}` stands for the resource's name. */
-  readonly unlistedUsers?: string;
+  /** The remedy for users that no read shows before Google refuses. */
+  readonly unlistedUsers?: (name: string) => Hint;
   /** The option with which Google deletes it all the same. */
   readonly option?: string;
   /** It has no data but its contents, so an empty one loses nothing. */

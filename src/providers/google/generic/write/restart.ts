@@ -1,3 +1,4 @@
+import { onRealCloud, type Advice, advice, hinted } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
@@ -70,8 +71,8 @@ export async function withRestart(resource: Resource, operation: WriteOperation,
   if (start === null) return await update.run();
   const leftStopped = (cause: WriteResult): WriteResult => {
     const detail = `The machine may still be stopped. ${'why' in cause ? cause.why.detail : ''}`;
-    const hint = `Apply again to finish the restart, or: ${startCommand(resource)}`;
-    if (cause.kind === 'pending') return { ...cause, why: { ...cause.why, detail, hint } };
+    const hint = advice`Apply again to finish the restart, or: ${startCommand(resource)}`;
+    if (cause.kind === 'pending') return { ...cause, why: { ...cause.why, detail, ...hinted(hint) } };
     return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   };
   const stopped = stop === null ? null : await update.send(stop);
@@ -90,7 +91,7 @@ export async function withRestart(resource: Resource, operation: WriteOperation,
   return result.kind === 'done' ? { ...result, resource: running.resource } : done(running);
 }
 
-function startCommand(resource: Resource): string {
+function startCommand(resource: Resource): Advice {
   const [project, zone, id] = resource.idsOf(resource.name);
-  return `gcloud compute instances start ${id} --zone ${zone} --project ${project}`;
+  return onRealCloud(`gcloud compute instances start ${id} --zone ${zone} --project ${project}`);
 }

@@ -1,3 +1,4 @@
+import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { diffFields, droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
@@ -268,7 +269,8 @@ async function liensOn(project: JsonObject, address: string, reads: Reads): Prom
     ];
   return liens.value.map((lien) => {
     const detail = `${lien['name']} of "${textAt(lien, 'origin')}" keeps the project from being deleted: ${textAt(lien, 'reason')}`;
-    const hint = `Remove it first: gcloud alpha resource-manager liens delete ${textAt(lien, 'name').replace('liens/', '')}`;
+    const id = textAt(lien, 'name').replace('liens/', '');
+    const hint = advice`Remove it first: ${onRealCloud(`gcloud alpha resource-manager liens delete ${id}`)}`;
     return diagnostic('LIEN', detail, { address, hint });
   });
 }

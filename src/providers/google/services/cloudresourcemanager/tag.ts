@@ -1,3 +1,4 @@
+import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { textAt } from '../../../../core/values/value.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
@@ -20,8 +21,10 @@ const value = refine('cloudresourcemanager.tagValues', {
     refused: {
       contents: ['tagHolds'],
       // Bindings are listed only by the resource that they are on.
-      unlistedUsers:
-        "Delete its tag bindings first; a deleted resource keeps them until it is purged. Find them with: gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:{name}'",
+      unlistedUsers: (name) => {
+        const search = onRealCloud(`gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:${name}'`);
+        return advice`Delete its tag bindings first; a deleted resource keeps them until it is purged. Find them with: ${search}`;
+      },
     },
   },
   lock: { per: 'parent', with: 'tagKeys' },

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type Advice, advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { type Advice, advice, infra, SOME_URN, onRealCloud } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
@@ -243,7 +243,7 @@ function rotation({ id, state }: Version, applied: Json | undefined, { desired }
 
 function allDisabled({ desired }: Target): Diagnostic {
   const detail = `All versions of ${secretOf(desired)} are disabled. A new one would undo that, so infra adds none.`;
-  return diagnostic('BLOCKED', detail, { hint: 'Enable a version, or add one with `gcloud secrets versions add`.' });
+  return diagnostic('BLOCKED', detail, { hint: advice`Enable a version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.` });
 }
 
 function notEnabled({ id, state }: Version, target: Target): Diagnostic {

@@ -1,3 +1,4 @@
+import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
@@ -12,7 +13,7 @@ const instance = refine('spanner.instances', {
   changes: {
     knownInDepth: true,
     fixed: ['config'],
-    changedElsewhere: { config: 'Move the instance with `gcloud spanner instances move`, and plan again.' },
+    changedElsewhere: { config: advice`Move the instance with \`${onRealCloud('gcloud spanner instances move')}\`, and plan again.` },
     uncertain: ['instanceType', 'tags'],
   },
   compare: { movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled } },

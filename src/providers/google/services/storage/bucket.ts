@@ -1,3 +1,4 @@
+import { advice, onRealCloud } from '../../../../core/advice.ts';
 import type { Occupant } from '../../../../core/steps/occupants.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { deletesData, keepsFor, opensWith, protects, restricts } from '../../../kit/dangers.ts';
@@ -99,10 +100,11 @@ function objectIn(bucket: Live, object: JsonObject): Occupant {
   const name = textAt(object, 'name');
   const isNoncurrent = object['timeDeleted'] !== undefined;
   const stays = isNoncurrent || objectOf(bucket.body['versioning'])['enabled'] === true;
+  const removeAll = onRealCloud(`gcloud storage rm --all-versions '${bucket.name.replace('b/', 'gs://')}/**'`);
   return {
     ...(stays ? { id: null, urn: null } : occupantNamed('storage.buckets.objects', `${bucket.name}/o/${name}`)),
     name: `${isNoncurrent ? 'a noncurrent version of the object' : 'the object'} ${name}`,
     relation: 'contents',
-    remedy: `Empty the bucket first: gcloud storage rm --all-versions '${bucket.name.replace('b/', 'gs://')}/**'`,
+    remedy: advice`Empty the bucket first: ${removeAll}`,
   };
 }
