@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { closureOf } from '../../src/core/graph.ts';
 import { type SourceFile, sourceFiles } from './source-files.ts';
 
 const GOOGLE = 'src/providers/google/';
@@ -24,44 +25,27 @@ function servicesNamedIn({ path, texts }: SourceFile): readonly string[] {
 
 /** By reason: the files outside `services/` that name a service, and which. It may only shrink. */
 const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'The provider itself rests on the hierarchy, billing, enabled APIs and IAM policies': {
+  "The playbook's `endpoint` has a key for each of these three APIs": {
     'core/steps/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
-    'guard.ts': 'cloudresourcemanager',
-    'iam/members.ts': 'iam',
-    'inventory/generic-finder.ts': 'cloudresourcemanager',
-    'inventory/generic-steps.ts': 'iam',
-    'inventory/inventory.ts': 'iam',
-    'live/service-write.ts': 'serviceusage',
-    'names.ts': 'cloudresourcemanager',
-    'preflight/needs.ts': 'cloudbilling cloudresourcemanager iam',
+  },
+  'The name of any resource starts with its container, whose URN and full name have these APIs': {
+    'names.ts': 'cloudbilling cloudresourcemanager',
+  },
+  'These hosts are part of the syntax of a member, in the policy of any resource': {
+    'iam/members.ts': 'cloudresourcemanager iam',
+  },
+  'The preflight and `doctor` ask these APIs whether any write is allowed, enabled and paid for': {
     'preflight/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
     'preflight/setup.ts': 'serviceusage',
-    'terraform/iam.ts': 'cloudbilling cloudresourcemanager iam',
-    'terraform/references.ts': 'iam',
-    'terraform/variables.ts': 'iam',
-    'transport/container-failures.ts': 'serviceusage',
-    'transport/failure-details.ts': 'serviceusage',
-    'transport/gcloud-command.ts': 'cloudresourcemanager',
-    'writes/late-effects.ts': 'cloudbilling cloudresourcemanager iam',
   },
-  "infra uses the service for its own work: its log, its sign-in, a step's secrets": {
-    'eventlog/stores/cloud-storage.ts': 'cloudresourcemanager storage',
-    'forge/sign-in.ts': 'iam',
-    'writes/secrets.ts': 'secretmanager',
-  },
-  'Any kind may have these links, labels and refusals': {
-    'definition/generated-labels.ts': 'run',
-    'terraform/live.ts': 'compute',
-    'terraform/spellings.ts': 'compute',
+  'Any API refuses a quota project or an account with these permissions, and passes on a refusal of Compute': {
     'transport/failure-table.ts': 'compute iam serviceusage',
   },
-  "The services' folders import these hosts and requests, which so can't import their rules": {
-    'iam/dataset-access.ts': 'bigquery',
-    'iam/requests.ts': 'bigquery compute storage',
-    'tables/names.ts':
-      'aiplatform assuredworkloads dialogflow discoveryengine documentai parametermanager pubsublite secretmanager',
-    'writes/compute-call.ts': 'compute',
+  'infra keeps its log in a bucket, and asks for the permissions on it': {
+    'eventlog/stores/cloud-storage.ts': 'cloudresourcemanager storage',
   },
+  'infra signs in from a pipeline': { 'forge/sign-in.ts': 'iam' },
+  "infra reads the secrets of any kind's step": { 'writes/secrets.ts': 'secretmanager' },
 };
 
 test("a service is named only in the services' folders", () => {
@@ -78,4 +62,18 @@ test("each service's folder has the name of an API, and a main file of that name
   // `cloudapis` is a bundle of other APIs, and has no kinds.
   const folders = list('services').filter((name) => name !== 'cloudapis');
   expect(folders.filter((name) => !SERVICES.has(name) || !list(`services/${name}`).includes(`${name}.ts`))).toEqual([]);
+});
+
+// The test for cycles does not see the files that a glob finds.
+test.each([
+  ['conventions.ts', 'tables/conventions.ts'],
+  ['failures.ts', 'transport/service-failures.ts'],
+])("a service's %s does not load its own index", (name, index) => {
+  const files = sourceFiles();
+  const loads = new Map(
+    files.map(({ path, imports }) => [path, imports.flatMap((one) => (one.isTypeOnly ? [] : one.target))]),
+  );
+  const found = files.filter(({ path }) => path.startsWith(`${GOOGLE}services/`) && path.endsWith(`/${name}`));
+  expect(found.length).toBeGreaterThan(0);
+  expect(found.map(({ path }) => path).filter((path) => closureOf([path], loads).has(GOOGLE + index))).toEqual([]);
 });

@@ -13,6 +13,7 @@ export interface ImportSite {
   /** The file it leads to, else the package or `node:` name as written. */
   readonly target: string;
   readonly reExport: boolean;
+  readonly isTypeOnly: boolean;
 }
 
 export interface SourceFile {
@@ -52,7 +53,8 @@ function parse(path: string): SourceFile {
   const placeOf = (node: Node) => `${path}:${text.slice(0, node.start).split('\n').length}`;
   const add = (node: Node, reExport: boolean): void => {
     if (typeof node.source?.value !== 'string') return;
-    imports.push({ place: placeOf(node), file: path, target: targetOf(path, node.source.value), reExport });
+    const isTypeOnly = node.importKind === 'type' || node.type === 'TSImportType';
+    imports.push({ place: placeOf(node), file: path, target: targetOf(path, node.source.value), reExport, isTypeOnly });
   };
   const visit = (node: Node): void => {
     if (node.type === 'ImportDeclaration' || node.type === 'ImportExpression' || node.type === 'TSImportType')
@@ -76,6 +78,7 @@ interface Node {
   readonly type: string;
   readonly start: number;
   readonly end: number;
+  readonly importKind?: string;
   readonly key?: Node;
   readonly name?: string;
   readonly source?: { readonly value: unknown } | null;

@@ -1,4 +1,4 @@
-import { advice, infra, type Hint } from '../../core/advice.ts';
+import { advice, type Hint, infra } from '../../core/advice.ts';
 import type { DiagnosticError } from '../../core/diagnostics.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Answered, HttpClient, HttpRequest } from '../../http/client.ts';

@@ -1,4 +1,4 @@
-import { advice, onRealCloud, harmless } from '../../core/advice.ts';
+import { advice, harmless, onRealCloud } from '../../core/advice.ts';
 import { listOf, objectOf, textAt } from '../../core/values/value.ts';
 import { tryParse } from '../rows/lossless.ts';
 import { type BucketAnswer, type Cause, type Reason, reasonAmong } from './bucket.ts';

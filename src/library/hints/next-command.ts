@@ -1,4 +1,3 @@
-import type { Diagnostic } from '../../core/diagnostics.ts';
 import { dirname, sep } from 'node:path';
 import {
   type Command,
@@ -10,6 +9,7 @@ import {
   PLAYBOOK,
   type Word,
 } from '../../core/advice.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
@@ -61,7 +61,12 @@ function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const hint = emulator ? emulatorHint(given, item, write) : given && write(given);
   // A detail may repeat the hint.
   const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
-  return { ...item, hint, advice: undefined, ...(detail && { detail: emulator ? withoutConsoleLinks(detail) : detail }) };
+  return {
+    ...item,
+    hint,
+    advice: undefined,
+    ...(detail && { detail: emulator ? withoutConsoleLinks(detail) : detail }),
+  };
 }
 
 export function completeHints<T extends Problem>(run: HintContext, items: readonly T[]): readonly T[] {

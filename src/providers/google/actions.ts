@@ -19,7 +19,7 @@ interface ServiceFile {
   readonly refinement?: Refinement | Refinement[];
 }
 
-// The bundler finds the files. Those of Terraform, the preflight and policies load only when they are needed.
+// The bundler finds the files. The excluded ones load only when they are needed.
 // With a type argument, vitest would not see the call, and would cache a stale list.
 const FILES = Object.values(
   import.meta.glob(
@@ -30,6 +30,8 @@ const FILES = Object.values(
       '!**/preflight.ts',
       '!**/spellings.ts',
       '!**/policies.ts',
+      '!**/failures.ts',
+      '!**/*-write.ts',
     ],
     {
       eager: true,

@@ -4,6 +4,7 @@ import type { GuardSpec } from '../../core/steps/step.ts';
 import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
 import { actionNamed, RULE_BOOK } from './actions.ts';
 import type { ResourceDefinition } from './definition/define-resource.ts';
+import { organizationOfMember } from './iam/members.ts';
 import { splitFullName } from './iam/requests.ts';
 import { nameSegments } from './names.ts';
 import type { Reads } from './reads/reads.ts';
@@ -54,7 +55,7 @@ const ROOT = /^(?:locations\/global\/)?\w+(?:\/[^/]+)?/;
 export function placesOf(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[] {
   const named = Object.values(namedPlaces(declaration, desired));
   if (declaration.action.generic !== undefined) return named.flatMap((name) => ROOT.exec(String(name))?.[0] ?? []);
-  const people = /\/\/cloudresourcemanager\.googleapis\.com\/(organizations\/\d+)/.exec(String(desired['member']))?.[1];
+  const people = organizationOfMember(String(desired['member']));
   const names = [desired['role'], people, objectOf(actual)['parent'], ...named];
   const places = names.flatMap((name) => (typeof name === 'string' ? (PLACE.exec(name)?.[0] ?? []) : []));
   // A granted resource that another step declares may not exist yet. That step has its own check.

@@ -1,5 +1,13 @@
 export const PROJECT_URN = 'google:cloudresourcemanager:project:';
 
+/** The start of the full name of a project, folder, organisation or tag. */
+export const HIERARCHY = '//cloudresourcemanager.googleapis.com/';
+
+/** The service that a container belongs to. */
+export function containerService(name: string): string {
+  return name.startsWith('billingAccounts/') ? 'cloudbilling' : 'cloudresourcemanager';
+}
+
 export function projectUrn(projectId: string): string {
   return `${PROJECT_URN}${projectId}`;
 }

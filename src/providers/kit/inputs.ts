@@ -1,5 +1,5 @@
-import type { Hint } from '../../core/advice.ts';
 import * as z from 'zod/mini';
+import type { Hint } from '../../core/advice.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
 import { nearest } from '../../core/text/nearest.ts';

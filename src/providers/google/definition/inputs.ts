@@ -1,4 +1,4 @@
-import { advice, harmless, type Hint } from '../../../core/advice.ts';
+import { advice, type Hint, harmless } from '../../../core/advice.ts';
 import type { Code } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { refusedCharacter } from '../../../core/text/characters.ts';

@@ -1,3 +1,5 @@
+import type { Value, ValueObject } from '../../../core/values/value.ts';
+
 export const EVERY_WRITE = ['create', 'update', 'delete'] as const;
 
 interface AlsoNeeded {
@@ -7,6 +9,23 @@ interface AlsoNeeded {
   readonly field?: string;
   /** An update needs it only if its requests have such a field. */
   readonly ifSent?: RegExp;
+}
+
+/** A planned write, as a service's own rule sees it. */
+export interface AskedWrite {
+  readonly verb: 'create' | 'update' | 'delete';
+  readonly desired: ValueObject;
+  readonly fields: ValueObject;
+  readonly live: ValueObject;
+  /** The permission for a method on a resource, by the resource's relative name. */
+  readonly permissionOn: (service: string, name: string, method: string) => string | undefined;
+}
+
+export interface OwnNeed {
+  readonly permission: string | undefined;
+  /** The full name of the resource on which it is needed, and the step's value that names it. */
+  readonly on: string;
+  readonly declared: Value | undefined;
 }
 
 /** `services/<service>/preflight.ts` exports these as `preflight`. They load only with the preflight. */
@@ -21,6 +40,8 @@ export interface PreflightRules {
   readonly derivesPermissions?: boolean;
   /** By kind: the permissions that Google checks beside that of the method. */
   readonly alsoNeeded?: Readonly<Record<string, readonly AlsoNeeded[]>>;
+  /** By kind: all of its permissions, where they don't follow from the method. */
+  readonly ownNeeds?: Readonly<Record<string, (write: AskedWrite) => readonly OwnNeed[]>>;
   /** By kind: the role that the first policy of a new resource may give its creator. */
   readonly creatorMayGet?: Readonly<Record<string, string>>;
   /** Whoever names the account that a resource runs as must be allowed to act as it. */

@@ -1,4 +1,4 @@
-import { advice, harmless, type Hint } from '../../../core/advice.ts';
+import { advice, type Hint, harmless } from '../../../core/advice.ts';
 import type { FormatProblem } from '../../kit/inputs.ts';
 import { hasWildcard } from '../names.ts';
 
@@ -92,6 +92,11 @@ export function hasMemberWildcard(member: string): boolean {
     ? member.replace(/\/\*$/, '')
     : member.replace(/\.svc\.id\.goog\[[^\][*?]+\]$/, '').replace(/\?uid=\d+$/, '');
   return hasWildcard(literal);
+}
+
+/** The organisation whose principals the member stands for. */
+export function organizationOfMember(member: string): string | undefined {
+  return /\/\/cloudresourcemanager\.googleapis\.com\/(organizations\/\d+)/.exec(member)?.[1];
 }
 
 const POOL_MEMBER =

@@ -1,4 +1,5 @@
-import { encodeName, hostOf, idsIn } from '../tables/names.ts';
+import { hostOf } from '../tables/conventions.ts';
+import { encodeName, idsIn } from '../tables/names.ts';
 import { tableOf, versionsOf } from '../tables/tables.ts';
 import type { ApiCall } from '../transport/client.ts';
 

@@ -1,8 +1,8 @@
 import type { JsonObject } from '../../../core/values/value.ts';
 import { nameSegments } from '../names.ts';
 import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
+import { CONVENTIONS, type GrantsInField } from '../tables/conventions.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { accessRead, accessWrite, isDataset, policyOfDataset } from './dataset-access.ts';
 import { type PolicyMethods, policyMethods } from './methods.ts';
 
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
@@ -10,23 +10,24 @@ import { type PolicyMethods, policyMethods } from './methods.ts';
 /** Any lower version hides conditions. */
 const POLICY_VERSION = 3;
 
-const BUCKETS = '//storage.googleapis.com/projects/_/buckets/';
+const CONTAINER_HOST =
+  /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$)/;
 
 /** The one spelling of a resource that URNs have. Takes full names, self links and `gs://` URLs. */
 export function policyResource(written: string): string {
-  return written
-    .replace(/^https:\/\/\w+\.googleapis\.com\/(compute|storage|bigquery)\/\w+\//, '//$1.googleapis.com/')
-    .replace(/^gs:\/\/|^\/\/storage\.googleapis\.com\/(?:b\/|buckets\/|(?=[^/]+$))/, BUCKETS)
-    .replace(
-      /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$)/,
-      '',
-    )
-    .replace(/\/projects\/-(\/serviceAccounts\/[^@/]+@([^./]+)\.iam\.gserviceaccount\.com)$/, '/projects/$2$1');
+  let name = written.replace(CONTAINER_HOST, '');
+  for (const { service, selfLink, fullName } of CONVENTIONS) {
+    if (selfLink !== undefined) name = name.replace(selfLink, `//${service}.googleapis.com/`);
+    if (fullName !== undefined) name = fullName(name);
+  }
+  return name;
 }
 
 /** The service of a full name, and the name as that API's paths have it. Null for a container. */
 export function splitFullName(resource: string): { readonly service: string; readonly name: string } | null {
-  if (resource.startsWith(BUCKETS)) return { service: 'storage', name: `b/${resource.slice(BUCKETS.length)}` };
+  for (const { service, shortPaths } of CONVENTIONS)
+    if (shortPaths !== undefined && resource.startsWith(shortPaths.full))
+      return { service, name: shortPaths.path + resource.slice(shortPaths.full.length) };
   const [, service, name] = /^\/\/(\w+)\.googleapis\.com\/(.+)$/.exec(resource) ?? [];
   return service === undefined || name === undefined ? null : { service, name };
 }
@@ -34,6 +35,15 @@ export function splitFullName(resource: string): { readonly service: string; rea
 export function hasPolicy(fullName: string): boolean {
   const parts = splitFullName(fullName);
   return parts !== null && policyMethods(parts.service, parts.name) !== null;
+}
+
+/** Undefined unless the resource keeps its grants in a field of its own, and not in a policy. */
+export function grantsInField(resource: string): GrantsInField | undefined {
+  return CONVENTIONS.find((one) => one.grantsInField?.has(resource))?.grantsInField;
+}
+
+export function takesGrants(fullName: string): boolean {
+  return grantsInField(fullName) !== undefined || hasPolicy(fullName);
 }
 
 function methodsOf(resource: string): PolicyMethods {
@@ -53,7 +63,8 @@ function methodsOf(resource: string): PolicyMethods {
 }
 
 export function policyRead(resource: string): ApiRequest {
-  if (isDataset(resource)) return accessRead(resource);
+  const inField = grantsInField(resource);
+  if (inField !== undefined) return inField.read(resource);
   const { get, versionParameter } = methodsOf(resource);
   if (versionParameter !== null) return { ...get, query: { [versionParameter]: String(POLICY_VERSION) } };
   return get.method === 'GET' ? get : { ...get, body: { options: { requestedPolicyVersion: POLICY_VERSION } } };
@@ -68,12 +79,13 @@ export function readPolicy(resource: string, reads: Reads): Promise<Answer<JsonO
 
 /** The policy in the answer to `policyRead` or `policyWrite`. */
 export function policyIn(answer: JsonObject, resource: string): JsonObject {
-  return isDataset(resource) ? policyOfDataset(answer, resource) : answer;
+  return grantsInField(resource)?.policyIn(answer, resource) ?? answer;
 }
 
 /** Only containers get a mask of `fields`: many other APIs refuse one. */
 export function policyWrite(resource: string, members: JsonObject, fields: readonly string[] = []): ApiRequest {
-  if (isDataset(resource)) return accessWrite(resource, members);
+  const inField = grantsInField(resource);
+  if (inField !== undefined) return inField.write(resource, members);
   const { set } = methodsOf(resource);
   const policy = { ...members, version: POLICY_VERSION };
   const mask =
@@ -82,5 +94,5 @@ export function policyWrite(resource: string, members: JsonObject, fields: reado
 }
 
 export function isPolicyWrite(path: string): boolean {
-  return /[:/]setIamPolicy$|^storage\/\w+\/b\/.+\/iam$/.test(path);
+  return /[:/]setIamPolicy$/.test(path) || CONVENTIONS.some(({ policyWrites }) => policyWrites?.test(path));
 }

@@ -7,7 +7,7 @@ import type { ApiKind, Collection } from '../generic/model/collections.ts';
 import { listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGone, listResources } from '../generic/read/observe.ts';
-import { idOf } from '../names.ts';
+import { HIERARCHY, idOf } from '../names.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
 import { idsIn, kindsOfPath, relativeName } from '../tables/names.ts';
@@ -116,7 +116,7 @@ export class GenericFinder implements Finder {
 
   #fullName(container: string): string {
     const project = this.#survey.projects.find(({ projectId }) => container === `projects/${projectId}`);
-    return `//cloudresourcemanager.googleapis.com/${project?.['name'] ?? container}`;
+    return `${HIERARCHY}${project?.['name'] ?? container}`;
   }
 
   async #list(collection: Collection, { name: parent, home, body: above = {} }: Parent): Promise<readonly Found[]> {

@@ -14,6 +14,7 @@ import type {
 import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { Reads } from '../reads/reads.ts';
+import { ServiceWrite } from '../services/serviceusage/service-write.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { SYSTEM_TIMING, type Timing } from '../transport/timing.ts';
 import { StepPatience } from '../writes/patience.ts';
@@ -21,7 +22,6 @@ import { failed, type Results } from '../writes/results.ts';
 import { openSecrets } from '../writes/secrets.ts';
 import { patientReads } from '../writes/writing.ts';
 import { writePolicy } from './iam-write.ts';
-import { ServiceWrite } from './service-write.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
 

@@ -10,9 +10,8 @@ import type { Rules } from '../generic/model/refine.ts';
 import { createWrite, listMember, listRequest, valueAt } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { canRestore, isGone } from '../generic/read/observe.ts';
-import { isDataset } from '../iam/dataset-access.ts';
 import { grantKey } from '../iam/policy.ts';
-import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
+import { grantsInField, hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import type { Reads } from '../reads/reads.ts';
 import { grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { relativeName } from '../tables/names.ts';
@@ -145,7 +144,8 @@ async function contentsIn(collection: Collection, replacing: Replacing): Promise
 
 async function lostGrants({ next, name, reads }: Replacing, declared: Replacement['grants']): Promise<Diagnostic[]> {
   const resource = policyResource(`//${next.collection.service}.googleapis.com/${name}`);
-  const losesAccess = isDataset(resource) && !('access' in next.fields);
+  const field = grantsInField(resource)?.field;
+  const losesAccess = field !== undefined && !(field in next.fields);
   if (!hasPolicy(resource) && !losesAccess) return [];
   const policy = await readPolicy(resource, reads);
   const read = await discovery(async () => grantsIn(resource, policy));

@@ -7,11 +7,10 @@ import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
-import { isDataset } from '../iam/dataset-access.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
 import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
-import { hasPolicy, policyResource, readPolicy, splitFullName } from '../iam/requests.ts';
+import { grantsInField, policyResource, readPolicy, splitFullName, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
 import { Reads } from '../reads/reads.ts';
 import { bindingUrn, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
@@ -46,7 +45,7 @@ export async function findUncoveredGrants(client: GoogleClient, request: GrantsR
   for (const owned of request.mine.owned.values()) {
     const { name, isOwn, isRequired } = policyOf(owned);
     const resource = withProjectId(name);
-    if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || hasPolicy(resource) || isDataset(resource))) continue;
+    if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || takesGrants(resource))) continue;
     const known = policies.get(resource);
     const holder = isOwn ? owned : known?.holder;
     policies.set(resource, {
@@ -80,7 +79,7 @@ function policyOf(owned: Owned) {
   const kind = provider === 'google' ? definitionOf(resourceType, urn) : null;
   if (kind === null || GENERIC_KINDS.named(resourceType) === null) {
     const name = kind?.policyOf?.(objectOf(lastDesired), resourceId) ?? '';
-    return { name, isOwn: kind?.traits?.isGrant !== true, isRequired: !isDataset(name) };
+    return { name, isOwn: kind?.traits?.isGrant !== true, isRequired: grantsInField(name) === undefined };
   }
   const { service, names: [own] = [] } = subjectOfFact(owned) ?? {};
   const name =

@@ -4,8 +4,7 @@ import { groupBy } from '../../../core/graph.ts';
 import { listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
-import { isDataset } from '../iam/dataset-access.ts';
-import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
+import { policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
@@ -206,7 +205,7 @@ function holdersOf({ resource }: ResourceScope): readonly string[] {
     .map((_, index) => parts.slice(0, parts.length - index).join('/'))
     .filter((name) => isKnownName(name) && !NO_HOLDER.test(name))
     .map((name) => policyResource(`//${resource.service}.googleapis.com/${name}`))
-    .filter((name) => isDataset(name) || hasPolicy(name));
+    .filter(takesGrants);
 }
 
 /** Containers are asked by themselves. An object has no policy in a bucket with uniform access. */

@@ -1,10 +1,11 @@
-import { mapLeaves } from '../../../core/secrets/secret.ts';
-import { objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { objectOf, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
 import type { Resource } from '../generic/model/resource.ts';
-import { policyResource, splitFullName } from '../iam/requests.ts';
+import { splitFullName } from '../iam/requests.ts';
+import { containerService } from '../names.ts';
+import { ACT_AS, accountsIn } from '../services/iam/acting-as.ts';
 import { relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { permissionFor, wordsOf } from './permission-names.ts';
@@ -28,8 +29,8 @@ export function needsOf(write: PlannedWrite, places: Places): readonly Need[] {
   if (isContainer(write)) return requests.flatMap((request) => containerNeeds(write, request, places));
   const resource = genericResource(write);
   if (resource !== null) {
-    if (declaration.action.resourceType === 'cloudresourcemanager.tagBindings')
-      return tagBindingNeeds(write, resource, places);
+    const ruled = ruledNeeds(write, resource, places);
+    if (ruled !== undefined) return ruled;
     const own = requests.map((request) => ({ permission: methodPermission(write, resource, request), place }));
     return [
       ...own,
@@ -57,8 +58,7 @@ function policyPermission({ desired }: PlannedWrite, { created: [creator] }: Res
     if (own !== undefined) return permissionFor(own.service, wordsOf(own.pattern), 'setIamPolicy');
     return knownPermission(permission.replace(/\w+$/, 'setIamPolicy'));
   }
-  const ofContainer = written.startsWith('billingAccounts/') ? 'cloudbilling' : 'cloudresourcemanager';
-  const { service, name } = splitFullName(written) ?? { service: ofContainer, name: written };
+  const { service, name } = splitFullName(written) ?? { service: containerService(written), name: written };
   return permissionFor(service, wordsOf(name), 'setIamPolicy');
 }
 
@@ -110,30 +110,18 @@ function furtherNeeds(
     });
 }
 
-/** A binding needs one permission on the tag's value, and one of the tagged resource's own service on that resource. */
-function tagBindingNeeds(write: PlannedWrite, { fields }: Resource, places: Places): readonly Need[] {
-  const { desired, observation } = write;
-  const verb = usualVerb(write);
-  const tagged = policyResource(textAt(fields, 'parent'));
-  const { service, name } = splitFullName(tagged) ?? { service: 'cloudresourcemanager', name: tagged };
-  const words = service === 'cloudresourcemanager' ? ['hierarchyNodes'] : wordsOf(name);
-  // A value that is known only by its namespaced name has no place that can be asked.
-  const value = textAt(fields, 'tagValue') || textAt(observation?.actual ?? {}, 'tagValue');
-  const valueName = `//cloudresourcemanager.googleapis.com/${value}`;
-  return [
-    {
-      permission: permissionFor(service, words, `${verb}TagBinding`),
-      place: places.of(tagged, desired['parent']),
-    },
-    {
-      permission: `resourcemanager.tagValueBindings.${verb}`,
-      place: places.of(valueName, desired['tagValue'] ?? desired['tagValueNamespacedName']),
-    },
-  ];
+/** Undefined unless the kind's service has a rule of its own for it. */
+function ruledNeeds(write: PlannedWrite, { fields }: Resource, places: Places): readonly Need[] | undefined {
+  const { resourceType } = write.declaration.action;
+  const needs = preflightRulesOf(resourceType).ownNeeds?.[resourceType]?.({
+    verb: usualVerb(write),
+    desired: write.desired,
+    fields,
+    live: write.observation?.actual ?? {},
+    permissionOn: (service, name, method) => permissionFor(service, wordsOf(name), method),
+  });
+  return needs?.map(({ permission, on, declared }) => ({ permission, place: places.of(on, declared) }));
 }
-
-const ACCOUNT_FIELD = /(^|\.)serviceAccount(Email|s\.\d+\.email)?$/;
-const OWN_ACCOUNT = /[\w-]+@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/;
 
 function accountsUsed(
   write: PlannedWrite,
@@ -146,7 +134,7 @@ function accountsUsed(
   const sent = requests.flatMap(({ body }) => accountsIn(objectOf(body)));
   const keepsAccount = sent.length === 0 && requests.some(({ path }) => runsNewCode?.test(path));
   const names = new Set(keepsAccount ? accountsKept(write, resource) : sent);
-  return [...names].map((name) => ({ permission: 'iam.serviceAccounts.actAs', place: places.of(name) }));
+  return [...names].map((name) => ({ permission: ACT_AS, place: places.of(name) }));
 }
 
 /** The declared account, else a live one that no playbook declared. One that was declared before is being removed. */
@@ -155,14 +143,4 @@ function accountsKept({ observation }: PlannedWrite, { fields }: Resource): read
   if (declared.length > 0 || observation === null) return declared;
   const { live = {}, applied = {} } = mergeBehind(observation).input;
   return accountsIn(applied).length > 0 ? [] : accountsIn(live);
-}
-
-function accountsIn(fields: ValueObject): readonly string[] {
-  const names: string[] = [];
-  mapLeaves(fields, (leaf, keys) => {
-    const [email, project] = (ACCOUNT_FIELD.test(keys.join('.')) && OWN_ACCOUNT.exec(String(leaf))) || [];
-    if (email !== undefined) names.push(`//iam.googleapis.com/projects/${project}/serviceAccounts/${email}`);
-    return leaf;
-  });
-  return names;
 }

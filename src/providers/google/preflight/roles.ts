@@ -1,4 +1,4 @@
-import { usualRole } from '../transport/failure-details.ts';
+import { usualRole } from '../transport/service-failures.ts';
 import TABLE from './roles.json' with { type: 'json' };
 
 // roles.json has the permissions that write, each with the predefined roles that carry it, the most fitting first.

@@ -112,9 +112,7 @@ export class Services {
     const account = textAt(link?.value ?? {}, 'billingAccountName');
     if (link?.value['billingEnabled'] === true || (account === '' && !isEnable(write))) return null;
     const state = account === '' ? 'has no billing account' : `is linked to ${account}, which is closed or suspended`;
-    const hint = isNew
-      ? 'Add a google.cloudbilling.projects.link step.'
-      : linkCommand(project);
+    const hint = isNew ? 'Add a google.cloudbilling.projects.link step.' : linkCommand(project);
     return { answer: 'no', detail: `${api} needs billing, and the project ${project} ${state}.`, hint };
   }
 

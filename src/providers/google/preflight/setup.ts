@@ -1,4 +1,4 @@
-import { onRealCloud, hintText } from '../../../core/advice.ts';
+import { hintText, onRealCloud } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { Reads } from '../reads/reads.ts';
 import { enabledServices } from '../services/serviceusage/service.ts';
@@ -66,7 +66,6 @@ async function permissionsOn(client: GoogleClient, scope: string): Promise<Setup
   const hint = commands.length === 0 ? null : onRealCloud(commands.map((one) => hintText([one])).join(' && '));
   const named = lacking.map((permission) => `${permission} (${smallestRole(permission)})`);
   const detail = `Missing on ${scope}: ${named.join(', ')}.`;
-  const missing =
-    lacking.length === 0 ? null : diagnostic('PERMISSION_DENIED', detail, { hint });
+  const missing = lacking.length === 0 ? null : diagnostic('PERMISSION_DENIED', detail, { hint });
   return { asked: asked.length, unanswered, missing };
 }

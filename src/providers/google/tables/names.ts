@@ -7,26 +7,6 @@ const CONTAINERS: ReadonlySet<string> = new Set([...OWNERS.split('|'), 'location
 const SHORT_WORDS: Readonly<Record<string, string>> = { b: 'buckets', o: 'objects' };
 const UNKNOWN_PART = /\(known after apply: [^)]*\)/;
 
-/** Services that answer for a location only on that location's host. */
-const REGIONAL_HOSTS: Readonly<Record<string, string>> = {
-  aiplatform: '*-aiplatform',
-  assuredworkloads: '*-assuredworkloads',
-  dialogflow: '*-dialogflow',
-  discoveryengine: '*-discoveryengine',
-  documentai: '*-documentai',
-  parametermanager: 'parametermanager.*.rep',
-  pubsublite: '*-pubsublite',
-  secretmanager: 'secretmanager.*.rep',
-};
-
-export function hostOf(service: string, usualHost: string, name: string): string {
-  const location = /\/locations\/([a-z][a-z\d-]*?)(?:-[a-z])?(?:\/|$)/.exec(name)?.[1] ?? 'global';
-  const regional = REGIONAL_HOSTS[service];
-  return regional === undefined || location === 'global'
-    ? usualHost
-    : `${regional.replace('*', location)}.googleapis.com`;
-}
-
 /**
  * The kinds under which a read path is found: its fixed words without the containers. A path that ends in a container's
  * word (a bucket's `folders`) keeps that word in its own kind, which comes first.

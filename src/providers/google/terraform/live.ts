@@ -12,6 +12,7 @@ import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import type { Reads } from '../reads/reads.ts';
+import { grantedResource, IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { relativeName } from '../tables/names.ts';
 import { answered, gone } from './answers.ts';
 import {
@@ -23,7 +24,6 @@ import {
   Untranslatable,
   WHY,
 } from './attributes.ts';
-import { grantedResource, IAM_TYPE } from './iam.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { freshGrants } from './refresh-grants.ts';
 import { isGeneric } from './steps.ts';
@@ -111,12 +111,13 @@ class LiveReader {
   #withoutSensitive(input: JsonObject, instance: Instance): JsonObject {
     const { secrets } = this.#request.document;
     const names = new Set(markedIn(instance.values, instance.sensitive).map(({ name }) => folded(name)));
+    const { links } = terraformRulesOf(typeOf(instance).replace(/_.*/, ''));
     const hidden = mapLeaves(input, (leaf, keys) => {
       if (typeof leaf !== 'string' || keys.join() === 'name') return leaf;
       const isMarked = [leafName(input, keys), keys.join()].some((name) => names.has(folded(name)));
       if (isMarked || secrets.redact(leaf) !== leaf) return REDACTED;
-      const isLink = leaf.startsWith('https://www.googleapis.com/compute/') && keys.at(-1) !== 'networkUrl';
-      return isLink && typeOf(instance).startsWith('compute_') && keys.at(-1) !== 'value' ? relativeName(leaf) : leaf;
+      const isLink = links !== undefined && leaf.startsWith(links.root) && keys.at(-1) !== links.neededIn;
+      return isLink && keys.at(-1) !== 'value' ? relativeName(leaf) : leaf;
     });
     return objectOf(hidden);
   }

@@ -9,9 +9,9 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
+import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { type Attributes, blocksOf, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
-import { IAM_TYPE } from './iam.ts';
-import { TYPES, terraformRulesOf } from './types.ts';
+import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
 // A step spells out its own name. Other resources' names, and the values that Google gave them, become references.
 
@@ -30,6 +30,13 @@ const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
 const ruleOf = ({ type }: Translated['instance']) => TYPES.get(type.replace(/^google_/, '')) ?? {};
 
+function isAccount(instance: Translated['instance']): boolean {
+  return (WRITTEN_TYPES.get(instance.type.replace(/^google_/, '')) ?? ruleOf(instance)).isAccount === true;
+}
+
+/** Empty if Google gives the account's address. */
+const addressIn = ({ input }: TranslatedStep) => textAt(input, 'name').replace(/.*\//, '');
+
 /** The value of the attribute `key` in a plan, given that it refers to this attribute of the target. Null: uncertain. */
 export function plannedValue(target: Translated, attribute: string, key: string, type: string): string | null {
   const { instance, position } = target;
@@ -47,15 +54,11 @@ export function plannedValue(target: Translated, attribute: string, key: string,
   return plannedName(target, step, name, { key, type });
 }
 
-function plannedAccount(
-  { instance, position }: Translated,
-  { action, input }: TranslatedStep,
-  isMember: boolean,
-): string | null {
+function plannedAccount({ instance, position }: Translated, step: TranslatedStep, isMember: boolean): string | null {
   const { memberIn } = ruleOf(instance);
   if (memberIn !== undefined) return isMember ? late(position, memberIn) : null;
-  if (!/serviceAccounts|serviceIdentities/.test(action)) return null;
-  const email = textAt(input, 'name').replace(/.*\//, '') || late(position, 'email');
+  if (!isAccount(instance)) return null;
+  const email = addressIn(step) || late(position, 'email');
   return isMember ? `serviceAccount:${email}` : email;
 }
 
@@ -114,11 +117,11 @@ export class References {
         this.#projects.set(textAt(step.input, 'project_id'), late(position, 'projectId'));
         add('number', 'projectNumber');
       } else if (ruleOf(instance).beforeId !== undefined) add('name', 'name');
-      else if (instance.type === 'google_project_service_identity') add('email', 'email');
-      else if ('parent' in step.input)
+      else if (isAccount(instance)) {
+        if (addressIn(step) === '') add('email', 'email');
+        else this.#given.set(addressIn(step), late(position, 'email'));
+      } else if ('parent' in step.input)
         for (const key of ['id', 'name']) add(key, 'name', `${step.action.split('.').at(-2)}/`);
-      else if (step.action === 'iam.serviceAccounts.ensure')
-        this.#given.set(textAt(step.input, 'name').replace(/.*\//, ''), late(position, 'email'));
       else add('writer_identity', 'writerIdentity');
       for (const [text, field] of resultsOf(step, attributes)) append(this.#named, text, { position, field });
     }

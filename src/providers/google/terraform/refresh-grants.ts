@@ -1,7 +1,6 @@
 import { objectsIn } from '../../kit/terraform/json.ts';
-import { isDataset } from '../iam/dataset-access.ts';
 import { normalizeMember } from '../iam/members.ts';
-import { hasPolicy, readPolicy } from '../iam/requests.ts';
+import { readPolicy, takesGrants } from '../iam/requests.ts';
 import type { Reads } from '../reads/reads.ts';
 import { grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { answered, gone } from './answers.ts';
@@ -9,7 +8,7 @@ import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } fro
 
 /** The attributes of an IAM resource as the live policy has them. Throws Untranslatable. */
 export async function freshGrants(resource: string, form: string, stored: Attributes, reads: Reads): Promise<Block> {
-  if (resource.startsWith('//') && !hasPolicy(resource) && !isDataset(resource))
+  if (resource.startsWith('//') && !takesGrants(resource))
     throw new Untranslatable(WHY.noKind, `infra knows no policy of ${resource}`);
   const answer = await readPolicy(resource, reads);
   const policy = answered(answer);

@@ -2,18 +2,18 @@ import type { Field } from '../generic/model/field.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { LATE } from './attributes.ts';
 import { folded, type Located } from './locate.ts';
-import { SHORT_NAMES } from './types.ts';
+import { LINKS, SHORT_NAMES } from './types.ts';
 
-const COMPUTE = 'https://www.googleapis.com/compute/v1/';
 const SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 
 /** A text as Terraform sends it. Null: it is a short name that can't be expanded. */
 export function respelled(value: string, field: Field, located: Located): string | null {
   if (field.type === 'enum') return field.values.find((one) => folded(one) === folded(value)) ?? value;
   if (field.type === 'duration') return inSeconds(value);
-  const name = expanded(value.startsWith(COMPUTE) ? relativeName(value) : value, field, located);
-  // Cloud DNS takes only the URL of a network.
-  return name !== null && field.path.endsWith('networkUrl') ? COMPUTE + relativeName(name) : name;
+  const isLink = LINKS.some(({ start }) => value.startsWith(start));
+  const name = expanded(isLink ? relativeName(value) : value, field, located);
+  const needed = LINKS.find(({ neededIn }) => field.path.endsWith(neededIn));
+  return name !== null && needed !== undefined ? needed.start + relativeName(name) : name;
 }
 
 /** `30d`, `1h30m`. */

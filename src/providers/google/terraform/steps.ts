@@ -1,6 +1,6 @@
+import { IAM_TYPE, iamSteps } from '../services/iam/terraform-grants.ts';
 import type { Attributes, TranslatedStep } from './attributes.ts';
 import { genericStep } from './fields.ts';
-import { IAM_TYPE, iamSteps } from './iam.ts';
 import { WRITTEN_TYPES } from './types.ts';
 
 export function isGeneric(type: string): boolean {

@@ -29,6 +29,8 @@ export interface TypeRule {
   readonly beforeId?: string;
   /** The field of its result that has its own identity, as the member of a grant. */
   readonly memberIn?: string;
+  /** It is an identity itself, and its result has its address as `email`. */
+  readonly isAccount?: true;
 }
 
 /** A type whose action has inputs of its own, not the fields of an API. Both functions throw Untranslatable. */
@@ -36,6 +38,7 @@ export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
   /** It is nothing but its secret, so it can't come over without that. */
   readonly needsSecret?: true;
+  readonly isAccount?: TypeRule['isAccount'];
   /** For a live import: gives the attributes that replace the stored ones, as `terraform refresh` does. */
   readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
 }
@@ -71,6 +74,8 @@ export interface TerraformRules {
    * `service.kind:path`. `{scope}` is the resource's own zone or region, or `global`. Null: only Google can tell.
    */
   readonly shortNames?: readonly (readonly [field: RegExp, collection: string | null])[];
+  /** Terraform stores references to its resources as links. Fields take the relative name, except `neededIn`. */
+  readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** By the service's name, and by kind. */
   readonly unasked?: Readonly<Record<string, Unasked>>;
   /** Its API table does not mark every field that has presence. */

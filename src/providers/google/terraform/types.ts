@@ -31,4 +31,9 @@ export const SERVICES: ReadonlyMap<string, string> = new Map(
   [...BY_SERVICE].flatMap(([service, { prefixes = [] }]) => prefixes.map((prefix) => [prefix, service] as const)),
 );
 
+export const LINKS = ALL.flatMap(({ links }) => links ?? []).map((one) => ({
+  ...one,
+  start: `${one.root}${one.version}/`,
+}));
+
 export const SHORT_NAMES = ALL.flatMap(({ shortNames = [] }) => shortNames);

@@ -5,12 +5,10 @@ import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { leaveOutSecrets } from '../inventory/without-secrets.ts';
+import { isGrantAction } from '../services/iam/terraform-grants.ts';
 import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from './attributes.ts';
 import { snakeCase } from './locate.ts';
 import { WRITTEN_TYPES } from './types.ts';
-
-/** Their keys only look like secrets: `roles/secretmanager.secretAccessor`. */
-const TAKES_NO_SECRET = /^iam\.bindings\.|ensure_binding$/;
 
 /** The name of the field or pair that holds the leaf. */
 export function leafName(input: JsonObject, keys: Keys): string {
@@ -31,8 +29,10 @@ export class Variables {
   /** Replaces the secrets in a step. Throws Untranslatable if the resource is nothing but a secret that is not set. */
   fill(step: TranslatedStep, { name: owner, type }: Instance, attributes: Attributes): TranslatedStep {
     const notes = [...(step.notes ?? [])];
+    // The keys of a grant only look like secrets: `roles/secretmanager.secretAccessor`.
+    const takesNoSecret = isGrantAction(step.action);
     const input = mapLeaves(step.input, (leaf, keys) => {
-      if (leaf !== REDACTED && (TAKES_NO_SECRET.test(step.action) || !isHeldBack(leaf, step.input, keys))) return leaf;
+      if (leaf !== REDACTED && (takesNoSecret || !isHeldBack(leaf, step.input, keys))) return leaf;
       const place = placeText(step.input, keys);
       const name = this.#newName(owner, leafName(step.input, keys));
       if (this.#exposed === null) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);

@@ -1,12 +1,12 @@
-import { onRealCloud, advice, type Hint } from '../../../core/advice.ts';
 import type { AuthClient } from 'google-auth-library';
+import { advice, type Hint, onRealCloud } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isJsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { isUntrustedCertificate } from '../../../http/client.ts';
 import { CERTIFICATE_HINT, type HttpProxy, PROXY_HINT } from '../../../http/proxy.ts';
 import type { CredentialFile } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { safeId, SIGN_IN } from './gcloud-command.ts';
+import { SIGN_IN, safeId } from './gcloud-command.ts';
 import { vendorText } from './vendor-text.ts';
 
 export type TokenResult =
@@ -261,7 +261,9 @@ function hintFor(error: unknown, message: string, { proxy, impersonate, file }: 
   if (proxy !== null && (isNetwork(error) || statusOf(error) === 407)) return PROXY_HINT;
   if (/unable to impersonate/i.test(message) && !message.includes('invalid_grant')) {
     const account = safeId('serviceAccount', impersonate[0]);
-    const grant = onRealCloud(`gcloud iam service-accounts add-iam-policy-binding ${account} --member=MEMBER --role=roles/iam.serviceAccountTokenCreator`);
+    const grant = onRealCloud(
+      `gcloud iam service-accounts add-iam-policy-binding ${account} --member=MEMBER --role=roles/iam.serviceAccountTokenCreator`,
+    );
     return impersonate.length > 1
       ? advice`Each delegate needs this role on the next account, and you on the first: ${grant}`
       : grant;

@@ -1,13 +1,13 @@
-import type { Hint } from '../../../core/advice.ts';
-import { SIGN_IN } from './gcloud-command.ts';
 import { constants, open } from 'node:fs/promises';
 import { platform } from 'node:os';
 import path from 'node:path';
 import * as z from 'zod/mini';
+import type { Hint } from '../../../core/advice.ts';
 import { type Code, DiagnosticError, diagnostic } from '../../../core/diagnostics.ts';
 import { decodeText } from '../../../core/text/text-encoding.ts';
 import { parseUrl } from '../../../core/text/urls.ts';
 import { isJsonObject, type JsonObject } from '../../../core/values/value.ts';
+import { SIGN_IN } from './gcloud-command.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

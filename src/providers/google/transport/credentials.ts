@@ -14,7 +14,7 @@ import {
 } from './auth.ts';
 import { type Environment, readDefaultCredentials, readKeyFile, readTokenFile, unusable } from './credential-files.ts';
 import type { Reach } from './endpoints.ts';
-import { commandLine, safeId, SIGN_IN } from './gcloud-command.ts';
+import { commandLine, SIGN_IN, safeId } from './gcloud-command.ts';
 
 /** A credential of the caller's own configuration. */
 export interface CallerCredential {

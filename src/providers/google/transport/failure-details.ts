@@ -1,6 +1,4 @@
-import type { Advice } from '../../../core/advice.ts';
 import type { ApiCall, ApiFailure, GoogleService } from './client.ts';
-import { grantCommand } from './gcloud-command.ts';
 
 // Google names a project, a service or a permission in a refusal's metadata, in a violation or only in its message.
 
@@ -106,63 +104,11 @@ export function deniedPermission(details: Pick<Details, 'metadata' | 'violations
   return parameter(details, 'permission')[0] ?? first ?? second;
 }
 
-export function deniedResource(details: Details): string | undefined {
-  const resource =
-    parameter(details, 'resource')[0] ??
-    /resource '?\/\/[a-z.]+\/([A-Za-z]+\/[^\s']+)'?/.exec(details.message)?.[1] ??
-    /^((?:projects|folders|organizations|billingAccounts)\/[^/:]+)/.exec(details.call?.path ?? '')?.[1];
-  return details.service === 'serviceusage' ? resource?.replace(/^\d+$/, 'projects/$&') : resource;
-}
-
 /** From the metadata, else from violations whose subject is a query: `?project=1&services=a&services=b`. */
-function parameter({ metadata, violations }: Pick<Details, 'metadata' | 'violations'>, key: string): readonly string[] {
+export function parameter(
+  { metadata, violations }: Pick<Details, 'metadata' | 'violations'>,
+  key: string,
+): readonly string[] {
   if (metadata[key] !== undefined) return [metadata[key]];
   return violations.flatMap(({ subject }) => (subject.startsWith('?') ? new URLSearchParams(subject).getAll(key) : []));
 }
-
-/** The command that grants the denied permission, if its role is known. */
-export function missingGrant(details: Details): Advice | null {
-  const role = usualRole(deniedPermission(details) ?? '');
-  return role === undefined ? null : grantCommand(deniedResource(details) ?? '', role);
-}
-
-/** The smallest predefined role that carries a permission of the hierarchy, of billing or of services. */
-export function usualRole(permission: string): string | undefined {
-  return Object.hasOwn(ROLES, permission) ? ROLES[permission] : undefined;
-}
-
-const ROLES: Readonly<Record<string, string>> = {
-  'resourcemanager.projects.create': 'roles/resourcemanager.projectCreator',
-  'resourcemanager.projects.get': 'roles/browser',
-  'resourcemanager.projects.list': 'roles/browser',
-  'resourcemanager.projects.getIamPolicy': 'roles/browser',
-  'resourcemanager.projects.update': 'roles/resourcemanager.projectMover',
-  'resourcemanager.projects.move': 'roles/resourcemanager.projectMover',
-  'resourcemanager.projects.delete': 'roles/resourcemanager.projectDeleter',
-  'resourcemanager.projects.undelete': 'roles/resourcemanager.projectDeleter',
-  'resourcemanager.projects.setIamPolicy': 'roles/resourcemanager.projectIamAdmin',
-  'resourcemanager.projects.createBillingAssignment': 'roles/billing.projectManager',
-  'resourcemanager.projects.deleteBillingAssignment': 'roles/billing.projectManager',
-  'resourcemanager.folders.create': 'roles/resourcemanager.folderCreator',
-  'resourcemanager.folders.get': 'roles/resourcemanager.folderViewer',
-  'resourcemanager.folders.list': 'roles/resourcemanager.folderViewer',
-  'resourcemanager.folders.update': 'roles/resourcemanager.folderEditor',
-  'resourcemanager.folders.delete': 'roles/resourcemanager.folderEditor',
-  'resourcemanager.folders.undelete': 'roles/resourcemanager.folderEditor',
-  'resourcemanager.folders.move': 'roles/resourcemanager.folderMover',
-  'resourcemanager.folders.getIamPolicy': 'roles/resourcemanager.folderAdmin',
-  'resourcemanager.folders.setIamPolicy': 'roles/resourcemanager.folderIamAdmin',
-  'resourcemanager.organizations.get': 'roles/resourcemanager.organizationViewer',
-  'resourcemanager.organizations.getIamPolicy': 'roles/iam.securityReviewer',
-  'resourcemanager.organizations.setIamPolicy': 'roles/resourcemanager.organizationAdmin',
-  'serviceusage.services.use': 'roles/serviceusage.serviceUsageConsumer',
-  'serviceusage.services.get': 'roles/serviceusage.serviceUsageViewer',
-  'serviceusage.services.list': 'roles/serviceusage.serviceUsageViewer',
-  'serviceusage.services.enable': 'roles/serviceusage.serviceUsageAdmin',
-  'serviceusage.services.disable': 'roles/serviceusage.serviceUsageAdmin',
-  'billing.accounts.get': 'roles/billing.viewer',
-  'billing.resourceAssociations.create': 'roles/billing.user',
-  'billing.resourceAssociations.list': 'roles/billing.viewer',
-  'billing.accounts.getIamPolicy': 'roles/billing.viewer',
-  'billing.accounts.setIamPolicy': 'roles/billing.admin',
-};

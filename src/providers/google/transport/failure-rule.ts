@@ -21,3 +21,13 @@ export interface Match extends Partial<Pick<Details, 'service' | 'status' | 'can
 
 /** A meaning, and the refusals that have it: those with any of the matches. */
 export type FailureRule = Meaning & { readonly when: readonly Match[] };
+
+/** `services/<service>/failures.ts` exports these as `failures`. It imports nothing of ours above `transport`. */
+export interface ServiceFailures {
+  /** Rows of the failure table. They are tried on every API's refusals, because APIs pass each other's on. */
+  readonly rules?: readonly FailureRule[];
+  /** By permission: the smallest predefined role that has it. */
+  readonly roles?: Readonly<Record<string, string>>;
+  /** A denial names the project by its bare number. */
+  readonly namesProjectByNumber?: true;
+}

@@ -1,23 +1,23 @@
-import { harmless, advice, onRealCloud } from '../../../core/advice.ts';
+import { advice, harmless, onRealCloud } from '../../../core/advice.ts';
 import { isShortName } from '../../../core/steps/services.ts';
-import { CONTAINER_FAILURES } from './container-failures.ts';
 import {
   consumerOf,
   type Details,
   deniedPermission,
-  deniedResource,
   isAllocationQuota,
   isZeroQuota,
   lacksQuotaProject,
   mayNotExist,
-  missingGrant,
   missingMember,
   namesAgent,
+  servicesNamed,
   speaksOfAccess,
+  unbilledProject,
   unsupportedRole,
 } from './failure-details.ts';
 import type { FailureRule, Match, Meaning } from './failure-rule.ts';
-import { enableCommand, grantCommand, SIGN_IN } from './gcloud-command.ts';
+import { enableCommand, grantCommand, LIST_OPEN_ACCOUNTS, linkCommand, SIGN_IN } from './gcloud-command.ts';
+import { deniedResource, missingGrant, SERVICE_FAILURES } from './service-failures.ts';
 
 /** The first rule of the table that has a match decides. */
 export function meaningOf(details: Details): Meaning {
@@ -49,8 +49,7 @@ const API_DISABLED: Meaning = {
     const role = isQuotaProject ? ', which is the quota project of this credential' : '';
     return `The API ${details.metadata['service'] ?? ''} is disabled in the project ${consumer ?? '(not named)'}${role}. If it was enabled just now, it takes a few minutes.`;
   },
-  hint: (details) =>
-    enableCommand([details.metadata['service']], consumerOf(details)),
+  hint: (details) => enableCommand([details.metadata['service']], consumerOf(details)),
 };
 const ZERO_QUOTA: Meaning = {
   code: 'RATE_NEVER_GRANTED',
@@ -97,7 +96,9 @@ const TABLE: readonly FailureRule[] = [
     when: [{ reason: /^ACCESS_TOKEN_SCOPE_INSUFFICIENT$/ }],
     code: 'AUTHENTICATION',
     cause: 'The access token lacks a scope; https://www.googleapis.com/auth/cloud-platform covers all calls.',
-    hint: harmless('gcloud auth application-default login --scopes=openid,https://www.googleapis.com/auth/userinfo.email,https://www.googleapis.com/auth/cloud-platform'),
+    hint: harmless(
+      'gcloud auth application-default login --scopes=openid,https://www.googleapis.com/auth/userinfo.email,https://www.googleapis.com/auth/cloud-platform',
+    ),
   },
   { when: [{ reason: /^(RATE_LIMIT|RESOURCE_QUOTA)_EXCEEDED$/, test: isZeroQuota }], ...ZERO_QUOTA },
   { when: [{ reason: /^(RATE_LIMIT|CONCURRENT_OPERATIONS_QUOTA)_EXCEEDED$/ }], ...THROTTLED },
@@ -110,7 +111,44 @@ const TABLE: readonly FailureRule[] = [
   { when: [{ reason: /^(AUTH|IAM)_PERMISSION_DENIED$/, test: mayNotExist }], ...DENIED, code: 'NOT_VISIBLE' },
   { when: [{ reason: /^(AUTH|IAM)_PERMISSION_DENIED$/ }], ...DENIED },
 
-  ...CONTAINER_FAILURES,
+  ...SERVICE_FAILURES,
+
+  // Billing and terms, which any API may ask for.
+  {
+    when: [{ reason: /^UREQ_PROJECT_BILLING_NOT_OPEN$/ }],
+    code: 'BILLING_CLOSED',
+    cause: 'The billing account that the project is linked to is closed; reopen it or link an open one.',
+    hint: LIST_OPEN_ACCOUNTS,
+  },
+  {
+    when: [
+      { reason: /^(UREQ_PROJECT_BILLING_NOT_FOUND|BILLING_DISABLED|billingNotEnabled|[uU]serProjectAccountProblem)$/ },
+      {
+        text: /billing account for [\w ]+ is disabled|(absent|closed|delinquent) billing account|requires billing|billing (is|has) not (been )?enabled/i,
+      },
+      { violation: /^googleapis\.com\/billing-enabled$/ },
+      { text: /billing must be enabled for activation/i },
+    ],
+    code: 'BILLING_REQUIRED',
+    cause: (details) => {
+      const project = `the project ${unbilledProject(details) ?? ''}`.trim();
+      return `${servicesNamed(details).join(', ') || 'This'} needs billing, and ${project} has no open billing account linked.`;
+    },
+    hint: (details) => linkCommand(unbilledProject(details)),
+  },
+  {
+    when: [{ canonical: 'FAILED_PRECONDITION', test: isBillingQuota }],
+    code: 'BILLING_CAP',
+    cause: ({ violations }) =>
+      `The billing account (${violations[0]?.subject ?? 'not named'}) has reached its limit of linked projects.`,
+    hint: 'unlink a project, or ask for more at https://support.google.com/code/contact/billing_quota_increase',
+  },
+  {
+    when: [{ reason: /^UREQ_TOS_NOT_ACCEPTED$/ }, { violation: /(^|_)TOS(_|$)/ }, { text: /terms of service/i }],
+    code: 'TERMS_OF_SERVICE',
+    cause: 'Terms of service are not accepted yet, and only a person can accept them.',
+    hint: advice`sign in at ${onRealCloud('https://console.cloud.google.com/apis/library')} as a person with rights on the project and enable the API once`,
+  },
 
   // Organisation policies.
   {
@@ -140,12 +178,6 @@ const TABLE: readonly FailureRule[] = [
     code: 'REQUEST_REFUSED',
     cause: 'A quota is used up, or the location has no capacity left.',
     hint: advice`declare less, delete resources, or ask for more at ${QUOTAS}`,
-  },
-  {
-    when: [{ text: /instance is not running|when the instance is stopped/i }],
-    code: 'INSTANCE_STOPPED',
-    cause: 'The instance is stopped.',
-    hint: 'Start the instance (settings.activationPolicy: ALWAYS), then plan again.',
   },
   {
     when: [{ text: /location \S+ is not found or access is unauthorized/i }],
@@ -231,4 +263,8 @@ function isAgentDenied(details: Details): boolean {
   // An API that works in Compute passes on the refusal that its agent got there.
   const isPassedOn = /Required ['"]compute\./.test(details.message) && !details.service.startsWith('compute.');
   return (namesAgent(details) || isPassedOn) && speaksOfAccess(details) && !isOfCaller && !isOfRead;
+}
+
+function isBillingQuota({ hasQuotaFailure, violations }: Details): boolean {
+  return hasQuotaFailure && violations.some(({ subject, description }) => /billing/i.test(`${subject} ${description}`));
 }

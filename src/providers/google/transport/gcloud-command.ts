@@ -1,4 +1,5 @@
-import { type Advice, onRealCloud, harmless } from '../../../core/advice.ts';
+import { type Advice, harmless, onRealCloud } from '../../../core/advice.ts';
+import { HIERARCHY } from '../names.ts';
 
 /** The ids that are safe in a printed command. */
 const PATTERNS = {
@@ -47,7 +48,7 @@ export function linkCommand(project: string | undefined): Advice {
 
 /** The command that grants a role on a resource (`projects/p`, `folders/1`, ...); null for other resources. */
 export function grantCommand(resource: string, role: string, member = 'MEMBER'): Advice | null {
-  const [collection = '', id] = resource.replace('//cloudresourcemanager.googleapis.com/', '').split('/');
+  const [collection = '', id] = resource.replace(HIERARCHY, '').split('/');
   const grant = (...words: readonly string[]) =>
     onRealCloud(commandLine('gcloud', ...words, `--member=${member}`, `--role=${role}`));
   if (collection === 'projects') return grant('projects', 'add-iam-policy-binding', safeId('project', id));

@@ -1,5 +1,5 @@
-import { hinted, hintOf } from '../../../core/advice.ts';
 import { setMaxListeners } from 'node:events';
+import { hinted, hintOf } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { isGoogleHost } from '../../../core/steps/services.ts';
 import type { EndpointSpec } from '../../../core/steps/step.ts';
@@ -160,5 +160,8 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
 /** Adds to a 401 why the token could not be refreshed. */
 function notRefreshed(failure: ApiFailure, why: Diagnostic): Attempt {
   const detail = `${why.detail} ${failure.diagnostic.detail}`;
-  return { kind: 'refused', failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, ...hinted(hintOf(why)) } } };
+  return {
+    kind: 'refused',
+    failure: { ...failure, diagnostic: { ...failure.diagnostic, detail, ...hinted(hintOf(why)) } },
+  };
 }

@@ -1,6 +1,8 @@
+import { cloudUrl, isShortName } from '../../../core/steps/services.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import type { RecentChange } from '../../lifecycle-provider.ts';
 import { splitFullName } from '../iam/requests.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
 import { relativeName } from '../tables/names.ts';
 import type { ApiFailure } from '../transport/client.ts';
 import { deniedPermission, namesAgent, speaksOfAccess } from '../transport/failure-details.ts';
@@ -144,12 +146,12 @@ function field({ lastDesired }: RecentChange, key: string): string {
 }
 
 function emailOf(change: RecentChange): string | null {
-  return change.resourceType === 'iam.serviceAccounts' ? field(change, 'name').replace(/.*\//, '') : null;
+  const isIdentity = CONVENTIONS.some(({ accountKind }) => accountKind === change.resourceType);
+  return isIdentity ? field(change, 'name').replace(/.*\//, '') : null;
 }
 
 function hostOf(service: string): string {
-  const names: Readonly<Record<string, string>> = { crm: 'cloudresourcemanager', billing: 'cloudbilling' };
-  return service.includes('.') ? service : `${names[service] ?? service}.googleapis.com`;
+  return isShortName(service) ? new URL(cloudUrl(service)).host : service;
 }
 
 function isCallerDenied({ diagnostic: { code } }: ApiFailure): boolean {

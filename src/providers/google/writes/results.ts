@@ -29,7 +29,8 @@ export function stale(operation: WriteOperation, evidence: string): WriteResult 
 }
 
 export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
-  const unknown = why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: hintOf(why) });
+  const unknown =
+    why.code === 'OUTCOME_UNKNOWN' ? why : diagnostic('OUTCOME_UNKNOWN', why.detail, { hint: hintOf(why) });
   return { kind: 'uncertain', why: about(operation.declaration, unknown) };
 }
 

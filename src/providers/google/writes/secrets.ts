@@ -1,4 +1,4 @@
-import { hintOf, hinted, reword } from '../../../core/advice.ts';
+import { hinted, hintOf, reword } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { mapLeaves, type Secrets } from '../../../core/secrets/secret.ts';
@@ -7,7 +7,8 @@ import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../co
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
-import { encodeName, hostOf } from '../tables/names.ts';
+import { hostOf } from '../tables/conventions.ts';
+import { encodeName } from '../tables/names.ts';
 import { scrub } from '../transport/vendor-text.ts';
 import { failed } from './results.ts';
 import { patientReads } from './writing.ts';

@@ -1,4 +1,4 @@
-import { hintOf, type Hint, joinHints } from '../../../../core/advice.ts';
+import { type Hint, hintOf, joinHints } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { type Occupant, occupiedBy } from '../../../../core/steps/occupants.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';

@@ -7,7 +7,8 @@ import {
   objectOf,
   scalarText,
 } from '../../../../core/values/value.ts';
-import { encodeName, fill, hostOf } from '../../tables/names.ts';
+import { hostOf } from '../../tables/conventions.ts';
+import { encodeName, fill } from '../../tables/names.ts';
 import { type Method, mergePatch } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { isUnspecified } from '../merge/scalars.ts';

@@ -1,4 +1,4 @@
-import { onRealCloud, type Advice, advice, hinted } from '../../../../core/advice.ts';
+import { type Advice, advice, hinted, onRealCloud } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';

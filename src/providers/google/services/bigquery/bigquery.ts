@@ -2,7 +2,7 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../.
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
-import { grantedEntries, guardingAccess, iamRole } from '../../iam/dataset-access.ts';
+import { grantedEntries, guardingAccess, iamRole } from './dataset-access.ts';
 
 export const service = describeService('bigquery', {
   product: 'BigQuery',

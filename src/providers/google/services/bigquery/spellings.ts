@@ -1,6 +1,6 @@
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { type AuditEntry, BUILT_IN, type Spellings } from '../../definition/spellings.ts';
-import { isDataset, policyOfDataset } from '../../iam/dataset-access.ts';
+import { isDataset, policyOfDataset } from './dataset-access.ts';
 
 /** The access of a new dataset. */
 const DEFAULT_GRANT = /^roles\/bigquery\.data(Owner projectOwner|Editor projectEditor|Viewer projectViewer):/;

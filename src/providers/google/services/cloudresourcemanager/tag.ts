@@ -22,7 +22,9 @@ const value = refine('cloudresourcemanager.tagValues', {
       contents: ['tagHolds'],
       // Bindings are listed only by the resource that they are on.
       unlistedUsers: (name) => {
-        const search = onRealCloud(`gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:${name}'`);
+        const search = onRealCloud(
+          `gcloud asset search-all-resources --scope=organizations/ID --query='tagValueIds:${name}'`,
+        );
         return advice`Delete its tag bindings first; a deleted resource keeps them until it is purged. Find them with: ${search}`;
       },
     },

@@ -106,7 +106,7 @@ function define(role: Role): ResourceDefinition {
     batchKey: hostName,
     batchLimit: () => 1,
     write: async (operation, writing) => {
-      const { callCompute } = await import('../../writes/compute-call.ts');
+      const { callCompute } = await import('./shared-vpc-write.ts');
       return callCompute(operation, writing, request(operation), name(operation.desired));
     },
   };

@@ -51,6 +51,8 @@ const MACHINE_DEFAULTS = {
 };
 
 export const terraform: TerraformRules = {
+  // Cloud DNS takes only the URL of a network.
+  links: { root: 'https://www.googleapis.com/compute/', version: 'v1', neededIn: 'networkUrl' },
   types: {
     ...withRegionalTwins(ALSO_REGIONAL),
     ...Object.fromEntries(firewallPolicyTypes()),

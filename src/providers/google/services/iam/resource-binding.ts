@@ -6,17 +6,18 @@ import type { Target } from '../../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../../definition/define-resource.ts';
 import { grantProblems } from '../../definition/grant-inputs.ts';
 import { linkResource } from '../../definition/policy-entry.ts';
-import { isDataset } from '../../iam/dataset-access.ts';
-import { hasPolicy, policyResource, readPolicy, splitFullName } from '../../iam/requests.ts';
+import { policyResource, readPolicy, splitFullName, takesGrants } from '../../iam/requests.ts';
 import { ABSENT, isInsidePending, knownPlace, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { defineBinding, limitsOf } from '../cloudresourcemanager/binding.ts';
+
+export const RESOURCE_GRANTS = 'iam.bindings';
 
 const CONTAINER =
   /^(?:(?:organizations|folders)\/\d+|(?:projects|billingAccounts)\/[\w.:-]+|folders\/by-display-name\/.+)$/;
 
 function resourceProblem(resource: string): string | null {
-  if (CONTAINER.test(resource) || isDataset(resource) || hasPolicy(resource)) return null;
+  if (CONTAINER.test(resource) || takesGrants(resource)) return null;
   return splitFullName(resource) === null
     ? `"${resource}" is not a full resource name. Write it like //pubsub.googleapis.com/projects/acme-logs/topics/audit, or as "{{ steps.<step>.resource }}".`
     : `Google's API has no getIamPolicy for "${resource}". Check the name, or grant the role on the project.`;
@@ -42,7 +43,7 @@ export const kind: ResourceDefinition = {
   },
   actions: grant.actions.flatMap((action) => {
     if (action.kind === 'read') return [];
-    return { ...action, name: `iam.bindings.${action.kind}`, ...(action.kind === 'ensure' ? { check } : {}) };
+    return { ...action, name: `${RESOURCE_GRANTS}.${action.kind}`, ...(action.kind === 'ensure' ? { check } : {}) };
   }),
   order: { ...grant.order, parent: (desired) => splitFullName(textAt(desired, 'resource'))?.name ?? '' },
   places: ({ resource }) => ({

@@ -9,7 +9,7 @@ export const terraform: TerraformRules = {
     service_account: named(
       'iam.serviceAccounts',
       'projects/{project}/serviceAccounts/{account_id}@{project}.iam.gserviceaccount.com',
-      { computed: ['member', 'email'] },
+      { computed: ['member', 'email'], isAccount: true },
     ),
     organization_iam_custom_role: named('iam.roles', 'organizations/{org_id}/roles/{role_id}', ROLE),
     project_iam_custom_role: named('iam.roles', 'projects/{project}/roles/{role_id}', ROLE),

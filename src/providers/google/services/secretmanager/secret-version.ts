@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { type Advice, advice, infra, SOME_URN, onRealCloud } from '../../../../core/advice.ts';
+import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
@@ -33,7 +33,8 @@ import { projectField } from '../../definition/inputs.ts';
 import { projectUrn } from '../../names.ts';
 import { ABSENT, afterFailedRead, found, isInsidePending, placeUnknown } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
-import { encodeName, hostOf, projectOf, relativeName } from '../../tables/names.ts';
+import { hostOf } from '../../tables/conventions.ts';
+import { encodeName, projectOf, relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { done } from '../../writes/results.ts';
 
@@ -243,7 +244,9 @@ function rotation({ id, state }: Version, applied: Json | undefined, { desired }
 
 function allDisabled({ desired }: Target): Diagnostic {
   const detail = `All versions of ${secretOf(desired)} are disabled. A new one would undo that, so infra adds none.`;
-  return diagnostic('BLOCKED', detail, { hint: advice`Enable a version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.` });
+  return diagnostic('BLOCKED', detail, {
+    hint: advice`Enable a version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.`,
+  });
 }
 
 function notEnabled({ id, state }: Version, target: Target): Diagnostic {

@@ -15,6 +15,7 @@ export const terraform: TerraformRules = {
       },
     },
     project_service_identity: {
+      isAccount: true,
       steps: plainSteps({
         action: 'serviceusage.serviceIdentities.ensure',
         input: { project_id: '{project}', service: '{service}' },

@@ -13,7 +13,9 @@ const instance = refine('spanner.instances', {
   changes: {
     knownInDepth: true,
     fixed: ['config'],
-    changedElsewhere: { config: advice`Move the instance with \`${onRealCloud('gcloud spanner instances move')}\`, and plan again.` },
+    changedElsewhere: {
+      config: advice`Move the instance with \`${onRealCloud('gcloud spanner instances move')}\`, and plan again.`,
+    },
     uncertain: ['instanceType', 'tags'],
   },
   compare: { movedByGoogle: { nodeCount: autoscaled, processingUnits: autoscaled } },

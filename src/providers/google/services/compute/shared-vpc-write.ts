@@ -1,10 +1,10 @@
-import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
-import type { Writing } from '../definition/define-resource.ts';
-import type { ApiRequest } from '../transport/client.ts';
-import { sendWhenFree } from './busy.ts';
-import { operationReader } from './operation-reader.ts';
-import { done, unfinished } from './results.ts';
-import { resume } from './writing.ts';
+import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { sendWhenFree } from '../../writes/busy.ts';
+import { operationReader } from '../../writes/operation-reader.ts';
+import { done, unfinished } from '../../writes/results.ts';
+import { resume } from '../../writes/writing.ts';
 
 const COMPUTE = { api: { prefix: 'compute/v1/' }, base: '' };
 

@@ -1,14 +1,13 @@
-import { diagnostic } from '../../../core/diagnostics.ts';
-import { groupBy } from '../../../core/graph.ts';
-import { type Json, listAt, objectOf, omit, textAt } from '../../../core/values/value.ts';
-import type { WriteOperation } from '../../lifecycle-provider.ts';
-import type { Writing } from '../definition/define-resource.ts';
-import { projectUrn, segment } from '../names.ts';
-import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
-import { ENABLE_BATCH, enabledServices } from '../services/serviceusage/service.ts';
-import type { ApiFailure, ApiRequest } from '../transport/client.ts';
-import type { Sent } from '../transport/operations.ts';
-import { done, failed, noop, type Results, uncertain, unfinished } from '../writes/results.ts';
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import { groupBy } from '../../../../core/graph.ts';
+import { type Json, listAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import type { WriteOperation } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import { projectUrn, segment } from '../../names.ts';
+import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
+import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
+import type { Sent } from '../../transport/operations.ts';
+import { done, failed, noop, type Results, uncertain, unfinished } from '../../writes/results.ts';
 import {
   type Batch,
   freshReads,
@@ -18,7 +17,8 @@ import {
   send,
   sendOnce,
   sleep,
-} from '../writes/writing.ts';
+} from '../../writes/writing.ts';
+import { ENABLE_BATCH, enabledServices } from './service.ts';
 
 /** Refusals of the caller, which hit every service of a batch alike. */
 const CALLER_REFUSED = new Set(['AUTHENTICATION', 'API_DISABLED', 'QUOTA_PROJECT', 'THROTTLED']);

@@ -1,9 +1,8 @@
-import { append, groupBy } from '../../../core/graph.ts';
-import { canonicalJson } from '../../../core/values/value.ts';
-import { grantProblems } from '../definition/grant-inputs.ts';
-import { normalizeMember } from '../iam/members.ts';
-import { policyResource } from '../iam/requests.ts';
-import { limitsOf } from '../services/cloudresourcemanager/binding.ts';
+import { append, groupBy } from '../../../../core/graph.ts';
+import { canonicalJson } from '../../../../core/values/value.ts';
+import { grantProblems } from '../../definition/grant-inputs.ts';
+import { normalizeMember } from '../../iam/members.ts';
+import { policyResource } from '../../iam/requests.ts';
 import {
   type Attribute,
   Attributes,
@@ -18,11 +17,16 @@ import {
   WHY,
   Withheld,
   whole,
-} from './attributes.ts';
-import { grantedName, kindsOf } from './locate.ts';
-import { CONTAINERS } from './type-rule.ts';
+} from '../../terraform/attributes.ts';
+import { grantedName, kindsOf } from '../../terraform/locate.ts';
+import { CONTAINERS } from '../../terraform/type-rule.ts';
+import { limitsOf } from '../cloudresourcemanager/binding.ts';
 
 export const IAM_TYPE = /^(\w+)_iam_(member|binding|policy|audit_config)$/;
+
+export function isGrantAction(action: string): boolean {
+  return /^iam\.bindings\.|ensure_binding$/.test(action);
+}
 
 const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: string; name: string }>> = {
   organization: { action: 'cloudresourcemanager.organizations', key: 'organization', name: CONTAINERS.organization },

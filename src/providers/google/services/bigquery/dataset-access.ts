@@ -1,8 +1,8 @@
 // A BigQuery dataset has no IAM policy. Its grants are entries of its `access` list, which this file presents as one.
-import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import { nameSegments } from '../names.ts';
-import type { ApiRequest } from '../transport/client.ts';
-import { type Grant, grantKey } from './policy.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Grant, grantKey } from '../../iam/policy.ts';
+import { nameSegments } from '../../names.ts';
+import type { ApiRequest } from '../../transport/client.ts';
 
 const DATASET = /^\/\/bigquery\.googleapis\.com\/(projects\/([^/]+)\/datasets\/\w+)$/;
 /** Any lower version hides conditions. */

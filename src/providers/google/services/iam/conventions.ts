@@ -1,0 +1,8 @@
+import type { Conventions } from '../../tables/conventions.ts';
+
+export const conventions: Conventions = {
+  // `-` stands for the project that the address names.
+  fullName: (written) =>
+    written.replace(/\/projects\/-(\/serviceAccounts\/[^@/]+@([^./]+)\.iam\.gserviceaccount\.com)$/, '/projects/$2$1'),
+  accountKind: 'iam.serviceAccounts',
+};

@@ -1,0 +1,6 @@
+import type { Conventions } from '../../tables/conventions.ts';
+
+export const conventions: Conventions = {
+  generatedLabels:
+    /^(cloud\.googleapis\.com\/location|(serving|client)\.knative\.dev\/(creator|lastModifier|nonce)|run\.googleapis\.com\/(operation-id|urls|ingress-status|startupProbeType|lastUpdatedTime|client-(name|version)))$/,
+};

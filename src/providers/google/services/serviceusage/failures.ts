@@ -1,0 +1,54 @@
+import { harmless } from '../../../../core/advice.ts';
+import { isActivationBusy, servicesNamed } from '../../transport/failure-details.ts';
+import type { ServiceFailures } from '../../transport/failure-rule.ts';
+import { safeId } from '../../transport/gcloud-command.ts';
+
+export const failures: ServiceFailures = {
+  rules: [
+    {
+      when: [
+        { reason: /^SERVICE_CONFIG_NOT_FOUND_OR_PERMISSION_DENIED$/ },
+        { service: 'serviceusage', text: /^not found or permission denied for service/i },
+      ],
+      code: 'SERVICE_NOT_FOUND',
+      cause: (details) =>
+        `${servicesNamed(details).join(', ') || 'The service'} does not exist, or is not shared with this identity. A project that is seconds old can cause this too.`,
+      hint: (details) =>
+        harmless(
+          `gcloud services list --available --filter=config.name:${safeId('service', servicesNamed(details)[0])}`,
+        ),
+    },
+    {
+      when: [
+        { reason: /^COMMON_SU_SERVICE_HAS_DEPENDENT_SERVICES$/ },
+        { text: /is depended on by the following active service/i },
+      ],
+      code: 'SERVICE_HAS_DEPENDENTS',
+      cause: (details) =>
+        `Enabled services depend on it: ${servicesNamed(details).join(', ') || 'not named'}. infra never cascades silently; disable them first.`,
+    },
+    {
+      when: [
+        { service: 'serviceusage', reason: /SERVICES?_HA(S|VE)_USAGE/i },
+        { service: 'serviceusage', text: /SERVICES?_HA(S|VE)_USAGE|usage in the last/i },
+      ],
+      code: 'SERVICE_IN_USE',
+      cause: 'Google refuses to disable the service, because it was used in the last 30 days.',
+      hint: 'If nothing needs it any more, plan and apply again with --allow-used-services.',
+    },
+    {
+      when: [{ service: 'serviceusage', test: isActivationBusy }],
+      code: 'CONFLICT',
+      cause:
+        'Another activation or deactivation of the same service is in progress; it is over within a minute or two.',
+    },
+  ],
+  roles: {
+    'serviceusage.services.use': 'roles/serviceusage.serviceUsageConsumer',
+    'serviceusage.services.get': 'roles/serviceusage.serviceUsageViewer',
+    'serviceusage.services.list': 'roles/serviceusage.serviceUsageViewer',
+    'serviceusage.services.enable': 'roles/serviceusage.serviceUsageAdmin',
+    'serviceusage.services.disable': 'roles/serviceusage.serviceUsageAdmin',
+  },
+  namesProjectByNumber: true,
+};

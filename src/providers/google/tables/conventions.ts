@@ -1,0 +1,54 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+
+import type { JsonObject } from '../../../core/values/value.ts';
+import type { ApiRequest } from '../transport/client.ts';
+
+/** Presents the grants of a resource that has no IAM policy as one. */
+export interface GrantsInField {
+  readonly field: string;
+  /** These take the resource's full name. */
+  readonly has: (resource: string) => boolean;
+  readonly read: (resource: string) => ApiRequest;
+  readonly policyIn: (answer: JsonObject, resource: string) => JsonObject;
+  readonly write: (resource: string, policy: JsonObject) => ApiRequest;
+}
+
+/**
+ * Where an API departs from Google's conventions. `services/<service>/conventions.ts` exports these as `conventions`.
+ * The folders below `services` use them, so that file must not import anything that leads back here.
+ */
+export interface Conventions {
+  /** It answers for a location only on that location's host. `*` is the location. */
+  readonly regionalHost?: string;
+  /** Its self links, up to the version. A resource's full name is the rest, after the API's own host. */
+  readonly selfLink?: RegExp;
+  /** Turns its other spellings of a full name into the one that URNs have. Leaves any other text alone. */
+  readonly fullName?: (written: string) => string;
+  /** A full name that starts with `full` starts with `path` in its requests. */
+  readonly shortPaths?: { readonly full: string; readonly path: string };
+  /** The paths that write a policy, where they don't end in `setIamPolicy`. */
+  readonly policyWrites?: RegExp;
+  readonly grantsInField?: GrantsInField;
+  /** The kind whose resources are identities. The last part of such a name is the address. */
+  readonly accountKind?: string;
+  /** The labels and annotations that it puts on resources, also on those of other APIs. */
+  readonly generatedLabels?: RegExp;
+}
+
+const FILES = import.meta.glob('../services/*/conventions.ts', { eager: true }) as Record<
+  string,
+  { readonly conventions: Conventions }
+>;
+
+export const CONVENTIONS: readonly (Conventions & { readonly service: string })[] = Object.entries(FILES).map(
+  ([path, { conventions }]) => ({ ...conventions, service: path.split('/').at(-2) ?? '' }),
+);
+
+const REGIONAL_HOSTS = new Map(CONVENTIONS.map(({ service, regionalHost }) => [service, regionalHost]));
+
+export function hostOf(service: string, usualHost: string, name: string): string {
+  const regional = REGIONAL_HOSTS.get(service);
+  if (regional === undefined) return usualHost;
+  const location = /\/locations\/([a-z][a-z\d-]*?)(?:-[a-z])?(?:\/|$)/.exec(name)?.[1] ?? 'global';
+  return location === 'global' ? usualHost : `${regional.replace('*', location)}.googleapis.com`;
+}

@@ -1,0 +1,38 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+
+import type { Advice } from '../../../core/advice.ts';
+import { type Details, deniedPermission, parameter } from './failure-details.ts';
+import type { ServiceFailures } from './failure-rule.ts';
+import { grantCommand } from './gcloud-command.ts';
+
+// The indexes over each service's `failures.ts`.
+
+const FILES = import.meta.glob('../services/*/failures.ts', { eager: true }) as Record<
+  string,
+  { readonly failures: ServiceFailures }
+>;
+
+const BY_SERVICE = new Map(Object.entries(FILES).map(([path, { failures }]) => [path.split('/').at(-2), failures]));
+const ALL = [...BY_SERVICE.values()];
+const ROLES = new Map(ALL.flatMap(({ roles = {} }) => Object.entries(roles)));
+
+export const SERVICE_FAILURES = ALL.flatMap(({ rules = [] }) => rules);
+
+/** The smallest predefined role that carries a permission of the hierarchy, of billing or of services. */
+export function usualRole(permission: string): string | undefined {
+  return ROLES.get(permission);
+}
+
+export function deniedResource(details: Details): string | undefined {
+  const resource =
+    parameter(details, 'resource')[0] ??
+    /resource '?\/\/[a-z.]+\/([A-Za-z]+\/[^\s']+)'?/.exec(details.message)?.[1] ??
+    /^((?:projects|folders|organizations|billingAccounts)\/[^/:]+)/.exec(details.call?.path ?? '')?.[1];
+  return BY_SERVICE.get(details.service)?.namesProjectByNumber ? resource?.replace(/^\d+$/, 'projects/$&') : resource;
+}
+
+/** The command that grants the denied permission, if its role is known. */
+export function missingGrant(details: Details): Advice | null {
+  const role = usualRole(deniedPermission(details) ?? '');
+  return role === undefined ? null : grantCommand(deniedResource(details) ?? '', role);
+}
