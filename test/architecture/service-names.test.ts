@@ -44,6 +44,10 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'infra keeps its log in a bucket, and asks for the permissions on it': {
     'eventlog/stores/cloud-storage.ts': 'cloudresourcemanager storage',
   },
+  'The import writes the grants on any resource as steps of this action': {
+    'inventory/generic-steps.ts': 'iam',
+    'inventory/inventory.ts': 'iam',
+  },
   'infra signs in from a pipeline': { 'forge/sign-in.ts': 'iam' },
   "infra reads the secrets of any kind's step": { 'writes/secrets.ts': 'secretmanager' },
 };

@@ -1,3 +1,4 @@
+import { hintOf } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { EventLog } from '../../eventlog/event-log.ts';
 import { guardHint } from '../../ownership/retention.ts';
@@ -30,7 +31,7 @@ export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null 
 
 export function refusedByLogGap(gap: Diagnostic): Diagnostic {
   const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
-  return diagnostic('BLOCKED', detail, { hint: gap.hint ?? 'Repair or remove the broken lines, then plan again.' });
+  return diagnostic('BLOCKED', detail, { hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.' });
 }
 
 /** Only stated protection holds a delete step. A kind's default applies to `destroy` and `--prune` alone. */

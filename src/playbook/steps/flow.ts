@@ -1,3 +1,4 @@
+import { hintOf } from '../../core/advice.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Skip } from '../../core/steps/step.ts';
 import type { Json } from '../../core/values/value.ts';
@@ -139,7 +140,7 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   if (awaitedBy(value).length > 0) return refuse(node, entry, 'It needs the result of a step.');
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED')
-    return entry.context.findings.add(problem.code, problem.detail, node, { hint: problem.hint }) ?? undefined;
+    return entry.context.findings.add(problem.code, problem.detail, node, { hint: hintOf(problem) }) ?? undefined;
   if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
     return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);
   if (problem !== undefined) return refuse(node, entry, problem.detail, problem.hint ?? HINT);

@@ -4,8 +4,22 @@ import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers
 import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { ComparedObservation, Declaration, FieldRule, Observation } from '../../core/steps/resource.ts';
-import { isJsonObject, type Json, type JsonObject, mapMembers, memberOf } from '../../core/values/value.ts';
+import type {
+  ChangeContext,
+  ComparedObservation,
+  Declaration,
+  FieldRule,
+  Observation,
+} from '../../core/steps/resource.ts';
+import {
+  display,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  mapMembers,
+  memberOf,
+} from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 
 type Declared = Pick<Target, 'declaration' | 'desired'>;
@@ -37,6 +51,18 @@ export function changeOfFields({ declaration, desired }: Declared, actual: JsonO
     normalized,
     memory: {},
   };
+}
+
+/**
+ * The diff that a write of such a kind carries out: the one of its read. The fields are compared anew only if a value
+ * was unknown at that read, because that value may turn out to be the live one.
+ */
+export function diffToWrite({ declaration, desired, observation }: ChangeContext): Diff {
+  if (observation === null) return diffFields(desired, {}, declaration.fields);
+  const { diff, normalized } = observation.change;
+  const wasUnknown = ([field, sides]: [string, FieldDiff]) =>
+    !jsonEquals(display(desired[field] ?? null), sides.desired);
+  return Object.entries(diff).some(wasUnknown) ? diffFields(desired, normalized, declaration.fields) : diff;
 }
 
 /**

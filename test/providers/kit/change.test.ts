@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Declaration } from '../../../src/core/steps/resource.ts';
-import { changeOfFields } from '../../../src/providers/kit/change.ts';
+import type { ChangeContext, Declaration } from '../../../src/core/steps/resource.ts';
+import { changeOfFields, diffToWrite } from '../../../src/providers/kit/change.ts';
 
 const fields = { name: 'mutable', parent: 'movable', kind: 'fixed', size: 'growOnly', zone: 'fixed' };
 const declaration = { fields, changedByHand: ['zone'] } as unknown as Declaration;
@@ -29,4 +29,19 @@ test('a growing field may only rise', () => {
 
 test('a field that can be changed by hand is refused, and calls for no replacement', () => {
   expect(changeTo(1, ['zone'])).toMatchObject({ fixed: [], refusal: { code: 'UNSUPPORTED' } });
+});
+
+test("a write takes its read's diff, without a late value that turns out to be the live one", () => {
+  const writeOf = (parentAtRead: string, parent: string) => {
+    const change = changeOfFields(
+      { declaration, desired: { name: 'new', parent: parentAtRead } },
+      { name: 'old', parent: 'a' },
+    );
+    const context = { declaration, desired: { name: 'new', parent }, observation: { change } };
+    return { read: change.diff, written: diffToWrite(context as unknown as ChangeContext) };
+  };
+  const known = writeOf('b', 'b');
+  expect(known.written).toBe(known.read);
+  expect(Object.keys(writeOf('(known after apply)', 'a').written)).toEqual(['name']);
+  expect(writeOf('(known after apply)', 'b').written).toEqual(known.read);
 });

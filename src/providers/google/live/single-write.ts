@@ -2,7 +2,7 @@ import { diffFields, managedFields } from '../../../core/changes/diff.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change.ts';
+import { changeOfFields, diffToWrite } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -190,12 +190,13 @@ function isAsDesired({ change, desired, declaration }: WriteOperation, seen: Obs
   return isThere && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
 }
 
-function changedSincePlan({ change, desired, declaration, observation }: WriteOperation, seen: Observation): boolean {
+function changedSincePlan(operation: WriteOperation, seen: Observation): boolean {
+  const { change, desired, declaration, observation } = operation;
   if (observation === null) return seen.kind === 'present';
   if (seen.kind !== 'present' || observation.id !== seen.id || observation.state !== seen.state) return true;
   if (change === 'delete') return observation.etag !== seen.etag || !jsonEquals(observation.actual, seen.actual);
   // The remaining diff must be part of the confirmed one, with the same old values.
-  const confirmed = diffFields(desired, observation.actual, declaration.fields);
+  const confirmed = diffToWrite(operation);
   const left = Object.entries(diffFields(desired, seen.actual, declaration.fields));
   return left.some(([key, { actual }]) => confirmed[key] === undefined || !jsonEquals(confirmed[key].actual, actual));
 }

@@ -1,7 +1,7 @@
-import { diffFields } from '../../../core/changes/diff.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
+import { changeOfFields } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
@@ -76,6 +76,7 @@ export class CheckedWrite {
   #isAsDesired(seen: Observation): boolean {
     const { change, desired, declaration } = this.#operation;
     if (change === 'delete') return seen.kind === 'absent';
-    return seen.kind === 'present' && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
+    if (seen.kind !== 'present') return false;
+    return (seen.change ?? changeOfFields({ declaration, desired }, seen.actual)).kind === 'none';
   }
 }

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { onRealCloud } from '../../../../src/core/advice.ts';
 import { allServicesAt } from '../../../../src/core/steps/services.ts';
 import { startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
 import { createGoogleProvider } from '../../../../src/providers/google/live/provider.ts';
@@ -45,5 +46,5 @@ it.each([
     waitsFor: () => false,
   };
   const [check] = (await provider.preflight?.([write], [write])) ?? [];
-  expect(check?.findings).toMatchObject(hints.map((hint) => ({ answer: 'no', hint })));
+  expect(check?.findings).toMatchObject(hints.map((hint) => ({ answer: 'no', hint: onRealCloud(hint) })));
 });

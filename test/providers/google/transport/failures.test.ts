@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { hintText, onRealCloud } from '../../../../src/core/advice.ts';
 import { REDACTED } from '../../../../src/core/secrets/redaction.ts';
 import type { ApiCall, ApiFailure } from '../../../../src/providers/google/transport/client.ts';
 import { missingMember, unsupportedRole } from '../../../../src/providers/google/transport/failure-details.ts';
@@ -740,10 +741,10 @@ describe('printed commands', () => {
     expect(commandLine('a', "it's", '$(x)')).toBe("a 'it'\\''s' '$(x)'");
     expect(safeId('project', 'p1; reboot')).toBe('PROJECT_ID');
     expect(safeId('project', 'example.com:p1')).toBe('example.com:p1');
-    expect(grantCommand('organizations/12', 'roles/x')).toBe(
-      'gcloud organizations add-iam-policy-binding 12 --member=MEMBER --role=roles/x',
+    expect(grantCommand('organizations/12', 'roles/x')).toEqual(
+      onRealCloud('gcloud organizations add-iam-policy-binding 12 --member=MEMBER --role=roles/x'),
     );
-    expect(grantCommand('billingAccounts/0A0A0A-0B0B0B-0C0C0C', 'roles/x')).toContain(
+    expect(hintText(grantCommand('billingAccounts/0A0A0A-0B0B0B-0C0C0C', 'roles/x') ?? '')).toContain(
       'gcloud billing accounts add-iam-policy-binding 0A0A0A-0B0B0B-0C0C0C',
     );
     expect(grantCommand('buckets/b', 'roles/x')).toBeNull();

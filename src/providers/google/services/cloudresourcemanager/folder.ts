@@ -1,5 +1,4 @@
 import { advice, hinted, infra, PLAYBOOK } from '../../../../core/advice.ts';
-import { diffFields } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, type DiagnosticFields, diagnostic } from '../../../../core/diagnostics.ts';
 import { groupBy } from '../../../../core/graph.ts';
 import type {
@@ -22,6 +21,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
+import { diffToWrite } from '../../../kit/change.ts';
 import {
   type FormatProblem,
   type InputPath,
@@ -280,13 +280,14 @@ async function contentsOf(id: string, { declaration }: Target, reads: Reads): Pr
   ];
 }
 
-function requests({ change, declaration, desired, observation }: ChangeContext): readonly ApiRequest[] {
+function requests(context: ChangeContext): readonly ApiRequest[] {
+  const { change, desired, observation } = context;
   const service = 'crm';
   const path = nameSegments(observation?.id ?? 'folders/<resolved>');
   const { parent = null, display_name: displayName = null } = displayObject(desired);
   if (change === 'create') return [{ service, method: 'POST', path: 'folders', body: { parent, displayName } }];
   if (change === 'delete') return [{ service, method: 'DELETE', path }];
-  const diff = diffFields(desired, observation?.actual ?? {}, declaration.fields);
+  const diff = diffToWrite(context);
   const writes: ApiRequest[] = [];
   if ('display_name' in diff)
     writes.push({ service, method: 'PATCH', path, query: { updateMask: 'displayName' }, body: { displayName } });

@@ -1,5 +1,5 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
-import { diffFields, droppedKeys } from '../../../../core/changes/diff.ts';
+import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
@@ -14,7 +14,7 @@ import {
   textAt,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { undeclaredAmong } from '../../../kit/change.ts';
+import { diffToWrite, undeclaredAmong } from '../../../kit/change.ts';
 import {
   booleanField,
   type FormatProblem,
@@ -276,7 +276,7 @@ async function liensOn(project: JsonObject, address: string, reads: Reads): Prom
 }
 
 function requests(context: ChangeContext): readonly ApiRequest[] {
-  const { change, declaration, desired, observation } = context;
+  const { change, desired } = context;
   const { project_id: projectId = null, parent = null, display_name, labels } = displayObject(desired);
   const service = 'crm';
   const path = `projects/${segment(String(projectId))}`;
@@ -284,7 +284,7 @@ function requests(context: ChangeContext): readonly ApiRequest[] {
   const body = { projectId, displayName: display_name ?? projectId, parent, ...(labels !== undefined && { labels }) };
   if (change === 'create') return [{ service, method: 'POST', path: 'projects', body }];
   if (change === 'delete') return [{ service, method: 'DELETE', path }];
-  const diff = diffFields(desired, observation?.actual ?? {}, declaration.fields);
+  const diff = diffToWrite(context);
   const patched = Object.keys(diff).filter((field) => field === 'display_name' || field === 'labels');
   const writes = patched.length === 0 ? [] : [patch(path, patched, context)];
   if ('parent' in diff)

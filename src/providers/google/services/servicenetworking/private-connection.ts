@@ -1,6 +1,7 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
 import { display, displayObject, jsonEquals, listAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { changeOfFields } from '../../../kit/change.ts';
 import { type FormatProblem, type LinkProblem, listField, problem, textField } from '../../../kit/inputs.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { apiAction, linkName } from '../../definition/api-action.ts';
@@ -164,9 +165,10 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const [live] = listed.value;
   if (live === undefined) return ABSENT;
   const isSameSet = jsonEquals(rangesOf(live).sort(), [...new Set(rangesOf(desired))].sort());
-  const ranges = isSameSet ? {} : { [RANGES]: rangesOf(live) };
-  const actual = { ...displayObject(desired), ...ranges, peering: textAt(live, 'peering') };
-  return found(live, { id: nameOf(desired), actual });
+  const asDeclared = { ...displayObject(desired), peering: textAt(live, 'peering') };
+  const actual = { ...asDeclared, [RANGES]: rangesOf(live) };
+  const change = changeOfFields(target, actual, isSameSet ? asDeclared : actual);
+  return found(live, { id: nameOf(desired), actual, change });
 }
 
 /** The list may show a connection whose create has not ended. */

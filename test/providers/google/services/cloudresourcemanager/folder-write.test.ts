@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../../../src/core/values/value.ts';
+import { changeOfFields } from '../../../../../src/providers/kit/change.ts';
 import { apply, cloudOf, make, ORG, operationOf, see, sent, writeAll } from '../../support/cloud.ts';
 import { stepOf } from '../../support/steps.ts';
 
@@ -236,8 +237,10 @@ describe('changing a folder', () => {
   it("refuses a sibling's name, and names the sibling (A1)", async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('shared', { was: { display_name: 'media' } }));
-    const media = await see(cloud, ensure('media'));
-    const [result] = await writeAll(cloud, [operationOf(declaration, desired, media.observation, 'update')]);
+    const { observation: media } = await see(cloud, ensure('media'));
+    if (media.kind !== 'present') throw new Error('The seed has this folder.');
+    const renamed = { ...media, change: changeOfFields({ declaration, desired }, media.actual) };
+    const [result] = await writeAll(cloud, [operationOf(declaration, desired, renamed, 'update')]);
     expect(result).toMatchObject({ kind: 'failed', why: { code: 'FOLDER_NAME_TAKEN' } });
     expect(JSON.stringify(result)).toContain('folders/11');
   });

@@ -71,6 +71,16 @@ it('compares its ranges as a set, and forces only a removal', async () => {
   ]);
 });
 
+it('shows its ranges in the live order', async () => {
+  const cloud = await openProject();
+  const steps = (...ranges: string[]) => [network, range('a'), range('b'), connection(ranges)];
+  await applySteps(cloud, steps('a', 'b'));
+  expect(stepAt(await planSteps(cloud, steps('b', 'a')), 'connection')).toMatchObject({
+    change: 'none',
+    actual: { reservedPeeringRanges: ['a', 'b'] },
+  });
+});
+
 it('resumes the operation of an earlier run', async () => {
   const cloud = await openProject(3);
   await applySteps(cloud, [network, range('a')]);
