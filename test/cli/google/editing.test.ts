@@ -59,6 +59,7 @@ it("learns Google's spelling of a text, and warns once", async () => {
 
 it.each([
   ['the old value', { kmsKeyName: 'new' }, { kmsKeyName: 'old' }],
+  ['a longer name', { kmsKeyName: 'new' }, { kmsKeyName: 'new-2' }],
   ['an absent answer', { kmsKeyName: 'new' }, {}],
   ['a duration', { messageRetentionDuration: '900s' }, { messageRetentionDuration: '600s' }],
 ])('does not learn %s', async (_, declared, answered) => {

@@ -168,7 +168,7 @@ export class ListMerge {
     const textOf = (element: Json | undefined) => (this.#key === '' ? element : memberOf(element, this.#key));
     const field = this.#key === '' ? item : item.at(this.#key);
     return ours.flatMap((our, at) =>
-      respelling(field, textOf(this.#declared[our]), textOf(this.#live[theirs[at] ?? 0])),
+      respelling(field, textOf(this.#declared[our]), textOf(this.#live[theirs[at] ?? 0]), this.#merger.input.numberOf),
     );
   }
 

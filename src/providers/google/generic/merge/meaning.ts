@@ -2,25 +2,38 @@ import type { Spelling } from '../../../../core/log/facts.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
+import type { MergeInput } from './place.ts';
 
-// Tells another spelling of a text from another text. docs/reference/editing.md has the rules.
+// Tells another spelling of a text from another text. docs/reference/editing.md lists the forms.
 
-/** Google resolves these to a value of its choice. */
-const ALIAS = /^(auto|default|latest|-)$|(^|\/)family\/[^/]+$|[/:-]latest$/i;
-const NAME_BY_PROJECT = /^projects\/([^/]+)\/(.+)$/;
-/** The parts of a filter or a list that an answer may neither add nor lose. */
-const OPERATOR = /\b(not|or|and)\b|[!<>=&|*,~+]|(?<=^|\s)-(?=\w)/g;
-const IPV4 = /^\d{1,3}(\.\d{1,3}){3}$/;
-const CRON = /^[\d*][\d*/,-]*( +[\w*/,-]+){4}$/;
-const HOST_OR_MAIL = /^([\w.+-]+@)?([\w-]+\.)+[a-z]{2,}\.?$/i;
-const LATEST = /[/:]latest$/;
-const CONNECTIVE = /\b(or|and)\b|&&|\|\|/;
-const WEB_ADDRESS = /^[a-z][a-z\d+.-]*:\/\/\S+$/i;
-/** Paths, quoted strings and compared values: `/Admin` is not `/admin`. */
-const CASE_MATTERS = /"[^"]*"|'[^']*'|(?<!\S)[^\s/]*\/\S*|(?<==) *[^\s"']+/g;
-/** Hosts, e-mail addresses and locations have no case, wherever they stand. */
-const CASELESS = /(?<![\w+.-])([\w+.-]+:\/\/[^\s/?#"]*|[\w+.-]+@[\w.-]+|(locations|regions|zones)\/[\w-]+)/gi;
-const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };
+type Pair = Spelling & Pick<MergeInput, 'numberOf'>;
+
+/** The ways in which Google rewrites a text and keeps its meaning. A pair that fits none of them is never learned. */
+const FORMS = {
+  layout: isSameButForLayout,
+  name: isSameName,
+  member: ({ sent, answered }) => sent.includes('@') && answered.replace(/^(user|group|serviceAccount):/, '') === sent,
+  revision: isPinnedRevision,
+  imageFamily: isImageOfFamily,
+  version: isCompletedVersion,
+  keyword: isResolvedKeyword,
+  webAddress: alike(plainUrl, /^[a-z][a-z\d+.-]*:\/\/\S+$/i),
+  ipAddress: alike(plainBlock, /^[\da-f]*[.:][\da-f.:]+(\/\d+)?$/i),
+  port: alike((text) => text.replace(/^(\d+)-\1$/, '$1'), /^[\d-]+$/),
+  quantity: ({ sent, answered }) => sameQuantity(sent, answered, {}, {}),
+  duration: alike(secondsOf, /^([\d.]+(ms|[dhms]))+$/),
+  time: alike(Date.parse, /^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)$/),
+  timeZone: alike(() => 'UTC', /^(Etc\/)?(UTC|GMT)$/),
+  schedule: alike((text) => text.replace(/\bmins?\b|\bminute\b/, 'minutes'), /^every /),
+  document: isSameDocument,
+  remark: ({ path, sent, answered }) => /(^|\.)description$/.test(path) && answered.startsWith(`${sent} `),
+} satisfies Record<string, (pair: Pair) => boolean>;
+
+/** The form in which the answer spells the sent text. Null: it may mean something else. */
+export function formOf(pair: Pair): string | null {
+  if (isCutIntoStrings(pair)) return null;
+  return Object.entries(FORMS).find(([, fits]) => fits(pair))?.[0] ?? null;
+}
 
 /** `a b` came back as `"a" "b"`, which reads `ab`. Release 0.3.0 learned such pairs. */
 export function isCutIntoStrings({ sent, answered }: Spelling): boolean {
@@ -28,41 +41,132 @@ export function isCutIntoStrings({ sent, answered }: Spelling): boolean {
   return cuts(answered) > cuts(sent);
 }
 
-/** Google may complete, resolve and reformat a text. It may not lose or change a part of it. */
-export function keepsMeaning(spelling: Spelling): boolean {
-  if (isCutIntoStrings(spelling)) return false;
-  const { sent, answered } = spelling;
+/** The form of two texts that both have this shape, and the same plain value. */
+function alike(plain: (text: string) => string | number, shape: RegExp) {
+  return ({ sent, answered }: Pair) => shape.test(sent) && shape.test(answered) && plain(sent) === plain(answered);
+}
+
+/** A quoted string, a word, an operator or any other sign. */
+const TOKEN = /"[^"]*"|'[^']*'|[\p{L}\p{N}_.@/*-]+|[<>=!]=|&&|\|\||\S/gu;
+const ENCLOSED = /^"([^"]*)"$|^\(([^()]*)\)$/;
+/** Paths, quoted strings, compared values and amounts: `/Admin` is not `/admin`, and `1m` is not `1M`. */
+const CASE_MATTERS = /"[^"]*"|'[^']*'|(?<!\S)[^\s/]*\/\S*|(?<==) *[^\s"']+|\b\d+[a-z]+\b/gi;
+/** Hosts, e-mail addresses and locations have no case, wherever they stand. */
+const CASELESS = /(?<![\w+.-])([\w+.-]+:\/\/[^\s/?#"]*|[\w+.-]+@[\w.-]+|(locations|regions|zones)\/[\w-]+)/gi;
+
+/** The same words and signs in the same order. Blanks, case, needless quotes and a final dot or slash may differ. */
+function isSameButForLayout({ sent, answered }: Pair): boolean {
+  const plainToken = (token: string) => token.replace(/^"([\w.@/-]+)"$/, '$1').replace(/(?<=\w)[./]$/, '');
+  const tokensOf = (text: string) => text.trim().replace(ENCLOSED, '$1$2').toLowerCase().match(TOKEN) ?? [];
+  const plain = (text: string) => JSON.stringify(tokensOf(text).map(plainToken));
+  return plain(sent) === plain(answered) && keepsCase(sent, answered);
+}
+
+function keepsCase(sent: string, answered: string): boolean {
+  const wordsOf = (text: string) => text.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const answeredWords = new Set(wordsOf(withoutIdleCase(answered)));
+  return (withoutIdleCase(sent).match(CASE_MATTERS) ?? []).flatMap(wordsOf).every((word) => answeredWords.has(word));
+}
+
+function withoutIdleCase(text: string): string {
+  return text.replace(CASELESS, (part) => part.toLowerCase());
+}
+
+const RESOURCE_PATH = /^(projects|organizations|folders|billingAccounts|locations|zones)\/\S+$/;
+
+/** A link, a resource's name and its end are one name. So are names with a project's id and its number. */
+function isSameName({ sent, answered, numberOf }: Pair): boolean {
+  const [short = [], long = []] = [sent, answered].map(segmentsOf).sort((a, b) => a.length - b.length);
+  const offset = long.length - short.length;
+  if (offset > 0 && !RESOURCE_PATH.test(long.join('/'))) return false;
+  return short.every((segment, index) => {
+    const [collection, other = ''] = [long[offset + index - 1], long[offset + index]];
+    return segment === other || (collection === 'projects' && mayBeOneProject(segment, other, numberOf));
+  });
+}
+
+function segmentsOf(name: string): readonly string[] {
+  return withoutIdleCase(relativeName(name))
+    .replace(/^(gs:\/\/|[\w-]+\.googleapis\.com\/(?=projects\/))/, '')
+    .replace(/(^|^projects\/[^/]+\/)global\//, '$1')
+    .replace(/(^|^projects\/[^/]+\/)regions\//, '$1locations/')
+    .split('/');
+}
+
+/** An identity that may not read the project can only believe Google's number. */
+function mayBeOneProject(one: string, other: string, numberOf: Pair['numberOf']): boolean {
+  if (one === '-' || other === '-') return true;
+  const [id, number] = /^\d+$/.test(one) ? [other, one] : [one, other];
+  return /^\d+$/.test(number) && /^[a-z]/.test(id) && (numberOf(id) ?? number) === number;
+}
+
+const LATEST = /:latest$|\/versions\/latest$/;
+const REVISION = /(:latest)?@(sha256:)?\w+$|:latest$|\/cryptoKeyVersions\/\d+$/;
+
+/** The step leaves the revision of an image, key, secret or schema open, and Google names the one that it took. */
+function isPinnedRevision(pair: Pair): boolean {
+  const revision = pair.sent.endsWith('/versions/latest') ? /\/versions\/\d+$/ : REVISION;
+  const plain = (text: string) => text.replace(/^docker\.io\/(library\/)?/, '');
+  const [sent, answered] = [pair.sent.replace(LATEST, ''), pair.answered.replace(revision, '')];
+  return answered !== pair.answered && isSameName({ ...pair, sent: plain(sent), answered: plain(answered) });
+}
+
+/** Google answers the family's newest image, which is in the same project. */
+function isImageOfFamily(pair: Pair): boolean {
+  const [, images] = /^(.*\/images)\/family\/[^/]+$/.exec(pair.sent) ?? [];
+  const [, answered] = /^(.*\/images)\/[^/]+$/.exec(pair.answered) ?? [];
+  return images !== undefined && answered !== undefined && isSameName({ ...pair, sent: images, answered });
+}
+
+const BUILD = /-(gke|build|debian|ubuntu|rocky)\.?\d+$/;
+const VERSION_NUMBER = /\d+(?:[._]\d+)*|latest/g;
+
+/** Each number gains further parts, and the whole may gain a build: `1.34` as `1.34.8-gke.1`. */
+function isCompletedVersion({ path, sent, answered }: Pair): boolean {
+  if (!/version/i.test(path) && !BUILD.test(answered)) return false;
+  const completed = BUILD.test(sent) ? answered : answered.replace(BUILD, '');
+  const partsOf = (text: string) =>
+    (text.match(VERSION_NUMBER) ?? []).map((number) => `${number.replaceAll('_', '.')}.`);
+  const theirs = partsOf(completed);
+  const hasSameWords = sent.replace(VERSION_NUMBER, '#') === completed.replace(VERSION_NUMBER, '#');
+  return hasSameWords && partsOf(sent).every((ours, index) => ours === 'latest.' || theirs[index]?.startsWith(ours));
+}
+
+/** These words leave the choice to Google. `default-old` is no choice of Google's, but somebody's name. */
+function isResolvedKeyword({ sent, answered }: Pair): boolean {
+  const id = answered.slice(answered.lastIndexOf('/') + 1);
+  return /^(auto|default|latest|-)$/i.test(sent) && !id.toLowerCase().startsWith(sent.toLowerCase());
+}
+
+/** A URL keeps its path and query. Only its host's case, its default port, its escapes and a last slash may differ. */
+function plainUrl(text: string): string {
+  if (!URL.canParse(text)) return text;
+  const unescaped = (code: string) => {
+    const character = String.fromCharCode(Number.parseInt(code.slice(1), 16));
+    return /[\w.~-]/.test(character) ? character : code.toUpperCase();
+  };
+  return new URL(text).href.replace(/%[\da-f]{2}/gi, unescaped).replace(/\/$/, '');
+}
+
+/** An address is the block of itself alone, and IPv6 has many ways to write zeros. */
+function plainBlock(text: string): string {
+  const [address = '', length] = text.split('/');
+  if (!address.includes(':')) return `${address}/${length ?? 32}`;
+  const url = `http://[${address}]`;
+  return URL.canParse(url) ? `${new URL(url).hostname}/${length ?? 128}` : text;
+}
+
+const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };
+
+/** `1h30m` in seconds. */
+function secondsOf(text: string): number {
+  const parts = [...text.matchAll(/([\d.]+)(\D+)/g)];
+  return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (SECONDS[unit] ?? 0), 0);
+}
+
+function isSameDocument({ sent, answered }: Pair): boolean {
   const [ours, theirs] = [documentOf(sent), documentOf(answered)];
-  if (ours !== null && theirs !== null) return isContained(ours, theirs);
-  if (isIPv6(sent) && isIPv6(answered)) return addressOf(sent) === addressOf(answered);
-  if ((IPV4.test(sent) || isIPv6(sent)) && answered.startsWith(`${sent}/`))
-    return answered === `${sent}/${isIPv6(sent) ? 128 : 32}`;
-  if (CRON.test(sent) && CRON.test(answered)) return fieldsOf(sent) === fieldsOf(answered);
-  const [name, answeredName] = [relativeName(sent), relativeName(answered)];
-  if (WEB_ADDRESS.test(name)) return plainUrl(name) === plainUrl(answered);
-  if (name.startsWith('/') && !name.startsWith('//')) return name.replace(/\/$/, '') === answered.replace(/\/$/, '');
-  if (LATEST.test(name) && name.includes('/')) return isSameName(name.replace(LATEST, ''), answeredName);
-  if (/^\d+$/.test(sent) && /^\d+-\d+$/.test(answered)) return answered === `${sent}-${sent}`;
-  if (HOST_OR_MAIL.test(sent)) return termsOf(answered, /[^\w.@+-]/).includes(sent.toLowerCase().replace(/\.$/, ''));
-  if (ALIAS.test(sent) || sameQuantity(sent, answered, {}, {}) || secondsOf(sent) === secondsOf(answered)) return true;
-  if (!/\s/.test(sent) && name.includes('/')) return isSameName(name, answeredName);
-  if (!keepsCase(sent, answered)) return false;
-  const [lower, answeredLower] = [sent.toLowerCase(), answered.toLowerCase()];
-  return hasAllWords(lower, answeredLower) && keepsCondition(lower, answeredLower);
-}
-
-/** A filter gains no term, not even one without `AND`, and its terms stay in their brackets. */
-function keepsCondition(sent: string, answered: string): boolean {
-  if (!/[<>=]/.test(sent)) return true;
-  const groupingOf = (text: string) => String(text.match(new RegExp(`[()]|${CONNECTIVE.source}`, 'g')));
-  const isRegrouped = sent.includes('(') && CONNECTIVE.test(sent) && groupingOf(sent) !== groupingOf(answered);
-  return !isRegrouped && wordsOf(sent).length === wordsOf(answered).length;
-}
-
-/** The whole ids, hosts and addresses in a text, in lower case and without a final dot. */
-function termsOf(text: string, separator: RegExp): readonly string[] {
-  const terms = text.toLowerCase().split(separator);
-  return terms.map((term) => term.replace(/\.$/, '')).filter((term) => term !== '');
+  return ours !== null && theirs !== null && isContained(ours, theirs);
 }
 
 /** The value of a JSON object or list in a text. */
@@ -83,70 +187,4 @@ function isContained(sent: Json, answered: Json | undefined): boolean {
   if (isJsonObject(sent))
     return Object.entries(sent).every(([key, item]) => isContained(item, objectOf(answered)[key]));
   return answered == null ? !sent : String(sent) === String(answered);
-}
-
-function fieldsOf(schedule: string): string {
-  return schedule.toLowerCase().split(/ +/).join(' ');
-}
-
-function isIPv6(text: string): boolean {
-  return /^[\da-f.]*:[\da-f.:]+$/i.test(text) && URL.canParse(`http://[${text}]`);
-}
-
-function addressOf(address: string): string {
-  return new URL(`http://[${address}]`).hostname;
-}
-
-/** A URL keeps its path and query. Only its host's case, its default port, its escapes and a last slash may differ. */
-function plainUrl(text: string): string {
-  if (!URL.canParse(text)) return text;
-  const unescaped = (code: string) => {
-    const character = String.fromCharCode(Number.parseInt(code.slice(1), 16));
-    return /[\w.~-]/.test(character) ? character : code.toUpperCase();
-  };
-  return new URL(text).href.replace(/%[\da-f]{2}/gi, unescaped).replace(/\/$/, '');
-}
-
-function keepsCase(sent: string, answered: string): boolean {
-  const folded = (text: string) => text.replace(CASELESS, (part) => part.toLowerCase());
-  const answeredWords = new Set(wordsOf(folded(answered)));
-  return (folded(sent).match(CASE_MATTERS) ?? []).flatMap(wordsOf).every((word) => answeredWords.has(word));
-}
-
-function wordsOf(text: string): readonly string[] {
-  return text.match(/\p{L}+|\p{N}+/gu) ?? [];
-}
-
-/** `1h30m` in seconds. NaN for any other text. */
-function secondsOf(text: string): number {
-  if (!/^([\d.]+(ms|[dhms]))+$/.test(text)) return Number.NaN;
-  const parts = [...text.matchAll(/([\d.]+)(\D+)/g)];
-  return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (SECONDS[unit] ?? 0), 0);
-}
-
-/** A name may come back as its end, or with its project's number. */
-function isSameName(sent: string, answered: string): boolean {
-  if (/^(projects|global|regions|zones)\//.test(sent) && sent.endsWith(`/${answered}`)) return true;
-  const [, project = '', rest = sent] = NAME_BY_PROJECT.exec(sent) ?? [];
-  const [, answeredProject = '', answeredRest = answered] = NAME_BY_PROJECT.exec(answered) ?? [];
-  const areBoth = (form: RegExp) => form.test(project) && form.test(answeredProject);
-  if (project !== answeredProject && (areBoth(/^[a-z]/) || areBoth(/^\d/))) return false;
-  const [path = '', answeredPath = ''] = [rest, answeredRest].map((one) => one.replace(/^global\//, ''));
-  const [ids = [], answeredIds = []] = [path, answeredPath].map((one) => termsOf(one, /[^\w.+-]/));
-  const keepsIds = ids.every((id) => answeredIds.includes(id));
-  return keepsIds && keepsCase(path, answeredPath) && hasAllWords(path.toLowerCase(), answeredPath.toLowerCase());
-}
-
-/** Each word is still there and in order, perhaps written out: `mins` as `minutes`. */
-function hasAllWords(sent: string, answered: string): boolean {
-  const [ours, theirs] = [wordsOf(sent), wordsOf(answered)];
-  const operatorsOf = (text: string) => String(text.match(OPERATOR));
-  if (operatorsOf(sent) !== operatorsOf(answered)) return false;
-  const isWrittenOut = (word: string, other: string) =>
-    word === other || (/\s/.test(sent) && /^\p{L}{3}/u.test(word) && other.startsWith(word.replace(/s$/, '')));
-  let next = 0;
-  return ours.every((word) => {
-    next = theirs.findIndex((other, index) => index >= next && isWrittenOut(word, other)) + 1;
-    return next > 0;
-  });
 }

@@ -122,7 +122,10 @@ function mergeScalar(input: MergeInput, place: FieldNode, declared: Json): Merge
   );
   if (spelling !== undefined && !isCutIntoStrings(spelling))
     return { ...merged, findings: [{ kind: 'spelled', spelling }] };
-  return { ...merged, findings: [changed(place, seen, declared), ...respelling(field, declared, seen)] };
+  return {
+    ...merged,
+    findings: [changed(place, seen, declared), ...respelling(field, declared, seen, input.numberOf)],
+  };
 }
 
 function isSameScalar(input: MergeInput, place: FieldNode, declared: Json): boolean {

@@ -2,7 +2,7 @@ import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
-import { keepsMeaning } from './meaning.ts';
+import { formOf } from './meaning.ts';
 import type { FieldNode, Finding, MergeInput } from './place.ts';
 
 // The spellings that hold for every kind. docs/reference/editing.md lists them.
@@ -100,12 +100,19 @@ function sameProject(a: string, b: string, numberOf: NumberOf): boolean {
 const AMOUNT = /^-?\d+(\.\d+)?s?$|^(true|false)$/;
 
 /** Notes two differing texts, unless they are of a sort that is never learned, or mean different things. */
-export function respelling(field: Field, sent: Json | undefined, answered: Json | undefined): Finding[] {
+export function respelling(
+  field: Field,
+  sent: Json | undefined,
+  answered: Json | undefined,
+  numberOf: NumberOf,
+): Finding[] {
   if (typeof sent !== 'string' || typeof answered !== 'string' || field.isSecret) return [];
   const isText = (field.type === 'text' || field.type === 'any') && !(AMOUNT.test(sent) && AMOUNT.test(answered));
   const isWhole = [sent, answered].every((text) => text !== '' && !text.includes(REDACTED));
   if (!isText || !isWhole) return [];
   const spelling = { path: field.path, sent, answered };
-  const isSpelling = PROGRAM_INPUT.test(field.path) ? sent.trim() === answered.trim() : keepsMeaning(spelling);
+  const isSpelling = PROGRAM_INPUT.test(field.path)
+    ? sent.trim() === answered.trim()
+    : formOf({ ...spelling, numberOf }) !== null;
   return isSpelling ? [{ kind: 'respelled', spelling }] : [];
 }

@@ -1,42 +1,74 @@
 import { expect, it } from 'vitest';
-import { keepsMeaning } from '../../../../../src/providers/google/generic/merge/meaning.ts';
+import { formOf } from '../../../../../src/providers/google/generic/merge/meaning.ts';
 
 const IMAGES = 'projects/debian-cloud/global/images';
 const LINK = 'https://www.googleapis.com/compute/v1/';
 
-it.each([
-  ['Key', 'key'],
-  ['mail.example', 'mail.example.'],
-  ['80', '80-80'],
-  ['10.0.0.1', '10.0.0.1/32'],
-  ['0  9 * * MON', '0 9 * * mon'],
-  ['1.34', '1.34.8-gke.1278000'],
-  ['auto', '10.20.30.16/28'],
-  ['UTC', 'Etc/UTC'],
-  ['1Gi', '1024Mi'],
-  ['1h30m', '5400s'],
-  ['every 5 mins', 'every 5 minutes'],
-  ['severity>=ERROR  AND a=b', 'severity >= ERROR AND a = "b"'],
-  ['0 issue ca.example', '0 issue "ca.example"'],
-  ['2001:0DB8:0:0:0:0:0:1', '2001:db8::1'],
-  ['{"b": 1, "a": false}', '{"b":1,"c":"default"}'],
-  [`${IMAGES}/family/debian-11`, `${LINK}${IMAGES}/debian-11-bullseye-v20231010`],
-  ['projects/p/global/zones/us-central1-a', `${LINK}projects/p/zones/us-central1-a`],
-  ['projects/p/global/networks/main', 'main'],
-  ['projects/p/topics/t', 'projects/7/topics/t'],
-  ['HTTPS://Shop.Example:443/In/%7ea', 'https://shop.example/In/~a'],
-  ['https://shop.example', 'https://shop.example/'],
-  ['gs://files/In', 'gs://files/In/'],
-  ['projects/p/locations/EU/keyRings/Main', 'projects/7/locations/eu/keyRings/Main'],
-  ['10 Mail.Example.', '10 mail.example.'],
-  ['app@p.iam.gserviceaccount.com', 'projects/p/serviceAccounts/app@p.iam.gserviceaccount.com'],
-  ['projects/p/cryptoKeys/k', 'projects/p/cryptoKeys/k/cryptoKeyVersions/1'],
-  ['projects/p/secrets/s/versions/latest', 'projects/7/secrets/s/versions/3'],
-  ['shop/app:latest', 'docker.io/shop/app@sha256:0a1b'],
-  ['shop/app', 'shop/app:latest'],
-  ['/in', '/in/'],
-  ['a=b', '(a = b)'],
-])('%j may be spelt %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(true));
+/** The caller may read the project `shop` alone. */
+const numberOf = (id: string) => (id === 'shop' ? '42' : undefined);
+const formAt = (path: string, sent: string, answered: string) => formOf({ path, sent, answered, numberOf });
+
+const SPELLINGS: Readonly<Record<string, readonly (readonly [sent: string, answered: string, path?: string])[]>> = {
+  layout: [
+    ['Key', 'key'],
+    ['mail.example', 'mail.example.'],
+    ['10 Mail.Example.', '10 mail.example.'],
+    ['0  9 * * MON', '0 9 * * mon'],
+    ['severity>=ERROR  AND a=b', 'severity >= ERROR AND a = "b"'],
+    ['0 issue ca.example', '0 issue "ca.example"'],
+    ['two words', '"two words"'],
+    ['a=b', '(a = b)'],
+    ['/in', '/in/'],
+    ['gs://files/In', 'gs://files/In/'],
+    ['https://shop.example', 'https://shop.example/'],
+  ],
+  name: [
+    ['us-west1-a', `${LINK}projects/p/zones/us-west1-a`],
+    ['projects/p/global/zones/us-central1-a', `${LINK}projects/p/zones/us-central1-a`],
+    ['projects/p/global/networks/main', 'main'],
+    ['projects/p/topics/t', 'projects/7/topics/t'],
+    ['projects/shop/topics/t', '//pubsub.googleapis.com/projects/42/topics/t'],
+    ['projects/p/locations/us-east1/policies/a', 'projects/p/regions/us-east1/policies/a'],
+    ['projects/p/locations/EU/keyRings/Main', 'projects/7/locations/eu/keyRings/Main'],
+    ['app@p.iam.gserviceaccount.com', 'projects/p/serviceAccounts/app@p.iam.gserviceaccount.com'],
+    ['files', 'gs://files'],
+  ],
+  member: [['ann@shop.example', 'user:ann@shop.example']],
+  revision: [
+    ['projects/p/cryptoKeys/k', 'projects/p/cryptoKeys/k/cryptoKeyVersions/1'],
+    ['projects/p/secrets/s/versions/latest', 'projects/7/secrets/s/versions/3'],
+    ['shop/app:latest', 'docker.io/shop/app@sha256:0a1b'],
+    ['shop/app:1', 'shop/app:1@sha256:0a1b'],
+    ['shop/app', 'shop/app:latest'],
+  ],
+  imageFamily: [[`${IMAGES}/family/debian-11`, `${LINK}${IMAGES}/debian-11-bullseye-v20231010`]],
+  version: [
+    ['1.34', '1.34.8-gke.1278000'],
+    ['2.2-debian12', '2.2.40-debian12'],
+    ['composer-2-airflow-2', 'composer-2.9.7-airflow-2.9.3', 'imageVersion'],
+  ],
+  keyword: [
+    ['auto', '10.20.30.16/28'],
+    ['default', '7-compute@developer.gserviceaccount.com'],
+  ],
+  webAddress: [['HTTPS://Shop.Example:443/In/%7ea', 'https://shop.example/In/~a']],
+  ipAddress: [
+    ['10.0.0.1', '10.0.0.1/32'],
+    ['2001:0DB8:0:0:0:0:0:1', '2001:db8::1'],
+  ],
+  port: [['80', '80-80']],
+  quantity: [['1Gi', '1024Mi']],
+  duration: [['1h30m', '5400s']],
+  time: [['2030-01-01T02:00:00+02:00', '2030-01-01T00:00:00.000Z']],
+  timeZone: [['UTC', 'Etc/UTC']],
+  schedule: [['every 5 mins', 'every 5 minutes']],
+  document: [['{"b": 1, "a": false}', '{"b":1,"c":"default"}']],
+  remark: [['The shop', 'The shop (managed)', 'description']],
+};
+
+it.each(Object.entries(SPELLINGS))('knows the form %s', (form, pairs) => {
+  for (const [sent, answered, path = 'x'] of pairs) expect(formAt(path, sent, answered), sent).toBe(form);
+});
 
 it.each([
   ['v=spf1 -all', '"v=spf1" "-all"'],
@@ -83,4 +115,48 @@ it.each([
   ['/api', '/api/v2'],
   ['severity>=ERROR', 'severity>=ERROR resource.type:gce'],
   ['(a=1 OR b=2) AND c=3', 'a=1 OR (b=2 AND c=3)'],
-])('%j does not mean %j', (sent, answered) => expect(keepsMeaning({ path: 'x', sent, answered })).toBe(false));
+  ['app', 'app-old'],
+  ['app', 'old-app'],
+  ['app', 'app old'],
+  ['app', 'app/old'],
+  ['app', 'old/app'],
+  ['app', 'app.old'],
+  ['prod', 'prod-2'],
+  ['prod', 'prod2'],
+  ['prod-2', 'prod'],
+  ['default', 'default-old'],
+  ['10', '100'],
+  ['10', '-10'],
+  ['1.3', '1.34.8-gke.1'],
+  ['1.34.8-gke.1', '1.34.8-gke.12'],
+  ['1m', '1M'],
+  ['e2-standard-2', 'e2-standard-2-lssd'],
+  ['europe-west1', 'europe-west1-b'],
+  ['a.example.com', 'example.com'],
+  ['example.com', 'a.example.com'],
+  ['example.com', '*.example.com'],
+  ['example.com', 'example.com,other.example'],
+  ['ann', 'ann@shop.example'],
+  ['user:ann@shop.example', 'group:ann@shop.example'],
+  ['allow', 'never allow'],
+  ['every 5 mins', 'every 5 minutes from 10:00 to 14:00'],
+  ['tier = "a b"', 'tier = "a" b'],
+  ['projects/shop/topics/t', 'projects/7/topics/t'],
+  ['projects/p/global/networks/main', `${LINK}projects/q/global/networks/main`],
+  ['regions/us-east1/subnetworks/a', `${LINK}projects/p/regions/us-west1/subnetworks/a`],
+  ['projects/p/global/addresses/a', 'projects/p/regions/us-east1/addresses/a'],
+  ['projects/p/instances/main', 'projects/p/instances/main/databases/app'],
+  ['gs://files/in', 'gs://files/in/old'],
+  ['gs://files/in', 'in'],
+  ['shop/app', 'other.example/shop/app'],
+  ['shop/app', 'shop/app:debug'],
+  ['shop/app@sha256:0a', 'shop/app@sha256:1b'],
+  ['projects/p/secrets/s/versions/latest', 'projects/p/secrets/other/versions/3'],
+  [`${IMAGES}/family/debian-11`, 'projects/other/global/images/debian-11-v1'],
+])('%j does not mean %j', (sent, answered) => {
+  for (const path of ['x', 'version']) expect(formAt(path, sent, answered)).toBeNull();
+});
+
+it('completes a bare number only in a version', () => {
+  expect([formAt('version', '10', '10.5'), formAt('x', '10', '10.5')]).toEqual(['version', null]);
+});
