@@ -1,4 +1,5 @@
 import type { DangerCatalogue } from '../changes/dangers.ts';
+import type { Diagnostic } from '../diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 import type {
   ActionSpec,
@@ -29,6 +30,9 @@ export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, 
 export interface WithLive {
   readonly live?: Json | undefined;
 }
+
+/** Why a resource can't be written once another step has applied its values `other`. Null: it can. */
+export type StoppedBy = (desired: JsonObject, other: JsonObject) => Diagnostic | null;
 
 /** By the provider's name. */
 export type Catalogues<Part = ProviderCatalogue> = ReadonlyMap<string, Part>;
@@ -102,6 +106,8 @@ export interface OwnershipCatalogue {
 export interface PlanCatalogue extends DangerCatalogue {
   /** The desired values with the cloud's deletion protection off. Null unless they have it on. */
   withGuardOff?(resourceType: string, desired: ValueObject): ValueObject | null;
+  /** Undefined for a type whose container can't be stopped. */
+  stoppedBy?(resourceType: string): StoppedBy | undefined;
   /** The JSON key `backend`: rest or yc. */
   readonly backend: string;
   /** The keys of a resource that no update changes. Left out: `name` and `id`. */

@@ -103,6 +103,20 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   protectOtherStacks(run);
   await guardLog(run, context.ports.log);
   await blockIfOccupied(context, run);
+  await blockIfStopped(context, run);
+}
+
+/** Blocks a write into a container that an earlier step of this plan stops. */
+async function blockIfStopped(context: PlanContext, run: StepRun): Promise<void> {
+  const { catalogue, spec, dependsOn, isPruned } = run.item;
+  const stoppedBy = catalogue.stoppedBy?.(spec.resourceType);
+  if (stoppedBy === undefined || !hasPendingWrite(run)) return;
+  // A prune runs after the playbook's own steps. A destroy from the log has only pruned ones, this one among them.
+  const { order, steps } = context.prepared;
+  const ensures = (isPruned ? order : dependsOn).filter((address) => steps.get(address)?.spec.kind === 'ensure');
+  const writes = [...(await plannedSteps(context, ensures)).values()].filter(hasPendingWrite);
+  const [why] = writes.flatMap((other) => stoppedBy(displayObject(run.desired), displayObject(other.desired)) ?? []);
+  if (why !== undefined) run.block(why);
 }
 
 /** The verb has decided this step from the log. Only a resource that is not owned is read, to say whether it exists. */

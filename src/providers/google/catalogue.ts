@@ -87,6 +87,7 @@ export const googleCatalogue: ProviderCatalogue = {
     return nesting.mayHold(outer, { ...inner, lastDesired: desired });
   },
   clashOf: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.clashes,
+  stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
   canonicalUrn,
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),

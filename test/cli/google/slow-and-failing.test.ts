@@ -259,3 +259,24 @@ it('goes on past the databases of a stopped instance, and says that they were no
   expect(stepAt(report, 'app').diagnostics).toMatchObject([{ code: 'INSTANCE_STOPPED', severity: 'warning' }]);
   expect((await drift(cloud)).resources).toContainEqual(expect.objectContaining({ drift: 'unchecked' }));
 });
+
+it('blocks the users and databases that a plan would change after it has stopped their instance', async () => {
+  const cloud = await open();
+  const database = (name: string) =>
+    google(name, 'sqladmin.instances.databases.ensure', { name: `${INSTANCE}/databases/${name}` });
+  const user = (name: string, parent = INSTANCE) =>
+    google(name, 'sqladmin.instances.users.ensure', { name: `${parent}/users/${name}`, type: 'CLOUD_IAM_USER' });
+  write(cloud, instance(), database('app'), user('old'));
+  expectExit(await cloud.converge(), 0);
+
+  const byResult = user('new', `${P}/instances/{{ steps.instance.resource.name }}`);
+  write(cloud, instance({ activationPolicy: 'NEVER' }), database('app'), database('reports'), byResult);
+  const { plan } = await cloud.plan('--prune');
+  const changes = plan.steps.map(({ change, diagnostics }) => `${change} ${codesOf(diagnostics)}`.trim());
+  expect(changes.sort()).toEqual([...Array(3).fill('blocked INSTANCE_STOPPED'), 'none', 'update']);
+
+  write(cloud, instance({ activationPolicy: 'ALWAYS' }), database('app'), database('reports'), byResult);
+  expectExit(await cloud.converge('--prune'), 0);
+  write(cloud, instance({ activationPolicy: 'NEVER' }), database('app'), database('reports'), byResult);
+  expectExit(await cloud.converge(), 0);
+});

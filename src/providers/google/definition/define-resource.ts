@@ -1,5 +1,6 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { StoppedBy } from '../../../core/steps/catalogue.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -113,6 +114,8 @@ export interface OrderRules {
   readonly usedWithContents?: boolean;
   /** Whether Google refuses to have two resources of different names at once. */
   readonly clashes?: Clash;
+  /** Google takes no write of it while its parent is stopped. */
+  readonly stoppedBy?: StoppedBy;
   readonly revisions?: Revisions;
   /** The resource whose IAM policy the step changes or reads. */
   readonly policy?: (desired: ValueObject) => string;

@@ -1,4 +1,6 @@
-import { objectOf } from '../../../../core/values/value.ts';
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
+import { objectOf, textAt } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { isUpgrade, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
@@ -135,6 +137,16 @@ const instance = refine('sqladmin.instances', {
   },
 });
 
+/** Users and databases live in the database server. */
+const stoppedBy: StoppedBy = (desired, other) => {
+  const name = textAt(other, 'name');
+  const isItsInstance = textAt(desired, 'name').startsWith(`${name}/`);
+  if (!isItsInstance || objectOf(other['settings'])['activationPolicy'] !== 'NEVER') return null;
+  const detail = `This plan stops ${name} first, and Google changes no user or database of a stopped instance.`;
+  const hint = 'Apply this change with settings.activationPolicy: ALWAYS, and stop the instance in a later apply.';
+  return diagnostic('INSTANCE_STOPPED', detail, { hint });
+};
+
 const database = refine('sqladmin.instances.databases', {
   changes: {
     knownInDepth: true,
@@ -144,6 +156,7 @@ const database = refine('sqladmin.instances.databases', {
   compare: { same: { charset: ignoreCase } },
   deletion: { holdsData: true },
   lock: { per: 'instances', with: 'instances' },
+  order: { stoppedBy },
 });
 
 const user = refine('sqladmin.instances.users', {
@@ -152,6 +165,7 @@ const user = refine('sqladmin.instances.users', {
   order: {
     // PostgreSQL can't drop a user who owns tables.
     deletedAfter: 'sqladmin.instances.databases',
+    stoppedBy,
   },
 });
 
