@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { objectOf } from '../../../src/core/values/value.ts';
 import type { FaultAction } from '../../../src/emulator/google/options.ts';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
@@ -134,12 +135,29 @@ describe('a resource that a lagging list hides', () => {
     expect(stepAt((await cloud.plan('--target', 'topic_5')).plan, 'topic_5').present).toBe(true);
   });
 
-  it('is not changed when the refusal of its create gets lost', async () => {
-    const cloud = await hiding({ team: 'theirs' });
-    cloud.emulator.addFault({ method: 'PUT', path: 'topic-5', action: { kind: 'resetAfter' } });
-    expect(stepAt((await cloud.converge()).report, 'topic_5').outcome).toBe('refused');
-    expect(await cloud.outOfBand('GET', `${TOPICS}/topic-5`)).toMatchObject({ labels: { team: 'theirs' } });
-    expect(stepAt((await cloud.plan('--target', 'topic_5')).plan, 'topic_5').recorded).toBeNull();
+  it.each([{ team: 'theirs' }, { ...labels, by: 'hand' }])(
+    'is neither changed nor owned when the refusal of its create gets lost: %o',
+    async (theirs) => {
+      const cloud = await hiding(theirs);
+      cloud.emulator.addFault({ method: 'PUT', path: 'topic-5', action: { kind: 'resetAfter' } });
+      expect(stepAt((await cloud.converge()).report, 'topic_5').outcome).toBe('refused');
+      expect(await cloud.outOfBand('GET', `${TOPICS}/topic-5`)).toMatchObject({ labels: theirs });
+      expect(stepAt((await cloud.plan('--target', 'topic_5')).plan, 'topic_5').recorded).toBeNull();
+    },
+  );
+
+  it('is not owned if it is as declared, and older than the create whose refusal got lost', async () => {
+    const cloud = await cloudFor(numbers(8).map(secret));
+    const theirs = await cloud.outOfBand('POST', `/v1/${PROJECT}/secrets?secretId=thing-5`, {
+      replication: { automatic: {} },
+    });
+    const older = { ...objectOf(theirs), createTime: new Date(Date.now() - 120_000).toISOString() };
+    answerLists(cloud, answer({}));
+    cloud.emulator.addFault({ method: 'GET', path: 'secrets/thing-5', action: answer(older) });
+    cloud.emulator.addFault({ method: 'POST', path: 'thing-[56]', action: { kind: 'resetAfter' } });
+    const { report } = await cloud.converge();
+    expect(stepAt(report, 'secret_5')).toMatchObject({ outcome: 'refused', provider_fact: null });
+    expect(stepAt(report, 'secret_6')).toMatchObject({ outcome: 'changed', provider_fact: { origin: 'created' } });
   });
 });
 

@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import type { JsonObject } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { failed, noop } from '../../writes/results.ts';
@@ -34,6 +34,17 @@ export function alreadyThere(operation: WriteOperation, seen: ComparedResource):
     return seen.failure === undefined ? noop(seen) : failed(operation, stillFailed(seen.failure));
   const detail = `${seen.id} exists already, with other values of ${fields.join(', ')}.`;
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
+}
+
+/** Our clock may be this much ahead of Google's. */
+const CLOCK_SKEW_MS = 60_000;
+
+/** Whether a create that began at `startedAt` can't have made this resource: it differs, has more labels, or is older. */
+export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, startedAt: number): boolean {
+  const live = objectOf(seen.resource);
+  const hasOtherLabels = Object.keys(objectOf(live['labels'])).some((key) => !(key in objectOf(fields['labels'])));
+  const isOlder = Date.parse(textAt(live, 'createTime')) < startedAt - CLOCK_SKEW_MS;
+  return isPending(seen) || hasOtherLabels || isOlder;
 }
 
 /** The create met a resource that its parent's list did not show. It may be older than the plan, and somebody else's. */

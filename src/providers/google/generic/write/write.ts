@@ -20,7 +20,7 @@ import { Resource } from '../model/resource.ts';
 import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from '../read/observe.ts';
 import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
-import { alreadyThere, confirmByAnswer, hiddenByList } from './create-verdicts.ts';
+import { alreadyThere, confirmByAnswer, hiddenByList, isSomebodyElses } from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
 import { withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
@@ -66,6 +66,7 @@ class Writer {
   /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
   readonly #spellings: SpellingLearner;
+  readonly #startedAt = Date.now();
   /** '' until Google has given a name. */
   #name: string;
   #lastSeen: ComparedResource | null;
@@ -215,8 +216,8 @@ class Writer {
   }
 
   async #afterLostCreate(found: Found): Promise<WriteResult> {
-    // The lost answer may have been a refusal.
-    if (this.#operation.isAbsentByList === true && isPending(found.seen)) return hiddenByList(found.seen);
+    const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
+    if (wasRefused) return hiddenByList(found.seen);
     this.#spellings.past = { ...this.#spellings.past, unanswered: 'create' };
     return this.#update(found);
   }
