@@ -3,6 +3,7 @@ import {
   claimsOn,
   contest,
   jointProtection,
+  type MutableModel,
   type Owned,
   originOf,
   startFold,
@@ -55,34 +56,46 @@ const UNTIMED: Mark = { ...NO_MARK, asserted: true };
 
 /** Merges the ownership of several logs, URN by URN. The newer statement wins; without times, the later log does. */
 export function combineModels(logs: readonly MarkedModel[]): Required<MarkedModel> {
-  const statements = new Map<string, Statement>();
-  for (const { model, marks } of logs) {
-    const { owned, tombstones } = model;
-    for (const urn of new Set([...owned.keys(), ...tombstones.keys()])) {
-      const entry = owned.get(urn);
-      const mark = marks?.get(urn) ?? UNTIMED;
-      const next = { owned: entry && withOwnProtection(entry, model), tombstone: tombstones.get(urn), mark };
-      const known = statements.get(urn);
-      if (known === undefined) statements.set(urn, next);
-      else if (isNewer(known.mark.decidedAt, next.mark.decidedAt)) statements.set(urn, compose(next, known));
-      else statements.set(urn, compose(known, next));
-    }
-  }
   const protection = combineProtection(logs);
   const { model } = startFold();
   const marks = new Map<string, Mark>();
-  for (const [urn, { owned, tombstone, mark }] of statements) {
+  for (const [urn, { owned, tombstone, mark }] of combineStatements(logs)) {
     if (owned !== undefined) model.owned.set(urn, owned.sharing ? owned : { ...owned, protect: undefined });
     else if (tombstone !== undefined) model.tombstones.set(urn, tombstone);
     marks.set(urn, { ...mark, protectedAt: protection.get(urn)?.at ?? mark.protectedAt });
   }
   for (const [urn, { isProtected }] of protection) model.protection.set(urn, isProtected);
+  protectJointly(model);
+  return { model, marks };
+}
+
+function combineStatements(logs: readonly MarkedModel[]): ReadonlyMap<string, Statement> {
+  const statements = new Map<string, Statement>();
+  for (const [urn, next] of logs.flatMap(statementsOf)) {
+    const known = statements.get(urn);
+    if (known === undefined) statements.set(urn, next);
+    else if (isNewer(known.mark.decidedAt, next.mark.decidedAt)) statements.set(urn, compose(next, known));
+    else statements.set(urn, compose(known, next));
+  }
+  return statements;
+}
+
+function statementsOf({ model, marks }: MarkedModel): (readonly [urn: string, Statement])[] {
+  const { owned, tombstones } = model;
+  return [...new Set([...owned.keys(), ...tombstones.keys()])].map((urn) => {
+    const entry = owned.get(urn);
+    const mark = marks?.get(urn) ?? UNTIMED;
+    return [urn, { owned: entry && withOwnProtection(entry, model), tombstone: tombstones.get(urn), mark }];
+  });
+}
+
+/** The protection of a shared resource follows from all its claims, not from the newest one. */
+function protectJointly(model: MutableModel): void {
   for (const owned of [...model.owned.values()].filter(({ sharing }) => sharing?.isStated)) {
     const protect = jointProtection(claimsOn(owned));
     if (protect === undefined) model.protection.delete(owned.urn);
     else model.protection.set(owned.urn, protect);
   }
-  return { model, marks };
 }
 
 function isNewer(at: number | null, than: number | null): boolean {

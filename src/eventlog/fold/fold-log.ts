@@ -6,7 +6,6 @@ import {
   endsOwnership,
   foldClaims,
   foldFact,
-  type Leaving,
   type MutableModel,
   NO_CLAIMS,
   startFold,
@@ -129,14 +128,14 @@ export class LogFold {
       this.#parseDeferred(urn);
       row = {
         reader,
-        stack: serverRewritten(stack),
+        stack: ownCopy(stack),
         firstAt: timeOf(recordedAt),
         fields,
         number: 0,
         offset: 0,
         length: 0,
       };
-      this.#deferred.set(serverRewritten(urn), row);
+      this.#deferred.set(ownCopy(urn), row);
     }
     // Changed in place: a lasting allocation per row would dominate the time of a long log.
     row.fields = fields;
@@ -191,7 +190,7 @@ export class LogFold {
 }
 
 /** V8 keeps a whole string alive for any slice of it. */
-function serverRewritten(text: string): string {
+function ownCopy(text: string): string {
   return Buffer.from(text, 'utf8').toString('utf8');
 }
 
@@ -207,8 +206,30 @@ export const NO_MARK: Mark = {
   ...NO_CLAIMS,
 };
 
-function leavingOf({ stack, origin = 'found', shared = false }: ProviderFact): Leaving {
-  return { stack, origin, shared };
+/** Changed in place, because a long log has a fact in every other row. */
+type DraftMark = { -readonly [Key in keyof Mark]: Mark[Key] };
+
+function markAsserted(mark: DraftMark, at: number | null, ownedSince: number | null): void {
+  mark.ownedSince = ownedSince;
+  mark.decidedAt = at;
+  mark.asserted = true;
+}
+
+function markEnded(mark: DraftMark, { forgotten, stack }: ProviderFact, at: number | null): void {
+  mark.ownedSince = null;
+  mark.decidedAt = at;
+  // Forgetting a resource whose owner this log never knew ends only that stack's claim in older logs.
+  mark.ended ||= mark.asserted || forgotten !== true;
+  if (!mark.ended) mark.forgottenBy = [...new Set([...mark.forgottenBy, stack])];
+}
+
+/** The stack gives up its claim, and the resource stays. */
+function leavesResource(fact: ProviderFact): boolean {
+  return endsOwnership(fact) && (fact.forgotten === true || fact.shared === true);
+}
+
+function markLeft(mark: DraftMark, { stack, origin = 'found', shared = false }: ProviderFact): void {
+  mark.left = [...mark.left.filter((earlier) => earlier.stack !== stack), { stack, origin, shared }];
 }
 
 /** Folds facts into `model`, and keeps each URN's mark up to date. */
@@ -219,22 +240,14 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
     const at = timeOf(recordedAt);
     const before = model.owned.get(fact.urn);
     foldFact(model, fact);
-    const mark = { ...(marks.get(fact.urn) ?? NO_MARK) };
-    Object.assign(mark, foldClaims(mark, fact));
-    if (assertsOwnership(fact)) {
-      if (before?.stack !== fact.stack) mark.ownedSince = firstAt;
-      mark.decidedAt = at;
-      mark.asserted = true;
-    } else if (endsOwnership(fact) && !endsOneClaim(fact, before)) {
-      mark.ownedSince = null;
-      mark.decidedAt = at;
-      // Forgetting a resource whose owner this log never knew ends only that stack's claim in older logs.
-      mark.ended ||= mark.asserted || fact.forgotten !== true;
-      if (!mark.ended) mark.forgottenBy = [...new Set([...mark.forgottenBy, fact.stack])];
-    }
-    if (endsOwnership(fact) && (fact.forgotten === true || fact.shared === true)) {
-      mark.left = [...mark.left.filter(({ stack }) => stack !== fact.stack), leavingOf(fact)];
-      if (before?.stack === fact.stack) mark.ownedSince = model.owned.has(fact.urn) ? at : null;
+    const known = marks.get(fact.urn) ?? NO_MARK;
+    const mark = { ...known, ...foldClaims(known, fact) };
+    const isOfOwner = before?.stack === fact.stack;
+    if (assertsOwnership(fact)) markAsserted(mark, at, isOfOwner ? mark.ownedSince : firstAt);
+    else if (endsOwnership(fact) && !endsOneClaim(fact, before)) markEnded(mark, fact, at);
+    if (leavesResource(fact)) {
+      markLeft(mark, fact);
+      if (isOfOwner) mark.ownedSince = model.owned.has(fact.urn) ? at : null;
     }
     marks.set(fact.urn, withProtection(mark, fact, at));
   };

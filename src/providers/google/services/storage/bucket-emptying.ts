@@ -7,6 +7,7 @@ import type { Writing } from '../../definition/define-resource.ts';
 import { mapSome } from '../../definition/listing.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+import type { Unfinished } from '../../transport/operations.ts';
 import { failed, unfinished } from '../../writes/results.ts';
 
 const EMPTIED = diagnostic(
@@ -23,6 +24,7 @@ const STILL_FILLED = diagnostic(
 );
 /** Passes over the whole list. A later one finds the objects that were written meanwhile. */
 const MAX_PASSES = 10;
+const ALL_VERSIONS = { versions: 'true' };
 
 export function withEmptying(built: BuiltKind): Partial<BuiltKind> {
   return {
@@ -52,31 +54,41 @@ function asEmptied(seen: Observation): Observation {
 
 /** Null once the bucket is empty or gone. */
 async function empty(bucket: ApiRequest, operation: WriteOperation, writing: Writing): Promise<WriteResult | null> {
-  const { freshReads, sendOnce } = await import('../../writes/writing.ts');
-  const list = {
-    service: bucket.service,
-    path: `${bucket.path}/o`,
-    method: 'GET',
-    query: { versions: 'true' },
-  } as const;
-  const remove = (object: JsonObject) => {
-    const path = `${list.path}/${encodeURIComponent(textAt(object, 'name'))}`;
-    const query = object['generation'] === undefined ? {} : { generation: String(object['generation']) };
-    return sendOnce(writing, [operation], { service: list.service, method: 'DELETE', path, query }, { read: AT_ONCE });
-  };
   for (let pass = 0; pass < MAX_PASSES; pass += 1) {
-    let listed = 0;
-    for await (const page of freshReads(writing).pages(list, 'items', {})) {
-      if (page.kind === 'failed') return page.status === 404 ? null : failed(operation, page.why);
-      if (writing.hooks.stop?.aborted) return failed(operation, STILL_FILLED);
-      listed += page.value.length;
-      for (const sent of await mapSome(page.value, remove))
-        if (sent.kind !== 'ok' && !(sent.kind === 'refused' && sent.failure.status === 404))
-          return unfinished(operation, sent);
-    }
-    if (listed === 0) return null;
+    const end = await deleteListed(bucket, operation, writing);
+    if (end === 'was empty') return null;
+    if (end !== 'deleted some') return end;
   }
   return failed(operation, STILL_FILLED);
+}
+
+type PassEnd = 'was empty' | 'deleted some' | WriteResult;
+
+/** One pass over the bucket's list. A bucket that is gone counts as empty. */
+async function deleteListed(bucket: ApiRequest, operation: WriteOperation, writing: Writing): Promise<PassEnd> {
+  const { freshReads, sendOnce } = await import('../../writes/writing.ts');
+  const list = { service: bucket.service, path: `${bucket.path}/o`, method: 'GET', query: ALL_VERSIONS } as const;
+  const remove = (object: JsonObject) => sendOnce(writing, [operation], deleteOf(object, list), { read: AT_ONCE });
+  let listed = 0;
+  for await (const page of freshReads(writing).pages(list, 'items', {})) {
+    if (page.kind === 'failed') return page.status === 404 ? 'was empty' : failed(operation, page.why);
+    if (writing.hooks.stop?.aborted) return failed(operation, STILL_FILLED);
+    listed += page.value.length;
+    const notDone = (await mapSome(page.value, remove)).filter((sent) => sent.kind !== 'ok');
+    const stays = notDone.find((sent) => !isGoneAlready(sent));
+    if (stays !== undefined) return unfinished(operation, stays);
+  }
+  return listed === 0 ? 'was empty' : 'deleted some';
+}
+
+function deleteOf(object: JsonObject, list: ApiRequest): ApiRequest {
+  const path = `${list.path}/${encodeURIComponent(textAt(object, 'name'))}`;
+  const query = object['generation'] === undefined ? {} : { generation: String(object['generation']) };
+  return { service: list.service, method: 'DELETE', path, query };
+}
+
+function isGoneAlready(sent: Unfinished): boolean {
+  return sent.kind === 'refused' && sent.failure.status === 404;
 }
 
 const AT_ONCE = () => ({ kind: 'ok', body: {} }) as const;
