@@ -11,7 +11,7 @@ import {
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
 import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
-import { DEFAULT_OPTIONS, type EnginePorts, type RunSettings, type VerbOptions } from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS, type EnginePorts, type VerbOptions } from '../../../src/plan/ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
 import { createGoogleReader } from '../../../src/providers/google/live/reader.ts';
@@ -22,23 +22,13 @@ import type { InventoryProvider } from '../../../src/providers/lifecycle-provide
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
 import { type ImportResult, runImport } from '../../../src/verbs/import.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
+import { settingsOf } from '../../support/in-memory/house.ts';
 import { loadPlaybook, loadRequest } from '../../support/load-request.ts';
 
 export const ORG = 'organizations/123456789012';
 export const ACCOUNT = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
 
 const CATALOGUES = new Map([['google', googleCatalogue]]);
-const QUIET = new AbortController().signal;
-const SETTINGS: RunSettings = {
-  parallelism: 10,
-  timeoutMs: null,
-  failFast: false,
-  lockTimeoutMs: 0,
-  actor: { user: 'tester', host: 'testhost' },
-  version: '0.0.0',
-  stop: QUIET,
-  abort: QUIET,
-};
 
 /** An emulated organisation with a log of its own: import, load, plan and apply against it. */
 export class ImportHouse {
@@ -72,7 +62,7 @@ export class ImportHouse {
       log: openJsonlLog({
         path: join(folder, 'eventlog.jsonl'),
         infraFolder: null,
-        actor: SETTINGS.actor,
+        actor: settingsOf().actor,
         now: () => new Date(now),
       }),
       clock: { now: () => now },
@@ -128,7 +118,7 @@ export class ImportHouse {
       verb: 'apply',
       playbook,
       options: { ...DEFAULT_OPTIONS, ...options },
-      settings: SETTINGS,
+      settings: settingsOf(),
       confirm: reviewed.plan.digest ?? '',
       reviewed,
       keepPlan: () => Promise.resolve(),
@@ -142,7 +132,7 @@ export class ImportHouse {
       verb: 'plan',
       playbook,
       options: { ...DEFAULT_OPTIONS, ...options },
-      settings: SETTINGS,
+      settings: settingsOf(),
     });
   }
 }

@@ -47,8 +47,7 @@ export interface ApplyOptions extends RunOptions {
   readonly reviewed?: PlanResult | null;
 }
 
-const QUIET_SIGNAL = new AbortController().signal;
-
+/** Each run gets signals of its own, as in the product, because it leaves its listeners on them. */
 export function settingsOf(settings: Partial<RunSettings> = {}): RunSettings {
   return {
     parallelism: 10,
@@ -57,8 +56,8 @@ export function settingsOf(settings: Partial<RunSettings> = {}): RunSettings {
     lockTimeoutMs: 0,
     actor: { user: 'tester', host: 'testhost' },
     version: '0.0.0',
-    stop: QUIET_SIGNAL,
-    abort: QUIET_SIGNAL,
+    stop: new AbortController().signal,
+    abort: new AbortController().signal,
     ...settings,
   };
 }

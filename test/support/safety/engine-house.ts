@@ -28,6 +28,7 @@ import type { Timing } from '../../../src/providers/google/transport/timing.ts';
 import type { OpenedProvider } from '../../../src/providers/lifecycle-provider.ts';
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
+import { settingsOf } from '../in-memory/house.ts';
 import { loadPlaybook, loadRequest } from '../load-request.ts';
 import { FOUNDATION_SEED, foundationPlaybook } from './foundation.ts';
 
@@ -36,7 +37,6 @@ const ENDPOINT = 'http://127.0.0.1:1';
 let loaded: Promise<Playbook> | null = null;
 
 const CATALOGUES = new Map([['google', googleCatalogue]]);
-const QUIET = new AbortController().signal;
 
 /** Sleeps take no time; the clock advances by them. */
 function hurriedTiming(): Timing {
@@ -169,7 +169,7 @@ export class EngineHouse {
         verb: 'plan',
         playbook: this.playbook,
         options: DEFAULT_OPTIONS,
-        settings: { ...SETTINGS, ...settings },
+        settings: settingsOf({ parallelism: 1, ...settings }),
       });
     } finally {
       await client.close();
@@ -180,22 +180,11 @@ export class EngineHouse {
     return openJsonlLog({
       path: this.logFile,
       infraFolder: null,
-      actor: SETTINGS.actor,
+      actor: settingsOf().actor,
       now: () => new Date(this.#clock),
     });
   }
 }
-
-const SETTINGS: RunSettings = {
-  parallelism: 1,
-  timeoutMs: null,
-  failFast: false,
-  lockTimeoutMs: 0,
-  actor: { user: 'tester', host: 'testhost' },
-  version: '0.0.0',
-  stop: QUIET,
-  abort: QUIET,
-};
 
 /** A row of the log, as far as the safety suites look into it. */
 interface Row {
