@@ -46,6 +46,17 @@ test.each(FORGES)('%s: a tarball that git ignored is named, with the remedy', as
   expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining(remedy) });
 });
 
+test.each(FORGES)('%s: npm 12 is told that it may install from a URL', async (kind) => {
+  const { cwd } = await initialised(kind);
+  const { install, env } = jobFor(cwd, new FakeForge(kind), { name: 'schedule' });
+  const url = 'https://releases.example/infra.tgz';
+  const given = { ...env, SOURCE: url, INFRA_SOURCE: url, RUNNER_TEMP: cwd, GITHUB_PATH: join(cwd, 'path') };
+  const npm = 'npm() { echo "$npm_config_allow_remote $*"; exit; }';
+  const options = { cwd, env: environment(cwd, given), encoding: 'utf8' } as const;
+  const { stdout } = spawnSync('bash', ['--norc', '-ec', `${npm}\n${install}`], options);
+  expect(stdout.trim().split(' ')).toEqual(expect.arrayContaining(['all', 'install', url]));
+});
+
 test.each(FORGES)('%s: the pipeline that 0.3.0 wrote still plans, applies and looks for drift', async (kind) => {
   const { forge, cwd, pull } = await openPull(kind);
   cpSync(join(ROOT, 'fixtures/pipelines-0.3.0'), cwd, { recursive: true });
