@@ -124,10 +124,7 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   // Planning a read sends it, so the guard comes first. It runs again below, for names that were looked up.
   if (run.kind === 'read') await guardStep(run, session);
   await planStep(context, run);
-  if (writes(run.item) && run.settlement !== null && isCertain(run.settlement)) {
-    await exec.journal.resolveIntents([run.settlement]);
-    exec.openIntents.delete(run.settlement.open.intent.urn);
-  }
+  await recordSettlement(exec, run);
   const why = run.diagnostics.find(isError) ?? run.diagnostics[0] ?? diagnostic('BLOCKED', "the step can't be done.");
   // A dry report may lack the input that says where to look a name up.
   if (isReport && isDry(run.item) && run.observation === null && why.code === 'MISSING_KEY') return ended('held', why);
@@ -135,7 +132,18 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   await guardStep(run, session);
   if (isStuck(run)) return ended('failed', why);
   if (isReport || isDry(run.item)) return ended('held');
+  return await carryOut(exec, run, why);
+}
 
+/** Closes the step's open intent, if the plan's read has settled it. */
+async function recordSettlement(exec: Exec, { item, settlement }: StepRun): Promise<void> {
+  if (!writes(item) || settlement === null || !isCertain(settlement)) return;
+  await exec.journal.resolveIntents([settlement]);
+  exec.openIntents.delete(settlement.open.intent.urn);
+}
+
+/** `why` explains a step that the walker does not start, unless the run was stopped. Throws DiagnosticError. */
+async function carryOut(exec: Exec, run: StepRun, why: Diagnostic): Promise<StepEnd> {
   if (run.kind === 'delete' || run.change === 'adopt') requireConfirm(exec, run);
   const isAdopted = run.change === 'adopt' && !run.facts.some((fact) => altersFold(run.ownership.model, fact));
   if (isAdopted) return ended('adopted');

@@ -11,43 +11,63 @@ const STATUS_MEANINGS: Readonly<Record<number, string>> = {
   501: ': its relay to the event log is not configured',
 };
 
+interface Page {
+  readonly reply: LosslessObject;
+  readonly records: readonly LosslessJson[];
+}
+
+interface Trouble {
+  readonly code?: Code;
+  readonly hint?: string | null;
+  readonly retryable?: boolean;
+}
+
 /**
  * Throws DiagnosticError for every refusal, whatever the HTTP status. Only `absent` and an empty list mean "no rows".
  * A reply needs an outcome, except from older servers, which put `records` at the top.
  */
-export function readPage(
-  exchange: Exchange,
-  { endpoint, token }: EhdbServer,
-): { readonly reply: LosslessObject; readonly records: readonly LosslessJson[] } {
-  const error = (what: string, retryable = false, code: Code = 'LOG_INVALID', hint: string | null = null) =>
-    new DiagnosticError([diagnostic(code, `The event log ${endpoint} ${what}.`, { hint, retryable })]);
-  if (exchange.kind === 'lost') throw error(`can't be read: ${exchange.why}`, true);
+export function readPage(exchange: Exchange, server: EhdbServer): Page {
+  if (exchange.kind === 'lost') throw logError(server, `can't be read: ${exchange.why}`, { retryable: true });
   const { status, headers, body } = exchange;
   const json = isUtf8(body) ? tryParse(new TextDecoder().decode(body)) : null;
-  const reply = isLosslessObject(json) ? json : {};
-  const { outcome } = reply;
-
-  if (status !== 200) {
-    const named = outcome === undefined ? '' : ` and the outcome ${quoted(outcome, token)}`;
-    const meaning = REDIRECTS.includes(status) ? ', a redirect, which is not followed' : STATUS_MEANINGS[status];
-    const what = `refused with HTTP ${status}${named}${meaning ?? ''}${reasonIn(reply, token)}`;
-    if (status === 401) throw error(what, false, 'AUTHENTICATION', token === null ? 'set INFRA_EVENTLOG_TOKEN' : null);
-    if (status === 403 && outcome === undefined) throw error(what, false, 'PERMISSION_DENIED');
-    throw error(what, status === 429 || (status >= 500 && status !== 501));
-  }
-  if (json == null) throw error(`answered with ${describeBody(body, headers['content-type'])}, not with JSON`);
-  if (!isLosslessObject(json)) throw error('answered with JSON that is not a reply of the tier');
+  if (status !== 200) throw httpRefusal(server, status, isLosslessObject(json) ? json : {});
+  if (json == null)
+    throw logError(server, `answered with ${describeBody(body, headers['content-type'])}, not with JSON`);
+  if (!isLosslessObject(json)) throw logError(server, 'answered with JSON that is not a reply of the tier');
+  const { outcome } = json;
   if (outcome !== undefined && !isAnswer(outcome))
-    throw error(`refused: its outcome is ${quoted(outcome, token)}${reasonIn(reply, token)}`);
+    throw logError(server, `refused: its outcome is ${quoted(outcome, server.token)}${reasonIn(json, server.token)}`);
+  return { reply: json, records: wholeRecords(server, json) };
+}
 
+function logError({ endpoint }: EhdbServer, what: string, trouble: Trouble = {}): DiagnosticError {
+  const { code = 'LOG_INVALID', hint = null, retryable = false } = trouble;
+  return new DiagnosticError([diagnostic(code, `The event log ${endpoint} ${what}.`, { hint, retryable })]);
+}
+
+function httpRefusal(server: EhdbServer, status: number, reply: LosslessObject): DiagnosticError {
+  const { token } = server;
+  const { outcome } = reply;
+  const named = outcome === undefined ? '' : ` and the outcome ${quoted(outcome, token)}`;
+  const meaning = REDIRECTS.includes(status) ? ', a redirect, which is not followed' : STATUS_MEANINGS[status];
+  const what = `refused with HTTP ${status}${named}${meaning ?? ''}${reasonIn(reply, token)}`;
+  if (status === 401)
+    return logError(server, what, { code: 'AUTHENTICATION', hint: token === null ? 'set INFRA_EVENTLOG_TOKEN' : null });
+  if (status === 403 && outcome === undefined) return logError(server, what, { code: 'PERMISSION_DENIED' });
+  return logError(server, what, { retryable: status === 429 || (status >= 500 && status !== 501) });
+}
+
+function wholeRecords(server: EhdbServer, reply: LosslessObject): Page['records'] {
+  const { outcome } = reply;
   const records = recordsIn(reply);
-  if (records === null && outcome === 'absent') return { reply, records: [] };
-  if (records === null) throw error('answered without records: that is another protocol, not an empty log');
+  if (records === null && outcome === 'absent') return [];
+  if (records === null) throw logError(server, 'answered without records: that is another protocol, not an empty log');
   if (outcome === undefined && !Array.isArray(reply['records']))
-    throw error('answered with records and without an outcome: it may be a refusal');
+    throw logError(server, 'answered with records and without an outcome: it may be a refusal');
   const returned = countIn(reply, 'returned');
-  if (returned === null || returned === records.length) return { reply, records };
-  throw error(`says that it returned ${returned} rows and has ${records.length}: the answer was cut`, true);
+  if (returned === null || returned === records.length) return records;
+  const what = `says that it returned ${returned} rows and has ${records.length}: the answer was cut`;
+  throw logError(server, what, { retryable: true });
 }
 
 function describeBody(body: Buffer, contentType = ''): string {

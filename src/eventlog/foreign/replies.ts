@@ -12,22 +12,30 @@ const ROW_KEYS = ['urn', 'type', 'provider_fact', 'payload', 'global_sequence', 
 export function wrappedRecords(value: LosslessJson): readonly LosslessJson[] | null {
   if (Array.isArray(value)) return value as readonly LosslessJson[];
   if (!isLosslessObject(value) || value['event_type'] !== undefined) return null;
-  const { action, outcome, command } = value;
+  const isPlainlyNoRow = ROW_KEYS.every((key) => value[key] === undefined);
+  if (isPlainlyNoRow && value['format_version'] !== undefined && value['command'] !== undefined)
+    return shownRows(value);
+  if (isPlainlyNoRow) requireUsableReply(value);
   const rows = recordsIn(value);
-  if (ROW_KEYS.every((key) => value[key] === undefined)) {
-    if (value['format_version'] !== undefined && command !== undefined) {
-      if (command === 'log show' && Array.isArray(value['rows'])) return value['rows'];
-      throw new NotALog('it is the output of another command, or of a failed `log show`');
-    }
-    const isRefusal = action === TIER_QUERY ? !isAnswer(outcome) : REFUSALS.has(outcome);
-    if (isRefusal) throw new NotALog(`the server refused: its outcome is ${String(outcome)}`);
-    if (rows !== null) return rows;
-    if ('records' in value || memberOf(value, 'records') !== undefined) throw new NotALog('its records are no list');
-    if (outcome === 'served' && factIn(value).fact === null) throw new NotALog('the reply has no records');
-  }
-  if (rows !== null || action !== TIER_QUERY) return rows;
-  if (outcome !== 'absent') throw new NotALog('the reply has no records');
+  if (rows !== null || value['action'] !== TIER_QUERY) return rows;
+  if (value['outcome'] !== 'absent') throw new NotALog('the reply has no records');
   return [];
+}
+
+/** The rows in the JSON output of one of infra's commands. */
+function shownRows({ command, rows }: LosslessObject): readonly LosslessJson[] {
+  if (command === 'log show' && Array.isArray(rows)) return rows;
+  throw new NotALog('it is the output of another command, or of a failed `log show`');
+}
+
+/** Throws NotALog for a refusal, and for a reply that should have a list of records and has none. */
+function requireUsableReply(reply: LosslessObject): void {
+  const { action, outcome } = reply;
+  const isRefusal = action === TIER_QUERY ? !isAnswer(outcome) : REFUSALS.has(outcome);
+  if (isRefusal) throw new NotALog(`the server refused: its outcome is ${String(outcome)}`);
+  if (recordsIn(reply) !== null) return;
+  if ('records' in reply || memberOf(reply, 'records') !== undefined) throw new NotALog('its records are no list');
+  if (outcome === 'served' && factIn(reply).fact === null) throw new NotALog('the reply has no records');
 }
 
 /** The input is not a log at all, so --skip-invalid must not skip it. */

@@ -50,24 +50,35 @@ function profileEndpoint(name: string, profile: Section, config: ReadonlyMap<str
 /** A file that can't be read counts as empty, as it does for AWS's tools. */
 async function readSections(env: Environment, path: string): Promise<ReadonlyMap<string, Section>> {
   const file = path.startsWith('~/') ? join(env['HOME'] || env['USERPROFILE'] || homedir(), path.slice(2)) : path;
-  const sections = new Map<string, Map<string, string>>();
-  let section = new Map<string, string>();
-  let parent: { readonly key: string; readonly indent: number } | null = null;
-  for (const raw of (await readFile(file, 'utf8').catch(() => '')).split('\n')) {
-    const line = raw.replace(/(^|\s)[#;].*/s, '').trim();
-    const equals = line.indexOf('=');
-    if (line.startsWith('[') && line.endsWith(']')) {
-      const title = line.slice(1, -1).replace(/["']/g, '').trim().replace(/\s+/, ' ');
-      section = sections.get(title) ?? new Map();
-      sections.set(title, section);
-      parent = null;
-    } else if (equals > 0) {
-      const [key, value] = [line.slice(0, equals).trim().toLowerCase(), line.slice(equals + 1).trim()];
-      const indent = raw.search(/\S/);
-      if (parent !== null && indent <= parent.indent) parent = null;
-      if (value !== '') section.set(parent === null ? key : `${parent.key}.${key}`, value);
-      else parent ??= { key, indent };
-    }
-  }
+  const sections = new Map<string, Section>();
+  for (const { title, lines } of splitAtTitles(await readFile(file, 'utf8').catch(() => '')))
+    sections.set(title, new Map([...(sections.get(title) ?? []), ...settingsIn(lines)]));
   return sections;
+}
+
+/** The lines below each `[title]`, without comments. */
+function splitAtTitles(text: string) {
+  const blocks: { readonly title: string; readonly lines: string[] }[] = [];
+  for (const raw of text.split('\n')) {
+    const line = raw.replace(/(^|\s)[#;].*/s, '');
+    const [, title] = /^\[(.*)\]$/s.exec(line.trim()) ?? [];
+    if (title === undefined) blocks.at(-1)?.lines.push(line);
+    else blocks.push({ title: title.replace(/["']/g, '').trim().replace(/\s+/, ' '), lines: [] });
+  }
+  return blocks;
+}
+
+/** A key without a value is the parent of the keys that are indented below it. */
+function settingsIn(lines: readonly string[]): Section {
+  const settings = new Map<string, string>();
+  let parent: { readonly key: string; readonly indent: number } | null = null;
+  for (const line of lines) {
+    const [indent, equals] = [line.search(/\S/), line.indexOf('=')];
+    if (equals <= indent) continue;
+    const [key, value] = [line.slice(0, equals).trim().toLowerCase(), line.slice(equals + 1).trim()];
+    if (parent !== null && indent <= parent.indent) parent = null;
+    if (value !== '') settings.set(parent === null ? key : `${parent.key}.${key}`, value);
+    else parent ??= { key, indent };
+  }
+  return settings;
 }

@@ -96,18 +96,21 @@ function findOpening(source: string, opening: RegExp): number {
 /** The `}}` that ends an expression: not inside a string and not inside a map literal. */
 function findClosing(source: string, from: number): number {
   let depth = 0;
-  let quote: string | null = null;
   const limit = Math.min(source.length, from + MAX_EXPRESSION + 2);
   for (let index = from; index < limit; index += 1) {
     const char = source[index];
-    if (quote !== null) {
-      if (char === '\\') index += 1;
-      else if (char === quote) quote = null;
-    } else if (char === '"' || char === "'") quote = char;
+    if (char === '"' || char === "'") index = closingQuote(source, index, limit);
     else if (char === '{') depth += 1;
     else if (char === '}' && depth > 0) depth -= 1;
     else if (char === '}' && source[index + 1] === '}') return index;
   }
   if (limit < source.length) throw exceeded(`${TOO_LONG} or not closed by \`}}\`.`);
   throw invalid('An expression is not closed by `}}`.');
+}
+
+/** The end of the string that opens at `start`. At least `limit` if it is not closed before that. */
+function closingQuote(source: string, start: number, limit: number): number {
+  let index = start + 1;
+  while (index < limit && source[index] !== source[start]) index += source[index] === '\\' ? 2 : 1;
+  return index;
 }
