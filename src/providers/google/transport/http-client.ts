@@ -36,6 +36,12 @@ export interface GoogleClientOptions {
   readonly onWait?: (service: string, ms: number, limited: boolean) => void;
 }
 
+/** The throttles of the requests that share a quota. */
+interface Lane {
+  readonly bucket: TokenBucket;
+  readonly room: ConcurrencyLimit;
+}
+
 const DEFAULT_CONCURRENCY = 32;
 const DEFAULT_BUDGET_MS = 120_000;
 const REPORTED_WAIT_MS = 3000;
@@ -45,11 +51,9 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const { credential, quotaProject, proxy = null, timing = SYSTEM_TIMING, concurrency = DEFAULT_CONCURRENCY } = options;
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
   const everyService = new ConcurrencyLimit(options.concurrency ?? Number.POSITIVE_INFINITY, timing);
-  // Requests that share a quota wait for one another.
-  const laneOf = once((_quota: string) => ({
-    bucket: new TokenBucket(timing),
-    room: new ConcurrencyLimit(concurrency, timing),
-  }));
+  const laneOf = once(
+    (_quota: string): Lane => ({ bucket: new TokenBucket(timing), room: new ConcurrencyLimit(concurrency, timing) }),
+  );
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
@@ -61,37 +65,35 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
+  /** One attempt, for which the caller has entered the lane's room. `tookMs` leaves out the wait for a turn. */
+  async function sendInTurn(call: ApiCall, url: URL, lane: Lane) {
+    try {
+      await lane.bucket.take(call.signal);
+      await everyService.enter();
+      const started = timing.now();
+      const { attempt, token } = await sendOnce(call, url).finally(() => everyService.leave());
+      if (isWithinQuota(attempt)) speedUp(lane);
+      return { attempt, token, tookMs: timing.now() - started };
+    } finally {
+      lane.room.leave();
+    }
+  }
+
   async function sendWithRetries(call: ApiCall, url: URL): Promise<ApiResult> {
-    const { bucket, room } = laneOf(isFolderQuota(call) ? 'crm folders' : call.service);
+    const lane = laneOf(isFolderQuota(call) ? 'crm folders' : call.service);
     const retries = new Retries(call, timing.random);
     // Sending and backing off use the budget up; waiting for a turn doesn't.
     let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
-    while (await room.enter(call.signal)) {
-      await bucket.take(call.signal);
-      await everyService.enter();
-      const started = timing.now();
-      const sending = sendOnce(call, url).finally(() => everyService.leave());
-      const { attempt, token } = await sending.catch((error: unknown) => {
-        room.leave();
-        throw error;
-      });
-      budgetMs -= timing.now() - started;
-      const failure = attempt.kind === 'refused' ? attempt.failure : null;
-      const isLimited = failure !== null && isRateLimit(failure);
-      if (attempt.kind === 'ok' || (failure !== null && !isLimited)) {
-        bucket.succeeded();
-        room.succeeded();
-      }
-      room.leave();
-
+    while (await lane.room.enter(call.signal)) {
+      const { attempt, token, tookMs } = await sendInTurn(call, url, lane);
+      budgetMs -= tookMs;
       const delayMs = retries.delayAfter(attempt);
       if (delayMs === null || delayMs > budgetMs) return retries.result(attempt);
-      if (isLimited) {
-        bucket.limited(delayMs);
-        room.limited();
-      } else if (failure?.status === 401) {
+      const isLimited = isOverQuota(attempt);
+      if (isLimited) slowDown(lane, delayMs);
+      else if (attempt.kind === 'refused' && attempt.failure.status === 401) {
         const refreshed = await credential.refresh(token);
-        if (refreshed.kind === 'failed') return retries.result(notRefreshed(failure, refreshed.why));
+        if (refreshed.kind === 'failed') return retries.result(notRefreshed(attempt.failure, refreshed.why));
       }
       retries.remember(attempt);
       if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
@@ -116,6 +118,25 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     },
     close: () => transport.close(),
   };
+}
+
+function isOverQuota(attempt: Attempt): boolean {
+  return attempt.kind === 'refused' && isRateLimit(attempt.failure);
+}
+
+/** An attempt without an answer says nothing about the quota. */
+function isWithinQuota(attempt: Attempt): boolean {
+  return (attempt.kind === 'ok' || attempt.kind === 'refused') && !isOverQuota(attempt);
+}
+
+function speedUp({ bucket, room }: Lane): void {
+  bucket.succeeded();
+  room.succeeded();
+}
+
+function slowDown({ bucket, room }: Lane, delayMs: number): void {
+  bucket.limited(delayMs);
+  room.limited();
 }
 
 function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): Record<string, string> {
