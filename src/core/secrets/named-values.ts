@@ -1,5 +1,5 @@
 // A named value is a variable, a header or a metadata item. People keep secrets in them under any name, so a live one
-// is shown only as far as the playbook has declared it.
+// is shown only as far as the playbook has declared it. So is a payload: a request's body, a message or a script.
 
 import type { Json } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
@@ -14,6 +14,9 @@ const PAIR_NAMES = ['name', 'key', 'variable', 'header', 'headerName'];
 /** The members of an object called `metadata` that describe its resource. */
 const ENVELOPE =
   /^(name|namespace|kind|fingerprint|uid|selfLink|resourceVersion|generation|creationTimestamp|@type|(cre|upd)ateTime)$/;
+const PAYLOAD = /(?<![lL]abels)\.(body|script|startupScript|pubsubTarget\.(data|attributes\..+))$/;
+/** The metadata items that a machine runs: `startup-script`, `windows-startup-script-ps1`, `user-data`. */
+const SCRIPT_NAME = /-script(-(ps1|cmd|bat))?$|^user-data$/;
 /** `debug`, `FALSE`, `8080`. */
 const PLAIN_WORD = /^([a-z][a-z_-]{0,15}|[A-Z][A-Z_-]{0,15}|[\d.]{1,5})$/;
 
@@ -53,6 +56,36 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   }
   const isEntry = isInHolder && keys.at(-2) === holder && holder !== 'header';
   return isEntry && !(holder === 'metadata' && ENVELOPE.test(key)) ? named(key, fields.slice(0, -1)) : null;
+}
+
+/** Without the positions in lists. */
+function pathOf(keys: Keys): string {
+  return keys.map((key) => (/^\d+$/.test(key) ? '' : `.${key}`)).join('');
+}
+
+/** The places of the live payloads in fields that none of `declared` has. */
+export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): readonly Pick<NamedValue, 'keys'>[] {
+  const found: { keys: Keys }[] = [];
+  mapLeaves(live, (leaf, keys) => {
+    if (typeof leaf === 'string' && leaf !== '' && PAYLOAD.test(pathOf(keys))) found.push({ keys });
+    return leaf;
+  });
+  if (found.length === 0) return found;
+  const known = new Set(declared.flatMap((fields) => undeclaredPayloads(fields).map(({ keys }) => pathOf(keys))));
+  return found.filter(({ keys }) => !known.has(pathOf(keys)));
+}
+
+/** A payload, or a named value that is a script or a file. No name tells whether it has a secret inside. */
+export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
+  if (typeof leaf !== 'string' || leaf === '') return false;
+  const named = namedValueAt(root, keys);
+  return named === null ? PAYLOAD.test(pathOf(keys)) : SCRIPT_NAME.test(named.name) || leaf.trim().includes('\n');
+}
+
+/** Whether the leaf is a named value, and more than a plain word. */
+export function isFreeNamedValue(root: Rendered, keys: Keys): boolean {
+  const { text = '' } = namedValueAt(root, keys) ?? {};
+  return text !== '' && !PLAIN_WORD.test(text);
 }
 
 /** Whether the field at the end of these keys holds named values. */

@@ -1,3 +1,5 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { digestOf, type JsonObject } from '../../../src/core/values/value.ts';
@@ -7,6 +9,7 @@ import { merging } from '../../providers/google/support/merging.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../support/e2e/resources.ts';
+import { everythingIn } from '../../support/e2e/yandex.ts';
 import { CANARY, openWatched, SERVICE, service } from './support.ts';
 
 type Values = Readonly<Record<string, string>>;
@@ -217,4 +220,50 @@ it('applies a stored plan of 0.3.0, whose digest covers a value that is hidden t
   expectExit(ended, 0);
   expect(ended.text).not.toContain(CANARY);
   await expectClean();
+});
+
+const BODY = Buffer.from(`{"key":"${CANARY}"}`).toString('base64');
+const JOB = { name: `${PLACE}/jobs/tick`, httpTarget: { uri: 'https://shop.example/' } };
+
+it('says that an undeclared payload has changed, and never shows or stores it', async () => {
+  const watched = await openWatched();
+  const { cloud, run, json, write, converge } = watched;
+  const job = (more: object) => google('it', 'cloudscheduler.jobs.ensure', { ...JOB, ...more });
+  const withBody = (body: string) => job({ httpTarget: { ...JOB.httpTarget, body } });
+  await byOthers(watched, withBody('e30='));
+  write([job({})]);
+  await converge();
+  await byOthers(watched, withBody(BODY));
+  rmSync(join(cloud.folder, '.infra/plans'), { recursive: true });
+  write([job({ description: 'Ticks' }), google('read', 'cloudscheduler.jobs.describe', { name: JOB.name })]);
+  const drift = await json('drift', 'playbook.yaml');
+  expect(drift.resources[0].unmanaged_fields).toEqual([
+    { path: 'httpTarget.body', before: null, actual: REDACTED, danger: null },
+  ]);
+  const texts = [(await run('drift', 'playbook.yaml', '-v')).text, (await run('adopt', 'playbook.yaml', '-v')).text];
+  const shown = [...texts, JSON.stringify([drift, await converge()]), everythingIn(join(cloud.folder, '.infra'))];
+  expect(shown.filter((text) => text.includes(BODY))).toEqual([]);
+  expect(JSON.stringify(cloud.state.resources)).toContain(BODY);
+});
+
+it.each([
+  ['--kind compute.instances --kind cloudscheduler.jobs', `${CANARY}-script`, true],
+  ['--unmanaged', CANARY, false],
+])('import %s writes no script or payload, and an apply keeps them', async (flags, hidden, hasVariable) => {
+  const watched = await openWatched();
+  const { cloud, run, converge } = watched;
+  const items = { 'startup-script': `echo ${CANARY}-script`, conf: `a\n${CANARY}-script`, own: CANARY, mode: 'fast' };
+  await byOthers(watched, stepOf('compute.instances', items));
+  await byOthers(
+    watched,
+    google('job', 'cloudscheduler.jobs.ensure', { ...JOB, httpTarget: { ...JOB.httpTarget, body: BODY } }),
+  );
+  const live = cloud.state.resources;
+  const from = ['--from', PROJECT, '--credential', 'reader', '--endpoint', cloud.emulator.url, '--stack', 'prod'];
+  const { stdout } = await run('import', ...from, ...flags.split(' '));
+  expect(stdout).toMatch(/metadata.items\[startup-script\].value is secret[\s\S]*fast/);
+  expect([hidden, BODY, CANARY].map((text) => stdout.includes(text))).toEqual([false, false, hasVariable]);
+  cloud.writeText('playbook.yaml', stdout);
+  await converge();
+  expect(cloud.state.resources).toEqual(live);
 });

@@ -34,7 +34,7 @@ import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
-import { leaveOutSecrets } from './without-secrets.ts';
+import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 
 /** Members that Google fills in, although the API documents don't mark them as output only. */
 const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
@@ -51,7 +51,7 @@ const ON_BY_DEFAULT =
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
 const NUMBERED = /^\w{2,}\/\d+$/;
 
-export function listedGeneric(kind: GenericDefinition, found: readonly Found[]): Listed {
+export function listedGeneric(kind: GenericDefinition, found: readonly Found[], isSecretAt = mayBeSecret): Listed {
   const resources = found.map(({ name, body, list }) => ({
     id: name,
     name: titleOf(name, body),
@@ -63,7 +63,7 @@ export function listedGeneric(kind: GenericDefinition, found: readonly Found[]):
     const settled = without(imported, item.list.schema, (_, { path }) =>
       SET_BY_EACH_ROLLOUT.test(`${kind.type} ${path}`),
     );
-    const { fields, places } = leaveOutSecrets(objectOf(settled));
+    const { fields, places } = leaveOutSecrets(objectOf(settled), isSecretAt);
     const byKey = withoutName(item, fields);
     return { item, fields, places, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
   });

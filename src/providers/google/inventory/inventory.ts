@@ -34,7 +34,7 @@ export interface Searched {
 type Search = (scope: string, survey: Survey, query: UnmanagedQuery, known: readonly ListedKind[]) => Promise<Searched>;
 
 const OTHER_KINDS = `all other kinds (--kind ${ALL_KINDS} searches for them)`;
-const NOTHING_OWNED: UnmanagedQuery = { owned: [], isIgnored: () => false };
+export const NOTHING_OWNED: UnmanagedQuery = { owned: [], isIgnored: () => false };
 
 const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'access', 'resource'];
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));

@@ -1,6 +1,16 @@
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
+import { isFreeNamedValue, isOpaque } from '../../../core/secrets/named-values.ts';
 import { type Keys, placeText } from '../../../core/secrets/secret.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
+
+export type SecretTest = typeof isHeldBack;
+
+/** For a resource that the caller has asked for by its kind. */
+export const mayBeSecret: SecretTest = (leaf, root, keys) => isHeldBack(leaf, root, keys) || isOpaque(leaf, root, keys);
+
+/** For a resource that nobody owns. The caller has never seen its variables, so no name counts as harmless. */
+export const mayBeStrangersSecret: SecretTest = (leaf, root, keys) =>
+  mayBeSecret(leaf, root, keys) || (typeof leaf === 'string' && isFreeNamedValue(root, keys));
 
 /**
  * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,
@@ -8,7 +18,7 @@ import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../cor
  */
 export function leaveOutSecrets(
   fields: JsonObject,
-  isSecretAt = isHeldBack,
+  isSecretAt: SecretTest,
 ): {
   readonly fields: JsonObject;
   readonly places: readonly string[];

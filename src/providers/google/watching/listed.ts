@@ -5,7 +5,8 @@ import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/
 import { lastId } from '../definition/spellings.ts';
 import { GenericFinder } from '../inventory/generic-finder.ts';
 import { listedGeneric } from '../inventory/generic-steps.ts';
-import { LISTINGS, type ListedKind, type Searched } from '../inventory/inventory.ts';
+import { LISTINGS, type ListedKind, NOTHING_OWNED, type Searched } from '../inventory/inventory.ts';
+import { mayBeSecret, mayBeStrangersSecret, type SecretTest } from '../inventory/without-secrets.ts';
 import { searchScope, type Unmanaged } from './unmanaged.ts';
 
 /** The unmanaged resources of a scope for `inventory` and `import`, without those that `known` lists. Throws ReadFailed. */
@@ -18,7 +19,12 @@ export async function listUnmanaged(
   const listed = known.flatMap(({ kind, resources }) => resources.map(({ id }) => ({ kind, id })));
   const { resources, leftOut, notSearched, warnings } = await searchScope(scope, survey, query, listed);
   const byKind = groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
-  const kinds = [...byKind].map(async ([kind, group]) => ({ kind, ...(await listedOf(kind, group, survey)) }));
+  // `--kind all` searches the same way, but for the caller's own resources too.
+  const isSecretAt = query === NOTHING_OWNED ? mayBeSecret : mayBeStrangersSecret;
+  const kinds = [...byKind].map(async ([kind, group]) => ({
+    kind,
+    ...(await listedOf(kind, group, survey, isSecretAt)),
+  }));
   const omitted = leftOut.flatMap(({ why, what }) => what.map((name) => ({ why, what: name })));
   return {
     listed: [...(await Promise.all(kinds)), { kind: '', resources: [], steps: omitted }],
@@ -27,7 +33,12 @@ export async function listUnmanaged(
   };
 }
 
-async function listedOf(kind: string, group: readonly Unmanaged[], survey: Survey): Promise<Listed> {
+async function listedOf(
+  kind: string,
+  group: readonly Unmanaged[],
+  survey: Survey,
+  isSecretAt: SecretTest,
+): Promise<Listed> {
   const names = new Set(group.map(({ name }) => name));
   const listing = LISTINGS.find(({ name }) => name === kind);
   if (listing !== undefined) {
@@ -45,6 +56,7 @@ async function listedOf(kind: string, group: readonly Unmanaged[], survey: Surve
       : listedGeneric(
           generic,
           group.flatMap(({ live }) => live ?? []),
+          isSecretAt,
         );
   const unread = group.filter(({ live }) => live === undefined);
   const why = generic === null ? UNDECLARABLE : "resources that can't be read";

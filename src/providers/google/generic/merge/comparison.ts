@@ -1,6 +1,7 @@
 import type { Change, Diff, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
 import type { FieldMemory, Spelling } from '../../../../core/log/facts.ts';
+import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-places.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ComparedResource, PresentObservation } from '../../../../core/steps/resource.ts';
@@ -87,7 +88,8 @@ export async function compareLive(
   const actual = liveSide('seen');
   const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
   const { fixed, blockers } = findObstacles(resource, decided);
-  const before = objectOf(input.conceal(live.body, resource.schema));
+  const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
+  const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
   const diff = diffOf(resource, merged, actual);
   const change: MergedChange = {
     kind: Object.keys(diff).length === 0 ? 'none' : 'update',

@@ -1,5 +1,11 @@
 import { asSet, markOfText, PRESENT, type Setting, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
-import { hideAt, holdsNamedValues, namedValuesIn, pairName } from '../../../../core/secrets/named-values.ts';
+import {
+  hideAt,
+  holdsNamedValues,
+  namedValuesIn,
+  pairName,
+  undeclaredPayloads,
+} from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { type Keys, memberAt } from '../../../../core/secrets/secret.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
@@ -31,7 +37,14 @@ export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFi
   const walk = new SettingsWalk(input, listOf(memberOf(desired, '@create_only')).map(String));
   walk.visit({ field: input.schema, path: '', keys: [] }, objectOf(desired));
   const { live, settings, skipped, elements } = walk;
-  return { live, settings, skipped, elements };
+  return { live, settings: settings.map(withoutPayloads), skipped, elements };
+}
+
+/** The mark stays, so drift says that a payload has changed, but not to what. */
+function withoutPayloads(setting: Setting): Setting {
+  const path = setting.keys.join('.');
+  const inPlace = { [path]: setting.value };
+  return { ...setting, value: memberOf(hideAt(inPlace, undeclaredPayloads(inPlace)), path) ?? null };
 }
 
 class SettingsWalk {

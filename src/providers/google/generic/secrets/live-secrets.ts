@@ -1,5 +1,5 @@
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
-import { namedValuesIn, undeclaredValues } from '../../../../core/secrets/named-values.ts';
+import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { type Keys, mapLeaves, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
 import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
@@ -34,10 +34,11 @@ export function withoutSecrets(
   );
 }
 
-/** The live named values and credentials that are not in the managed part. An update sends them back. */
+/** The live named values, payloads and credentials that are not in the managed part. An update sends them back. */
 export function carriedTexts(live: Json, schema: Field, managed: Json): string[] {
   const places = undeclaredPlaces(live, schema, { declared: managed, applied: null });
-  return quotedForms(places.map((keys) => String(memberAt(live, keys))));
+  const payloads = undeclaredPayloads(live, managed).map(({ keys }) => keys);
+  return quotedForms([...places, ...payloads].map((keys) => String(memberAt(live, keys))));
 }
 
 /** A refusal may quote a text as it is, escaped, or on one line. The longest form comes first. */
