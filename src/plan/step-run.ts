@@ -7,7 +7,7 @@ import { hideLike } from '../core/secrets/secret-places.ts';
 import type { Hold } from '../core/steps/hold.ts';
 import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
-import { display, isKnown, type Json, type ValueObject } from '../core/values/value.ts';
+import { display, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
@@ -71,7 +71,16 @@ export type ObservedStep = DeclaredStep &
 /** After `decideStep`, or after the planner has decided without a read. */
 export type DecidedStep = ObservedStep &
   Filled<
-    'change' | 'present' | 'diff' | 'held' | 'diagnostics' | 'settlement' | 'takenClaims' | 'acceptance' | 'result'
+    | 'change'
+    | 'present'
+    | 'diff'
+    | 'held'
+    | 'diagnostics'
+    | 'settlement'
+    | 'takenClaims'
+    | 'acceptance'
+    | 'edited'
+    | 'result'
   >;
 
 /** After `planStep`, and after `planReplacement` where one is wanted. Only `apply` fills in the rest. */
@@ -109,6 +118,8 @@ export class StepRun {
   takenClaims: readonly Owned[] = [];
   /** Null unless it is an adoption that accepts undeclared fields. */
   acceptance: Acceptance | null = null;
+  /** The step's values once `adopt --write` has edited it. Null in any other run, or if it can't be edited whole. */
+  edited: JsonObject | null = null;
 
   // Planned: derived from the decision.
   requests: readonly PlannedRequest[] = [];

@@ -1,10 +1,11 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import type { Playbook, Step } from '../core/steps/step.ts';
+import type { Playbook } from '../core/steps/step.ts';
 import { type Json, referencesIn } from '../core/values/value.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
+import { placeOfField } from '../playbook/edit/input-edits.ts';
 
 /**
  * `infra adopt`: runs only the selected ensure steps, each as `reconcile: adopt`. A step that `dry_run` or `--reconcile
@@ -16,14 +17,13 @@ export function intendAdopt(base: Prepared): Prepared {
     for (const { address } of referencesIn(base.steps.get(user)?.declaration.desired ?? null))
       if (base.steps.get(address)?.spec.kind === 'read') running.add(address);
   const isRunning = (address: string) => running.has(address);
-  const isEdited = base.options.editedFiles !== undefined;
   const steps = new Map<string, PreparedStep>();
   const skipped = [...base.skipped];
   for (const [address, item] of base.steps) {
     const held = item.step.dryRun === true || base.options.reconcile === 'report' ? item.held : null;
     const reconcile = item.spec.kind === 'ensure' ? 'adopt' : null;
     if (!isRunning(address)) skipped.push({ step: item.step, why: { reason: 'not_adoptable' } });
-    else steps.set(address, { ...item, reconcile, held, isEdited, dependsOn: item.dependsOn.filter(isRunning) });
+    else steps.set(address, { ...item, reconcile, held, dependsOn: item.dependsOn.filter(isRunning) });
   }
   return { ...base, steps, order: base.order.filter(isRunning), skipped };
 }
@@ -48,15 +48,8 @@ export function acceptedLines(playbook: Playbook, adopted: readonly PlanStep[], 
     const declared = Object.entries(diff).filter(([field]) => !marks.includes(field));
     return declared.map(([field, { desired, actual }]): AcceptedLine => {
       const step = steps.get(address);
-      const place = step === undefined ? source : positionOfField(step, field);
+      const place = step === undefined ? source : placeOfField(step, field);
       return { address, field, source: place, declared: desired, accepted: actual };
     });
   });
-}
-
-/** `displayName` in the input is the field `display_name`. */
-function positionOfField({ positions, source }: Step, field: string): SourcePosition {
-  const plain = (name: string) => name.replaceAll('_', '').toLowerCase();
-  const spelt = [...positions.keys()].find((path) => plain(path) === plain(`input.${field}`));
-  return positions.get(spelt ?? 'input') ?? source;
 }

@@ -1,23 +1,28 @@
 // `adopt --write`: the edit of the playbook's files that goes with an adoption.
 import { readFile } from 'node:fs/promises';
+import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../core/diagnostics.ts';
 import { type ApplyReport, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
+import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { mapAt } from '../../core/values/value.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { acceptLiveValues, type EditedFile } from '../../playbook/edit/accept.ts';
-import type { Difference } from '../../playbook/edit/input-edits.ts';
 import { spliced, splicedBytes } from '../../playbook/edit/splices.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
+import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import { playbookEditDocument, withPlaybookEdit } from '../../views/model/playbook-edit.ts';
 import { EXIT, strongest } from '../exit-codes.ts';
 import { applyCommandFor } from '../hints/next-command.ts';
 import { knownTokens } from '../playbooks/credentials.ts';
 import { loadPlaybook } from '../playbooks/load-playbook.ts';
+import type { VerbPart } from '../run/apply-plan.ts';
 import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
-import { checkWritable, replaceFile } from '../system/new-files.ts';
+import { checkReplaceable, checkWritable, replaceFile } from '../system/new-files.ts';
 
-export function editAppendix(run: PlaybookRun, others: Appendix): Appendix {
-  return async (shown) => {
+export function editingPart(run: PlaybookRun, others: Appendix): VerbPart {
+  const appendix: Appendix = async (shown) => {
     const [edit, { keys, exit }] = [await editPlaybook(run, shown), await others(shown)];
     const needsCommand = !edit.isWritten && shown.digest !== null && !shown.steps.some(isPending);
     const confirmation = needsCommand ? `${applyCommandFor('adopt', run, false)} --confirm ${shown.digest}` : null;
@@ -28,15 +33,28 @@ export function editAppendix(run: PlaybookRun, others: Appendix): Appendix {
       exit: strongest([exit, isPendingEdit ? EXIT.pending : EXIT.done]),
     };
   };
+  const check = async (plan: Plan) => {
+    for (const { fullPath, path } of (await workOutEdit(run, plan)).files) await checkReplaceable(fullPath, path);
+  };
+  return { appendix, check };
+}
+
+async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
+  const { loaded, host, catalogues } = run;
+  const steps = new Map(loaded.playbook.steps.map((step) => [step.address, step]));
+  const differences = (await adoptedSteps(run, shown)).flatMap((adopted) => {
+    const [step, catalogue] = [steps.get(adopted.address), catalogues.get(adopted.provider)];
+    return step === undefined || catalogue === undefined ? [] : valuesToWrite(step, adopted, catalogue);
+  });
+  const tokens = await knownTokens(run, loaded.config.credentials);
+  const load = (source: PlanSource) => loadIfValid(run, source, tokens);
+  return acceptLiveValues({ playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd, load }, differences);
 }
 
 /** Works out the edit for the steps that are adopted, and makes it if the adoption is confirmed. */
 async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promise<PlaybookEdit> {
-  const { loaded, host, flags } = run;
-  const editing = { playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd };
-  const load = (source: PlanSource) => loadIfValid(run, source);
-  const differences = (await adoptedSteps(run, shown)).flatMap((step) => differencesOf(run, step));
-  const { values, files } = await acceptLiveValues({ ...editing, load }, differences);
+  const { loaded, flags } = run;
+  const { values, files } = await workOutEdit(run, shown);
   const isConfirmed = flags.confirm !== null;
   if (isConfirmed) await writeFiles(files);
   else for (const file of files) await checkWritable(file.fullPath, file.path);
@@ -69,22 +87,23 @@ async function adoptedSteps(
   });
 }
 
-function differencesOf(
-  { loaded, catalogues }: PlaybookRun,
-  { address, provider, action, desired: declared, diff, leaves = [] }: PlanStep,
-) {
-  const step = loaded.playbook.steps.find((one) => one.address === address);
-  const catalogue = catalogues.get(provider);
-  if (step === undefined || catalogue === undefined) return [];
-  const fields = Object.entries(diff).map(([path, sides]) => ({ ...sides, path }));
-  const accepted = { ...declared, ...Object.fromEntries(fields.map(({ path, actual }) => [path, actual])) };
+/** The differences that a line of the playbook may declare, each with the dangers of accepting it. */
+function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalogue) {
+  const { action, desired: declared, diff } = adopted;
+  const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
   const type = catalogue.findAction(action, null)?.resourceType ?? '';
-  const dangers = catalogue.dangersOf(type, declared ?? {}, accepted);
-  // No line of a playbook declares a provider's marks, or the keys that begin with `@`.
-  const isDeclared = ({ path }: Difference) => !catalogue.marks?.includes(path) && !path.startsWith('@');
-  return (leaves.length > 0 ? leaves : fields).filter(isDeclared).map(({ path, desired, actual }) => {
-    return { step, path, desired, actual, dangers: dangers.filter((danger) => overlap(danger.path, path)) };
-  });
+  const dangers = catalogue.dangersOf(type, declared ?? {}, { ...declared, ...live });
+  return differencesOf(adopted)
+    .filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue))
+    .map(({ path, desired, actual }) => {
+      return { step, path, desired, actual, dangers: dangers.filter((danger) => overlap(danger.path, path)) };
+    });
+}
+
+/** A provider's ownership marks share their map with the step's own labels. */
+function isMark(path: string, { input }: Step, { marks = [] }: ProviderCatalogue): boolean {
+  const [field = '', ...key] = path.split('.');
+  return marks.includes(field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
 }
 
 /** A danger's path names no elements of lists. */
@@ -93,15 +112,11 @@ function overlap(dangerPath: string, leafPath: string): boolean {
   return one.startsWith(other) || other.startsWith(one);
 }
 
-async function loadIfValid(run: PlaybookRun, source: PlanSource) {
+async function loadIfValid(run: PlaybookRun, source: PlanSource, tokens: TokenOf) {
   const { loaded, catalogues } = run;
   const { config, options } = loaded;
   try {
-    const { playbook } = await loadPlaybook(
-      run,
-      { config, source, options },
-      await knownTokens(run, config.credentials),
-    );
+    const { playbook } = await loadPlaybook(run, { config, source, options }, tokens);
     const steps = playbook.steps.filter(({ skip }) => skip === null);
     const sound = new Set(steps.map(({ address }) => address));
     return partialErrors({ catalogues, options, verb: 'plan' }, { steps, sound }).some(isError) ? null : playbook;

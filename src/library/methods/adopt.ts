@@ -22,15 +22,15 @@ export const method: Method = {
 };
 
 async function adopt(call: Call): Promise<ExitCode> {
-  if (!call.flags.write) return planOrApply(call, differingLines);
+  if (!call.flags.write) return planOrApply(call, (run) => ({ appendix: differingLines(run) }));
   if (call.flags.baseline)
     throw failure(
       'USAGE',
       '--baseline accepts no declared field, so --write has nothing to edit.',
       'run them one after the other',
     );
-  const { editAppendix } = await import('./adopt-write.ts');
-  return planOrApply(call, (run) => editAppendix(run, differingLines(run)));
+  const { editingPart } = await import('./adopt-write.ts');
+  return planOrApply(call, (run) => editingPart(run, differingLines(run)));
 }
 
 /** Lists the playbook lines that differ from the adopted values. */

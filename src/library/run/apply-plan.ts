@@ -1,6 +1,6 @@
 import { infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { isPending } from '../../core/documents/plan.ts';
+import { isPending, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
@@ -16,14 +16,23 @@ import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
 import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
 
+/** A verb's own part of a run. */
+export interface VerbPart {
+  readonly appendix: Appendix;
+  /** Throws DiagnosticError to stop a confirmed plan before its first step. */
+  check?(plan: Plan): Promise<void>;
+}
+
+const NO_PART: VerbPart = { appendix: NO_APPENDIX };
+
 /** Runs `adopt` or `destroy`: prints the plan, or applies it if `--confirm` is given. */
-export async function planOrApply(given: Call, appendixOf?: (run: PlaybookRun) => Appendix): Promise<ExitCode> {
+export async function planOrApply(given: Call, partOf?: (run: PlaybookRun) => VerbPart): Promise<ExitCode> {
   const { offline, confirm } = given.flags;
   if (offline) throw failure('USAGE', `--offline: infra ${given.command} has to read the live resources.`);
   const { call, loaded } = await open(given);
   return runPlaybook(call, call.flags.write ? await coveringFiles(call, loaded) : loaded, async (run) => {
-    if (confirm === null) return printPlan(run, appendixOf?.(run));
-    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, appendixOf?.(run));
+    if (confirm === null) return printPlan(run, partOf?.(run).appendix);
+    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, partOf?.(run));
   });
 }
 
@@ -51,12 +60,17 @@ interface Confirmed {
 }
 
 /** Applies a confirmed plan, and prints the report or the refusal. */
-export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, appendix = NO_APPENDIX): Promise<ExitCode> {
+export async function applyPlan(
+  run: PlaybookRun,
+  confirmed: Confirmed,
+  { appendix, check } = NO_PART,
+): Promise<ExitCode> {
   const { loaded, host, output } = run;
   const request: ApplyRequest = {
     ...run.request,
     ...confirmed,
     keepPlan: async (result) => {
+      await check?.(result.plan);
       await keepPlan(loaded, result, host.now());
       // Another machine needs the plan to resume. Applying does not make the review any younger.
       if (result.plan.steps.some(isPending)) await keepSharedPlan(run, result, 'apply', confirmed.reviewed?.savedAt);

@@ -15,6 +15,22 @@ export async function checkWritable(path: string, given: string): Promise<void> 
   }
 }
 
+/** For `replaceFile`, which makes a copy beside the file. */
+export async function checkReplaceable(path: string, given: string): Promise<void> {
+  await checkWritable(path, given);
+  try {
+    const temporary = temporaryBeside(await realpath(path));
+    await writeFile(temporary, '', { flag: 'wx', mode: 0o600 });
+    await rm(temporary);
+  } catch (error) {
+    throw failure('USAGE', `${given} can't be written: ${messageOf(error)}.`);
+  }
+}
+
+function temporaryBeside(path: string): string {
+  return `${path}.${randomUUID()}.tmp`;
+}
+
 const CREATE_ONLY = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL | constants.O_NOFOLLOW;
 
 /** Fails early, before any work is done. Throws DiagnosticError (USAGE). */
@@ -36,7 +52,7 @@ export async function writeNew(cwd: string, file: string, flag: string, text: st
 /** Renames a finished copy over the file, so that a full disk never leaves half a playbook. A symlink stays one. */
 export async function replaceFile(given: string, content: string | Buffer): Promise<void> {
   const path = await realpath(given);
-  const temporary = `${path}.${randomUUID()}.tmp`;
+  const temporary = temporaryBeside(path);
   try {
     await writeFile(temporary, content, { flag: 'wx', mode: 0o600 });
     await chmod(temporary, (await stat(path)).mode);

@@ -9,7 +9,7 @@ import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { guardDeletion } from '../deletion/deletion-guards.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
-import { isAdopted, newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/step-facts.ts';
+import { editedDesired, isAdopted, newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/step-facts.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
 import type { ObservedStep, StepRun } from '../step-run.ts';
@@ -211,6 +211,7 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation
   } else if (prepared.options.baseline === true) decideBaseline(run);
   else {
     run.diff = diffToAdopt(run, seen);
+    if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
     const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
     const fields = changesToAccept(run, newestEntry(run));
     if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };

@@ -203,7 +203,7 @@ function adoption(run: DecidedStep): readonly ProviderFact[] {
     return [withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared)];
   const adopted = stepFact(run, 'adopted', {
     verb: 'adopt',
-    desired: editedDesired(run) ?? adoptedDesired(run),
+    desired: run.edited ?? adoptedDesired(run),
     origin: 'adopted',
   });
   const fact = run.acceptance === null ? carrying(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
@@ -257,11 +257,13 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 }
 
 /** Whether the step's stack has adopted the resource with the values that it has now. */
-export function isAdopted(run: ObservedStep): boolean {
+export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
   return (
     ours !== null &&
-    [liveValues(run), adoptedDesired(run), editedDesired(run)].some((values) => jsonEquals(ours.lastDesired, values))
+    [liveValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])].some((values) =>
+      jsonEquals(ours.lastDesired, values),
+    )
   );
 }
 
@@ -283,11 +285,11 @@ function adoptedDesired(run: ObservedStep): JsonObject {
 }
 
 /** The step as `adopt --write` leaves it. A fact in the cloud's spelling would give the next plan something to record. */
-function editedDesired({ item, desired, live }: ObservedStep): JsonObject | undefined {
-  const leaves = item.isEdited ? (live?.change.leaves ?? []) : [];
+export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
+  const leaves = live?.change.leaves ?? [];
   const declared = displayObject(desired);
   const edits = leaves.map((leaf) => inputEdits(declared, leaf));
-  if (edits.length === 0 || !edits.every((own) => own !== null)) return undefined;
+  if (edits.length === 0 || !edits.every((own) => own !== null)) return null;
   return objectOf(edited(declared, edits.flat()));
 }
 

@@ -36,8 +36,6 @@ export interface PreparedStep extends LinkedStep {
   readonly gone?: ReadonlySet<ResourceKey>;
   /** `--prune` added it for a resource that is no longer declared. */
   readonly isPruned?: true;
-  /** `adopt --write` puts the live values into the playbook. */
-  readonly isEdited?: boolean;
 }
 
 /** A decision about a deletion that `destroy` or `--prune` made beforehand. */

@@ -1,3 +1,5 @@
+import { renameSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 
@@ -247,4 +249,23 @@ it('moves no line of a set that the cloud answers in another order', async () =>
   await cloud.outOfBand('PATCH', '/compute/v1/projects/acme-shop/global/firewalls/ssh', { sourceRanges });
   await reviewAndWrite(cloud);
   expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, `${steps}        - 198.51.100.0/24\n`));
+});
+
+it('records no adoption if the playbook cannot be replaced', async () => {
+  // The copy that replaces a file has a longer name, which no file system takes here. Permissions would not stop root.
+  const file = `${'p'.repeat(240)}.yaml`;
+  const cloud = await applied((own) => ({
+    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
+  }));
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  const { digest } = (await adopt(cloud)).document;
+  renameSync(join(cloud.folder, 'playbook.yaml'), join(cloud.folder, file));
+  symlinkSync(file, join(cloud.folder, 'playbook.yaml'));
+  const rows = cloud.rows.length;
+  const { code, document } = await adopt(cloud, '--confirm', digest);
+  expect([code, document.diagnostics]).toMatchObject([
+    3,
+    [{ detail: expect.stringContaining("playbook.yaml can't be") }],
+  ]);
+  expect(cloud.rows).toHaveLength(rows);
 });
