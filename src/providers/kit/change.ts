@@ -66,18 +66,25 @@ export function diffToWrite({ declaration, desired, observation }: ChangeContext
 }
 
 /**
- * For such a kind. `live` has its settable fields without secrets, and `choices` are the keys of its enums. A map of
- * `labels` is watched key by key, and any other declared field is compared whole.
+ * For such a kind. `live` has its settable fields without secrets, and `choices` are the keys of its enums. The maps
+ * `labels` and `keyed` are watched key by key, and any other declared field is compared whole.
  */
-export function undeclaredAmong(live: JsonObject, choices: readonly string[] = []): FindUndeclared {
+export function undeclaredAmong(
+  live: JsonObject,
+  choices: readonly string[] = [],
+  keyed: readonly string[] = [],
+): FindUndeclared {
   const markOf = (value: Json, key: string): Json => {
     if (Array.isArray(value)) return asSet(value.map((item: Json) => markOf(item, key)));
     if (isJsonObject(value)) return mapMembers(value, markOf);
     return typeof value === 'string' ? markOfText(value, choices.includes(key)) : value;
   };
   return (desired) => {
-    const skipped = new Set(Object.keys(Object(desired)).filter((key) => key !== 'labels'));
-    for (const key of Object.keys(Object(memberOf(desired, 'labels')))) skipped.add(`labels.${key}`);
+    const pathsOf = (key: string) =>
+      key === 'labels' || keyed.includes(key)
+        ? Object.keys(Object(memberOf(desired, key))).map((one) => `${key}.${one}`)
+        : key;
+    const skipped = new Set(Object.keys(Object(desired)).flatMap(pathsOf));
     const settingsAt = (value: Json, keys: readonly string[]): readonly Setting[] => {
       const path = keys.join('.');
       if (skipped.has(path) || value === null || value === '' || (Array.isArray(value) && value.length === 0))

@@ -131,7 +131,8 @@ export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fiel
     });
     const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
     const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
-    return undeclaredAmong({ ...Object.fromEntries(values), labels: foreign }, choices)(desired);
+    const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
+    return undeclaredAmong({ ...Object.fromEntries(values), labels: foreign }, choices, keyed)(desired);
   };
 }
 

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import { listAt, omit } from '../../../core/values/value.ts';
+import { listAt, omit, textAt } from '../../../core/values/value.ts';
 import { booleanField, numberField, textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
 import { REVISION, setField, sorted, without } from '../inputs/fields.ts';
@@ -9,6 +9,7 @@ import { isSameReference, reference } from '../kind.ts';
 import type { ChildChange, ChildCommands } from '../model.ts';
 import { int, listOf } from '../yc/answers.ts';
 import { postgresqlCluster } from './postgresql-cluster.ts';
+import { postgresqlDatabase } from './postgresql-database.ts';
 
 const COMMAND = ['managed-postgresql', 'user'];
 const name = z.string().check(z.regex(/^\w[\w.@-]{0,62}$/));
@@ -63,12 +64,16 @@ export const postgresqlUser = defineChild(
     keyOf: (fields) => String(fields['name']),
     isWrittenBy: (metadata, key) => metadata['user_name'] === key,
     // The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
-    inspect: ({ item, desired, applied }) => {
+    // If it declares none, drift watches those on other people's databases.
+    inspect: async ({ item, desired, applied, itemsOf }) => {
+      const live = listAt(item.fields, 'permissions').map(String);
       const declared = [...listAt(desired, 'permissions'), ...listAt(applied, 'permissions')];
-      const permissions = listAt(item.fields, 'permissions')
-        .map(String)
-        .filter((one) => declared.includes(one));
-      return { ...item, fields: { ...item.fields, permissions } };
+      const having = (permissions: readonly string[]) => ({ ...item, fields: { ...item.fields, permissions } });
+      if (live.length === 0 || declared.length > 0 || 'permissions' in desired)
+        return having(live.filter((one) => declared.includes(one)));
+      const databases = await itemsOf(postgresqlDatabase, textAt(desired, 'cluster_id'));
+      const owned = databases.filter(({ fields }) => fields['owner'] === item.key).map(({ key }) => key);
+      return having(live.filter((one) => !owned.includes(one)));
     },
     create: (change) => command('create', change),
     update: (change) => command('update', change),
