@@ -148,20 +148,23 @@ function newest(authors: readonly Author[]): readonly Author[] {
   return authors.toSorted((a, b) => compareText(b.time, a.time)).slice(0, MOST_AUTHORS);
 }
 
-/** One warning, however many logs can't be read. */
+/** One warning, however many logs can't be read. It gives the first failure, and each kind that has no history. */
 function unreadWarning(
   answered: readonly { readonly watcher: Watcher | undefined; readonly answer: AuthorAnswer }[],
 ): readonly Diagnostic[] {
   const unread = answered.flatMap(({ watcher, answer }) =>
     answer.kind === 'unread' ? { ...answer, role: answer.hasNoHistory ? undefined : watcher?.historyRole } : [],
   );
-  const [first] = unread;
+  const failed = unread.find(({ hasNoHistory }) => !hasNoHistory);
+  const causes = [...(failed === undefined ? [] : [failed]), ...unread.filter(({ hasNoHistory }) => hasNoHistory)];
+  const [first] = causes;
   if (first === undefined) return [];
+  const reasons = [...new Set(causes.map(({ why }) => why.detail))].join(' ');
   const places = shortList([...new Set(unread.map(({ place }) => place))]);
   const roles = [...new Set(unread.flatMap(({ role }) => role ?? []))].join(' or ');
   const needs = roles === '' ? '' : `, which takes the role ${roles}`;
   return [
-    diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${first.why.detail}`, {
+    diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${reasons}`, {
       hint: hintOf(first.why),
     }),
   ];

@@ -87,7 +87,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     gaps: [
       ...gapsOf({ unselected_resources: all.length - orphans.length }),
       ...logGaps(state),
-      ...gapsOf({ unread_policies: found?.diagnostics.length ?? 0 }),
+      ...gapsOf({ unread_policies: found?.diagnostics.length ?? 0, unsearched_grants: found?.unsearched ?? 0 }),
     ],
     diagnostics: [...state.diagnostics, ...notice, ...(found?.diagnostics ?? [])],
   };

@@ -1,5 +1,6 @@
 import { hintOf } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, isError } from '../core/diagnostics.ts';
+import { gapsOf } from '../core/documents/gaps.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants } from '../core/documents/reports.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
@@ -98,12 +99,14 @@ export async function withGrants(
     ),
   );
   const grants = new Map(found.flatMap((one) => one.grants).map((grant) => [grant.urn, grant]));
+  const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
   const warnings = found
     .flatMap(({ diagnostics }) => diagnostics)
     .map((why) => (isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: hintOf(why) }) : why));
   return {
     ...report,
     grants: [...grants.values()].filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null),
+    gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
     diagnostics: [...report.diagnostics, ...warnings],
   };
 }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import type { PlanStep } from '../../core/documents/plan.ts';
+import { gapsOf } from '../../core/documents/gaps.ts';
+import type { Plan, PlanStep } from '../../core/documents/plan.ts';
 import type { Translator } from '../../core/documents/translation.ts';
 import { decodeText } from '../../core/text/text-encoding.ts';
 import { textAt, type ValueObject } from '../../core/values/value.ts';
@@ -21,6 +22,8 @@ import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import type { ImportResult } from '../../verbs/import.ts';
 import { importTerraform, type TerraformSource } from '../../verbs/import-terraform.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
+import { notChecked } from '../../views/json/plan.ts';
+import { verdictLine } from '../../views/model/all-clear.ts';
 import { count } from '../../views/text.ts';
 
 type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
@@ -61,12 +64,13 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const { resources, held, removed } = result;
   const counts = `${count(result.steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
   if (!flags.live) return { ...result, keys: { resources, held, removed }, notes: [counts] };
-  const steps = await planOf(call, workspace, result.text);
+  const { steps, gaps: ofPlan = [] } = await planOf(call, workspace, result.text);
+  const gaps = [...ofPlan, ...gapsOf({ not_imported: resources.left_out })];
   const differing = steps.filter((step) => !isAsDeclared(step)).map(({ address, change }) => ({ address, change }));
   const plan = { steps: steps.length, as_declared: steps.length - differing.length, differing };
-  const verdict = `${plan.as_declared} of ${plan.steps} steps are as declared.`;
+  const verdict = verdictLine(`${plan.as_declared} of ${plan.steps} steps are as declared.`, gaps);
   const notes = [counts, ...differing.map(({ address, change }) => `${address}: the plan says ${change}.`), verdict];
-  return { ...result, keys: { resources, held, removed, plan }, notes };
+  return { ...result, keys: { resources, held, removed, plan, ...notChecked(gaps) }, notes };
 }
 
 /** The first apply gives a Yandex resource its ownership labels, which no step declares. */
@@ -143,14 +147,14 @@ function liveTranslator(
 }
 
 /** Plans the new playbook, and stores nothing. */
-async function planOf(call: Call, { config }: Workspace, text: string): Promise<readonly PlanStep[]> {
+async function planOf(call: Call, { config }: Workspace, text: string): Promise<Pick<Plan, 'steps' | 'gaps'>> {
   const path = 'imported.yaml';
   const source = { files: [{ path, fullPath: resolve(call.host.cwd, path), text, data: {} }], sets: [], workloads: [] };
   const loaded = await openSource(call, { config, source, options: optionsOf(call.flags, config) });
-  const steps: PlanStep[] = [];
+  let plan: Pick<Plan, 'steps' | 'gaps'> = { steps: [] };
   await runPlaybook({ ...call, command: 'plan' }, loaded, async ({ ports, request }) => {
-    for (const step of (await planPlaybook({ ...ports, emit: () => {} }, request)).plan.steps) steps.push(step);
+    ({ plan } = await planPlaybook({ ...ports, emit: () => {} }, request));
     return EXIT.done;
   });
-  return steps;
+  return plan;
 }

@@ -361,6 +361,7 @@ const REPORTS: Record<string, Shape> = {
     resources: z.optional(z.looseObject({ whole: count, held: count, left_out: count })),
     held: z.optional(listOf({ address: text, why: z.array(text) })),
     removed: z.optional(text),
+    not_checked: z.optional(notChecked),
     plan: z.optional(
       z.looseObject({ steps: count, as_declared: count, differing: listOf({ address: text, change: text }) }),
     ),

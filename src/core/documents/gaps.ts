@@ -9,11 +9,13 @@ export const GAP_REASONS = [
   'no_baseline',
   'unread',
   'unread_policies',
+  'unsearched_grants',
   'unread_assets',
   'not_searched',
   'no_log',
   'unread_log',
   'skipped_checks',
+  'not_imported',
 ] as const;
 export type GapReason = (typeof GAP_REASONS)[number];
 

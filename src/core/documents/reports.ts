@@ -91,6 +91,8 @@ export interface UncoveredGrant extends Authored {
 
 /** The diagnostics name the policies that could not be read. */
 export interface FoundGrants {
+  /** The number of owned resources on a cloud whose grants are not searched. */
+  readonly unsearched?: number;
   readonly grants: readonly UncoveredGrant[];
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -10,11 +10,13 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: string) => strin
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
+  unsearched_grants: (number) => `the grants on ${count(number, 'resource')} outside Google Cloud`,
   unread_assets: () => 'the resources that the search could not read',
   not_searched: (_, names) => `what was not searched: ${names}`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',
   skipped_checks: (number) => count(number, 'skipped check'),
+  not_imported: (number) => `${count(number, 'resource')} that the import left out`,
 };
 
 export interface Verdict {

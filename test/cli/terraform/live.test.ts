@@ -82,9 +82,10 @@ describe.each([
 
   test('is adopted without a change or a write', async () => {
     const cloud = await standing();
-    const { plan, resources, steps } = await importLive(cloud, String(state));
+    const { plan, resources, steps, not_checked: gaps } = await importLive(cloud, String(state));
     expect(plan).toEqual({ steps, as_declared: steps, differing: [] });
     expect(resources).toEqual({ whole, held: 0, left_out: secrets });
+    expect(gaps).toMatchObject(secrets === 0 ? [] : [{ reason: 'not_imported', count: secrets }]);
     await confirm(cloud, 'adopt', 'adopt');
     expect(await changesIn(cloud)).toEqual([]);
     expect(cloud.writes).toEqual([]);
@@ -92,7 +93,8 @@ describe.each([
 
   test('is built again in an empty organisation', async () => {
     const [cloud, empty] = [await standing(), await openCloudInside({ knobs })];
-    const { playbook, plan } = await importLive(cloud, String(state), SECRETS);
+    const { playbook, plan, not_checked: gaps } = await importLive(cloud, String(state), SECRETS);
+    expect(gaps).toMatchObject(secrets === 0 ? [] : [{ reason: 'secrets' }]);
     expect(plan.differing).toEqual([]);
     empty.writeText('.config/infra/config.yaml', CONFIG);
     empty.writeText(

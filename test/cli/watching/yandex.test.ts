@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { FOLDER } from '../../support/e2e/yandex.ts';
+import { cloudWith, EVERYTHING, edited, only } from '../yandex/services/support.ts';
 import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
@@ -49,11 +50,64 @@ test('an imported step names its owned dependency by its step, and an untracked 
   expect(resources).toMatchObject([{ drift: 'untracked', changed_by: [{ method: 'Create network' }] }]);
 });
 
-test('no role is asked for a bucket, whose operations yc does not list', async () => {
-  const cloud = await converged([ensure('files', 'storage.bucket', { name: 'acme-files' })]);
-  await cloud.yc(...'storage bucket update --name acme-files --public-read'.split(' '));
-  const { stdout } = await cloud.run('drift playbook.yaml --who --format json'.split(' '));
-  expect(JSON.parse(stdout).diagnostics).toMatchObject([
-    { code: 'AUTHORS_UNREAD', detail: expect.not.stringContaining('role') },
+test('--who names each kind whose operations yc does not list, and asks for no role', async () => {
+  const cloud = await cloudWith({
+    ...only(EVERYTHING, 'account', 'key'),
+    secret: ['lockbox.secret', { name: 'app' }],
+    files: ['storage.bucket', { name: 'acme-files' }],
+    images: ['cloudregistry.registry', { name: 'images', registry_kind: 'docker' }],
+  });
+  cloud.fake.change(({ services }) => {
+    for (const words of ['storage bucket', 'cloud-registry v0 registry']) services[words] = {};
+    for (const { parts } of Object.values(services['iam service-account'] ?? {})) parts['keys'] = [];
+  });
+  const { resources, diagnostics } = JSON.parse(
+    (await cloud.run('drift playbook.yaml --who --format json'.split(' '))).stdout,
+  );
+  expect(resources.filter(({ drift }: { drift: string }) => drift === 'missing')).toMatchObject(
+    Array(3).fill({ changed_by: null }),
+  );
+  expect(diagnostics).toMatchObject([{ code: 'AUTHORS_UNREAD', detail: expect.not.stringContaining('role') }]);
+  for (const kinds of ['buckets', 'registries', 'keys'])
+    expect(diagnostics[0].detail).toMatch(new RegExp(`no operations of [\\w ]*${kinds}`));
+});
+
+test('adopt --write edits a label, and lists the rules that it leaves alone with their live values', async () => {
+  const rules = [{ direction: 'ingress', protocol: 'tcp', cidr: '192.0.2.0/24', port: 22 }];
+  const cloud = await converged([
+    ensure('net', 'vpc.network', { labels: { team: 'web' } }),
+    ensure('ssh', 'vpc.security_group', { network_dependency: 'net', rules }),
+  ]);
+  const before = cloud.readText('playbook.yaml');
+  await cloud.yc(...'vpc network add-labels --name net --labels team=data'.split(' '));
+  await cloud.yc(
+    ...'vpc security-group update-rules --name ssh --add-rule'.split(' '),
+    'direction=ingress,protocol=tcp,port=22,v4-cidrs=[0.0.0.0/0]',
+  );
+  const adopt = (...flags: string[]) => cloud.run(['adopt', 'playbook.yaml', '--write', ...flags]);
+  const { digest, write } = JSON.parse((await adopt('--format', 'json')).stdout);
+  expect(write.values).toMatchObject([
+    { path: 'labels.team', left_alone: null },
+    { path: 'rules', left_alone: 'not_written', dangers: ['public-access'], source: { file: 'playbook.yaml' } },
+  ]);
+  const { stdout } = await adopt('--confirm', digest);
+  expect(stdout).toMatch(/Left alone[\s\S]*0\.0\.0\.0\/0[\s\S]*1 value left alone: edit by hand/);
+  expect(cloud.readText('playbook.yaml')).toBe(before.replace('"web"', '"data"'));
+});
+
+test.each(['drift', 'orphans'])("%s --grants says that it has not searched Yandex's grants", async (verb) => {
+  const { code, stdout } = await (await converged([NET])).run([verb, 'playbook.yaml', '--grants']);
+  expect([code, stdout]).toEqual([0, expect.stringContaining('Not checked: the grants on 1 resource outside Google')]);
+});
+
+test('drift watches the settings of a cluster beside the declared ones', async () => {
+  const steps = edited(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'), {
+    pg: { postgresql_config: { work_mem: 1024 } },
+  });
+  const cloud = await cloudWith(steps, { operationPolls: 0 });
+  await cloud.yc(...'managed-postgresql cluster update-config --name pg --set max_connections=9'.split(' '));
+  const { resources } = JSON.parse((await cloud.run('drift playbook.yaml --format json'.split(' '))).stdout);
+  expect(resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields)).toMatchObject([
+    { path: 'postgresql_config.max_connections' },
   ]);
 });
