@@ -5,6 +5,7 @@ import {
   type FindUndeclared,
   isAtOrBelow,
   type Judge,
+  type UndeclaredFields,
   withoutAccepting,
 } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
@@ -38,12 +39,25 @@ export function withCarriedBaseline(
     return dangerousValues(now, judge).length > 0 ? fact : withBaseline(fact, baselineOf(now));
   const pending = changesSince(baseline, seen(earlier.lastDesired), judge).map(({ path }) => path);
   if (written === undefined) return withBaseline(fact, withoutAccepting(pending, baseline, now));
+  const write = { before: seen(fact.desired), after: now, fields: Object.keys(run.diff) };
+  return withBaseline(fact, baselineAfter(write, baseline, pending, judge));
+}
 
-  // A write can take minutes, in which somebody else may open the resource.
-  const before = withoutAccepting(pending, baseline, seen(fact.desired));
-  const isEdited = (path: string) => Object.keys(run.diff).some((field) => isAtOrBelow(path, field));
-  const meanwhile = changesSince(before, now, judge).filter(({ path, danger }) => danger !== null && !isEdited(path));
-  return withBaseline(fact, withoutAccepting([...pending, ...meanwhile.map(({ path }) => path)], before, now));
+interface Write {
+  readonly before: UndeclaredFields;
+  readonly after: UndeclaredFields;
+  /** The top-level fields that it changes. */
+  readonly fields: readonly string[];
+}
+
+/** A write can take minutes, in which somebody else may open the resource. `pending` differed already before it. */
+export function baselineAfter(write: Write, earlier: Baseline, pending: readonly string[], judge: Judge): Baseline {
+  const before = withoutAccepting(pending, earlier, write.before);
+  const isEdited = (path: string) => write.fields.some((field) => isAtOrBelow(path, field));
+  const meanwhile = changesSince(before, write.after, judge).filter(
+    ({ path, danger }) => danger !== null && !isEdited(path),
+  );
+  return withoutAccepting([...pending, ...meanwhile.map(({ path }) => path)], before, write.after);
 }
 
 /** The changes of undeclared fields that an adoption would accept. */

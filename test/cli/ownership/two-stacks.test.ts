@@ -4,6 +4,8 @@ import { NUMBER, openedWith } from '../../support/e2e/numbered.ts';
 import { confirmed } from '../../support/e2e/ownership.ts';
 import { enable, google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { machine, startCloud } from '../../support/team.ts';
+import { BUCKET, topic as teamTopic } from '../../support/team-project.ts';
 
 const topic = (env: string) => [
   google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/orders`, labels: { env } }),
@@ -93,4 +95,25 @@ test("the making passes to a stack that has the resource under the project's num
   expect(cloud.enabledServices('acme-web')).toContain('redis.googleapis.com');
   expectExit(await destroyed(cloud, 'dev', api(NUMBER, 'redis')), 0);
   expect(cloud.enabledServices('acme-web')).not.toContain('redis.googleapis.com');
+});
+
+test('through a shared store, the last of two stacks deletes the resource, each run on a fresh machine', async () => {
+  const [cloud, store] = [await startCloud(), await startCloud()];
+  const variables = { INFRA_EVENTLOG: `gs://${BUCKET}/team`, STORAGE_EMULATOR_HOST: store.url };
+  const fresh = (stack: string) => machine(cloud, variables, [teamTopic('orders')], stack);
+  const destroy = async (stack: string) => {
+    const { digest } = (await fresh(stack).run('destroy', 'p.yaml')).json;
+    const { code, text } = await fresh(stack).run('destroy', 'p.yaml', '--confirm', digest);
+    expect(code, text).toBe(0);
+    return cloud.requests.filter(({ method }) => method === 'DELETE').length;
+  };
+  const owned = async (...flags: string[]) => (await fresh('prod').run('log', 'owned', ...flags)).json.owned;
+  expect((await fresh('prod').apply()).code).toBe(0);
+  expect(await fresh('dev').apply()).toMatchObject({ code: 0, text: expect.stringContaining('--take-over prod') });
+  for (const stack of ['prod', 'dev']) expect(await owned('--stack', stack)).toMatchObject([{ stack }]);
+
+  expect(await destroy('prod')).toBe(0);
+  expect(await owned()).toMatchObject([{ stack: 'dev' }]);
+  expect(await destroy('dev')).toBe(1);
+  expect(await owned()).toEqual([]);
 });

@@ -14,6 +14,7 @@ import {
   objectOf,
   omit,
 } from '../../../src/core/values/value.ts';
+import { baselineAfter } from '../../../src/plan/facts/baselines.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { Field } from '../../../src/providers/google/generic/model/field.ts';
 import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
@@ -71,19 +72,23 @@ async function checkCreate(recording: Recording, fields: JsonObject): Promise<vo
   await checkBaseline(recording, input, options);
 }
 
-/** No undeclared field differs among Google's answers between one write and the next. */
+/** No undeclared field differs from the fact's baseline in Google's last answer before the next write. */
 async function checkBaseline(recording: Recording, input: JsonObject, options?: JsonObject): Promise<void> {
   recording.isLater = true;
   const { undeclared } = await plan(recording, 'ensure', input, options);
   recording.isLater = false;
   const baseline = baselines.get(recording);
   if (undeclared === undefined || baseline === undefined) return;
-  const changes = changesSince(baseline, undeclared, { catalogue: googleCatalogue, resourceType: recording.kind });
+  const changes = changesSince(baseline, undeclared, judgeOf(recording));
   check(
     'baseline',
     changes.map(({ path }) => path),
     [],
   );
+}
+
+function judgeOf({ kind }: Recording) {
+  return { catalogue: googleCatalogue, resourceType: kind };
 }
 
 async function checkChangedFields(recording: Recording, fields: JsonObject): Promise<void> {
@@ -111,17 +116,32 @@ function changed(value: Json, field: Field): Json | undefined {
   return undefined;
 }
 
+function maskOf(query: unknown, body: unknown): string[] {
+  return String(objectOf(query)['updateMask'] ?? objectOf(body)['updateMask'] ?? '')
+    .split(',')
+    .filter(Boolean)
+    .map((path) => camelCase(path).replace(/\..*/, ''));
+}
+
+/** The client may have sent more updates before its next read. The replay sends one, and that read shows them all. */
+function fieldsOfNextUpdates({ trace, position }: Recording): readonly string[] {
+  const rest = trace.slice(position + 1);
+  const unread = rest.slice(
+    0,
+    Math.max(
+      0,
+      rest.findIndex(({ role }) => role === 'get'),
+    ),
+  );
+  return unread.flatMap((exchange) => (exchange.role === 'update' ? maskOf(queryOf(exchange), exchange.body) : []));
+}
+
 async function checkUpdate(recording: Recording): Promise<void> {
   const { trace, name, collection } = recording;
   const index = trace.findIndex(({ role }, at) => role === 'update' && at > recording.position);
   const recorded = trace[index];
   if (recorded === undefined || !trace.slice(index).some(({ role }) => role === 'get')) return;
   recording.position = trace.findLastIndex(({ method }, at) => method !== 'GET' && at < index);
-  const maskOf = (query: unknown, body: unknown) =>
-    String(objectOf(query)['updateMask'] ?? objectOf(body)['updateMask'] ?? '')
-      .split(',')
-      .filter(Boolean)
-      .map((path) => camelCase(path).split('.')[0]);
   const mask = maskOf(queryOf(recorded), recorded.body);
   const fields = Object.entries(recording.declared(recorded.body, collection.update?.wrapper));
   const masked = fields.filter(([key]) => mask.length === 0 || mask.includes('*') || mask.includes(key));
@@ -129,7 +149,9 @@ async function checkUpdate(recording: Recording): Promise<void> {
   if (Object.keys(diff).length === 0) return;
   const before = recording.writes.length;
   await write('update');
-  await checkBaseline(recording, { ...Object.fromEntries(masked), name });
+  const edited = { ...Object.fromEntries(masked), name };
+  check('quiet', (await plan(recording, 'ensure', edited)).diff, {});
+  await checkBaseline(recording, edited);
   const sent = recording.writes[before];
   check('update', sameTarget(decodeURIComponent(sent?.path ?? ''), pathOf(recorded)), true);
   if (mask.length > 0) check('update', [...new Set(maskOf(sent?.query, sent?.body))].sort(), Object.keys(diff).sort());
@@ -184,7 +206,10 @@ async function plan(recording: Recording, verb: string, input: JsonObject, given
     if (result?.kind === 'done') {
       const history = { memory: result.memory, isOurs: true, prunes: false };
       facts.set(recording, { recorded: displayObject(desired), history });
-      if (result.undeclared) baselines.set(recording, baselineOf(result.undeclared(displayObject(desired))));
+      const [before, after] = [observation, result].map((one) => one?.undeclared?.(displayObject(desired)));
+      const fields = [...Object.keys(observation?.change.diff ?? {}), ...fieldsOfNextUpdates(recording)];
+      const carried = before && after && baselineAfter({ before, after, fields }, {}, [], judgeOf(recording));
+      if (after) baselines.set(recording, carried ?? baselineOf(after));
       return;
     }
     const { diff } = await plan(recording, verb, input, given);

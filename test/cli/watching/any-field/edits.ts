@@ -1,0 +1,41 @@
+import { type Json, type JsonObject, memberOf, objectOf } from '../../../../src/core/values/value.ts';
+import type { Ended } from '../../../support/cli-process.ts';
+
+/** A change past `infra`: another value at one place of an emulator's state. */
+export interface Edit {
+  readonly keys: readonly string[];
+  readonly value: Json;
+}
+
+/** An entry of `log owned`. */
+export interface Owned {
+  readonly urn: string;
+  readonly resource_type: string;
+  readonly resource_id: string;
+  readonly last_desired: JsonObject;
+}
+
+/** An emulator with one fixture's playbook. */
+export interface FixtureCloud {
+  readonly cloud: {
+    run(argv: readonly string[]): Promise<Ended>;
+    converge(): Promise<Ended>;
+    readText(file: string): string;
+    writeText(file: string, text: string): void;
+  };
+  state(): JsonObject;
+  setState(state: Json): void;
+  /** One edit for each settable field. */
+  editsOf(owned: Owned, state: JsonObject): readonly Edit[];
+}
+
+export function edited(holder: Json | undefined, { keys: [key, ...rest], value }: Edit): Json {
+  if (key === undefined) return value;
+  if (Array.isArray(holder)) return holder.with(Number(key), edited(holder[Number(key)], { keys: rest, value }));
+  return { ...objectOf(holder), [key]: edited(memberOf(holder, key), { keys: rest, value }) };
+}
+
+/** The edits of one record. Each key of `values` is a path with dots. */
+export function editsAt(record: readonly string[], values: JsonObject): readonly Edit[] {
+  return Object.entries(values).map(([path, value]) => ({ keys: [...record, ...path.split('.')], value }));
+}

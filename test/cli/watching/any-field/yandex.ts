@@ -1,0 +1,178 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import { type Json, type JsonObject, objectOf, textAt } from '../../../../src/core/values/value.ts';
+import type { FakeYcState } from '../../../../src/emulator/yc/world/state.ts';
+import { kindOf } from '../../../../src/providers/yandex/actions.ts';
+import { fieldKey } from '../../../../src/providers/yandex/kind.ts';
+import { ROOT } from '../../../support/cli-process.ts';
+import { openYcCloudInside } from '../../../support/e2e/yandex.ts';
+import type { Edit, FixtureCloud, Owned } from './edits.ts';
+
+export async function openYandexFixture(name: string): Promise<FixtureCloud> {
+  const cloud = await openYcCloudInside();
+  cpSync(join(ROOT, 'fixtures/playbooks', name), cloud.folder, { recursive: true });
+  return {
+    cloud,
+    state: () => objectOf(cloud.fake.state()),
+    setState: (state) => cloud.fake.change((now) => Object.assign(now, state)),
+    editsOf: (owned, state) => editsOf(owned, state as unknown as FakeYcState),
+  };
+}
+
+const GIB = 2 ** 30;
+const ID = 'enpbyhand00000000001';
+const OTHER_ID = 'enpbyhand00000000002';
+const OF_REVISION = 'deployments.LAST';
+const NIC = 'networkInterfaces.0';
+
+/** A place in the fake's record, and another value for it. A path that starts with the name of a part leads there. */
+type Change = readonly [path: string, value: Json];
+
+const PROTECTION: Change = ['deletion_protection', 'TOGGLE'];
+
+/** How somebody changes each field that can change. The name, the description and the labels are alike in all kinds. */
+const CHANGES: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
+  subnet: { route_table_id: ['routeTableId', ID] },
+  security_group: { rules: ['rules.0.v4Cidrs', ['198.51.100.0/24']] },
+  address: { deletion_protection: ['deletionProtection', true] },
+  disk: { size_gib: ['size', 99 * GIB] },
+  instance: {
+    platform_id: ['platformId', 'standard-v2'],
+    core_fraction: ['coreFraction', 50],
+    cores: ['cores', 8],
+    memory_gib: ['memory', 8 * GIB],
+    subnet_id: [`${NIC}.subnetId`, ID],
+    security_group_id: [`${NIC}.securityGroupIds`, []],
+    address_id: [`${NIC}.natAddress`, '198.51.100.7'],
+    nat: [`${NIC}.natAddress`, ''],
+    ipv4_address: [`${NIC}.address`, '10.42.0.99'],
+    service_account_id: ['serviceAccountId', ID],
+    preemptible: ['preemptible', true],
+    secondary_disks: ['secondaryDisks', [{ diskId: ID, deviceName: 'more', autoDelete: false, mode: 'READ_WRITE' }]],
+  },
+  route_table: { static_routes: ['static_routes.0.destination_prefix', '10.9.0.0/16'] },
+  lockbox_secret: { deletion_protection: PROTECTION },
+  // Only an imported certificate has a serial number that somebody can set.
+  certificate: { deletion_protection: PROTECTION, serial: ['type', 'IMPORTED'] },
+  dns_zone: {
+    network_id: ['private_visibility.network_ids', [ID]],
+    network_ids: ['private_visibility.network_ids', [ID, OTHER_ID]],
+    deletion_protection: PROTECTION,
+  },
+  storage_bucket: {
+    default_storage_class: ['default_storage_class', 'COLD'],
+    max_size_gib: ['max_size', String(GIB)],
+    public_read: ['anonymous_access_flags.read', true],
+    public_list: ['anonymous_access_flags.list', true],
+    versioning: ['versioning', 'VERSIONING_SUSPENDED'],
+    kms_key_id: ['encryption.rules', [{ kms_master_key_id: ID }]],
+    acl: ['acl.grants', [{ grant_type: 'GRANT_TYPE_ALL_USERS', permission: 'PERMISSION_READ' }]],
+    cors: ['cors', [{ allowed_origins: ['*'], allowed_methods: ['METHOD_GET'] }]],
+    lifecycle_rules: ['lifecycle_rules', [{ enabled: true, expiration: { days: '1' } }]],
+    website_settings: ['website_settings.index', 'index.html'],
+    policy: ['policy.Statement', [{ Effect: 'Allow', Principal: '*', Action: 's3:GetObject' }]],
+    labels: ['tags.0.value', 'by-hand'],
+  },
+  postgresql_cluster: {
+    hosts: ['hosts.0.assign_public_ip', true],
+    version: ['config.version', '19'],
+    resource_preset_id: ['config.resources.resource_preset_id', 's3-c8-m32'],
+    disk_size_gib: ['config.resources.disk_size', String(99 * GIB)],
+    disk_type_id: ['config.resources.disk_type_id', 'network-hdd'],
+    security_group_id: ['security_group_ids', [ID]],
+    security_group_ids: ['security_group_ids', [ID, OTHER_ID]],
+    postgresql_config: ['config.postgresql_config_17.user_config.max_connections', '99'],
+    backup_retain_period_days: ['config.backup_retain_period_days', '30'],
+    serverless_access: ['config.access.serverless', 'TOGGLE'],
+    deletion_protection: PROTECTION,
+  },
+  serverless_container: {
+    image: [`${OF_REVISION}.image.image_url`, 'cr.yandex/crpother/other:1'],
+    cores: [`${OF_REVISION}.resources.cores`, '2'],
+    core_fraction: [`${OF_REVISION}.resources.core_fraction`, '50'],
+    min_instances: [`${OF_REVISION}.provision_policy.min_instances`, '9'],
+    command: [`${OF_REVISION}.image.command.command`, ['sh']],
+    args: [`${OF_REVISION}.image.args.args`, ['--debug']],
+    memory_mib: [`${OF_REVISION}.resources.memory`, String(4 * GIB)],
+    execution_timeout_seconds: [`${OF_REVISION}.execution_timeout`, '99s'],
+    concurrency: [`${OF_REVISION}.concurrency`, '9'],
+    service_account_id: [`${OF_REVISION}.service_account_id`, ID],
+    network_id: [`${OF_REVISION}.connectivity.network_id`, ID],
+    environment: [`${OF_REVISION}.image.environment.BY_HAND`, 'yes'],
+    lockbox_variables: [`${OF_REVISION}.secrets`, []],
+  },
+  postgresql_user: {
+    conn_limit: ['conn_limit', '99'],
+    permissions: ['permissions', [{ database_name: 'by_hand' }]],
+    grants: ['grants', ['mdb_admin']],
+    login: ['login', false],
+  },
+  postgresql_database: { owner: ['owner', 'by_hand'], extensions: ['extensions', [{ name: 'dblink' }]] },
+  dns_record_set: { data: ['data', ['by-hand.example.']], ttl: ['ttl', '99'] },
+  lockbox_version: { status: ['status', 'SCHEDULED_FOR_DESTRUCTION'] },
+  grant: { role: ['role', 'by-hand'] },
+};
+
+const COMMON: Readonly<Record<string, Change>> = {
+  name: ['name', 'by-hand'],
+  description: ['description', 'By hand'],
+  labels: ['labels.by-hand', 'yes'],
+};
+
+/** Another value takes another resource, or `yc` never shows it. */
+const NEVER_CHANGED: readonly unknown[] = [null, 'replace', 'create only', 'unreadable'];
+
+function editsOf(owned: Owned, state: FakeYcState): readonly Edit[] {
+  const own = CHANGES[owned.resource_type] ?? {};
+  const fields = kindOf(owned.resource_type).fields.filter(({ change }) => !NEVER_CHANGED.includes(change));
+  const keys = [...new Set([...fields.map(fieldKey), ...Object.keys(own)])];
+  expect(
+    keys.filter((key) => !(key in own || key in COMMON)),
+    `CHANGES.${owned.resource_type} lacks`,
+  ).toEqual([]);
+  const record = recordOf(owned, state);
+  return keys.flatMap((key) => {
+    const [path, value] = own[key] ?? COMMON[key] ?? ['', null];
+    const place = placeOf(record, path, state);
+    return { keys: place, value: value === 'TOGGLE' ? valueAt(state, place) !== true : value };
+  });
+}
+
+function placeOf(record: readonly string[], path: string, state: FakeYcState): readonly string[] {
+  const [first = '', ...rest] = path.split('.');
+  const part = [...record.slice(0, -1), 'parts', first];
+  const rows = record.at(-1) === 'row' ? valueAt(state, part) : undefined;
+  if (!Array.isArray(rows)) return [...record, first, ...rest];
+  return [...part, ...rest.map((key) => (key === 'LAST' ? String(rows.length - 1) : key))];
+}
+
+const PARTS: Readonly<Record<string, string>> = {
+  postgresql_user: 'user',
+  postgresql_database: 'database',
+  dns_record_set: 'records',
+  lockbox_version: 'versions',
+};
+
+/** The way to the resource in the fake's state. A child's id is its parent's, and then its key. */
+function recordOf({ resource_type: kind, resource_id: id, last_desired: desired }: Owned, state: FakeYcState) {
+  if (kind in state.resources) return ['resources', kind, id];
+  const ids = id.split(/[/:]/);
+  if (kind === 'grant') {
+    const parent = ids.find((one) => one in state.grants) ?? '';
+    const at = state.grants[parent]?.findIndex(({ role }) => role === textAt(desired, 'role'));
+    return ['grants', parent, String(at)];
+  }
+  const [stored = []] = Object.entries(state.services).flatMap(([words, table]) =>
+    ids.filter((one) => one in table).map((one) => ['services', words, one]),
+  );
+  const part = PARTS[kind];
+  if (part === undefined) return [...stored, 'row'];
+  const rows = valueAt(state, [...stored, 'parts', part]) as readonly JsonObject[];
+  const at = rows.findIndex((row) => ids.includes(String(row['id'] ?? row['name'])));
+  return [...stored, 'parts', part, String(at)];
+}
+
+function valueAt(state: FakeYcState, keys: readonly string[]): unknown {
+  return keys.reduce<unknown>((value, key) => Object(value)[key], state);
+}
