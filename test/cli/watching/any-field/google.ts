@@ -99,10 +99,8 @@ function grantEdits({ last_desired: desired }: Owned, { policies, projectIds }: 
   );
 }
 
-function genericEdits(
-  { resource_type: type, resource_id: id, last_desired: desired }: Owned,
-  { resources }: WorldState,
-) {
+function genericEdits({ resource_type: type, resource_id: id, last_desired: desired }: Owned, state: WorldState) {
+  const resources = objectOf(state.resources);
   const api = GENERIC_KINDS.named(type)?.api;
   const schema = api && Resource.find(api, desired)?.schema;
   const place = placeOf(id, resources);
@@ -115,12 +113,12 @@ function genericEdits(
 }
 
 /** A part, such as a router's NAT, is an element of a list in its parent. */
-function placeOf(id: string, resources: WorldState['resources']): readonly string[] | null {
+function placeOf(id: string, resources: JsonObject): readonly string[] | null {
   const keyOf = (name: string) => Object.keys(resources).find((one) => one.endsWith(`/${name}`));
   const [, parentId = '', list = '', name] = /^(.*)\/(\w+)\/([^/]+)$/.exec(id) ?? [];
   const [key, parent = ''] = [keyOf(id), keyOf(parentId)];
   if (key !== undefined) return [key];
-  const at = listOf(resources[parent]?.[list]).findIndex((part) => memberOf(part, 'name') === name);
+  const at = listOf(memberOf(resources[parent], list)).findIndex((part) => memberOf(part, 'name') === name);
   return at < 0 ? null : [parent, list, String(at)];
 }
 
