@@ -65,18 +65,17 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
-  /** One attempt, for which the caller has entered the lane's room. `tookMs` leaves out the wait for a turn. */
-  async function sendInTurn(call: ApiCall, url: URL, lane: Lane) {
-    try {
-      await lane.bucket.take(call.signal);
-      await everyService.enter();
-      const started = timing.now();
-      const { attempt, token } = await sendOnce(call, url).finally(() => everyService.leave());
-      if (isWithinQuota(attempt)) speedUp(lane);
-      return { attempt, token, tookMs: timing.now() - started };
-    } finally {
-      lane.room.leave();
-    }
+  /** One attempt from inside the lane's room, which it leaves only if it throws. `tookMs` has no wait for a turn. */
+  async function sendInTurn(call: ApiCall, url: URL, { bucket, room }: Lane) {
+    await bucket.take(call.signal);
+    await everyService.enter();
+    const started = timing.now();
+    const sending = sendOnce(call, url).finally(() => everyService.leave());
+    const sent = await sending.catch((error: unknown) => {
+      room.leave();
+      throw error;
+    });
+    return { ...sent, tookMs: timing.now() - started };
   }
 
   async function sendWithRetries(call: ApiCall, url: URL): Promise<ApiResult> {
@@ -87,14 +86,14 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     while (await lane.room.enter(call.signal)) {
       const { attempt, token, tookMs } = await sendInTurn(call, url, lane);
       budgetMs -= tookMs;
+      // No `await` from here to `slowDown`, or the next request would get past the limit.
+      leaveLane(lane, attempt);
       const delayMs = retries.delayAfter(attempt);
       if (delayMs === null || delayMs > budgetMs) return retries.result(attempt);
       const isLimited = isOverQuota(attempt);
       if (isLimited) slowDown(lane, delayMs);
-      else if (attempt.kind === 'refused' && attempt.failure.status === 401) {
-        const refreshed = await credential.refresh(token);
-        if (refreshed.kind === 'failed') return retries.result(notRefreshed(attempt.failure, refreshed.why));
-      }
+      const signedOut = await refreshIfRejected(credential, attempt, token);
+      if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
       if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
       await timing.sleep(delayMs, call.signal);
@@ -124,14 +123,14 @@ function isOverQuota(attempt: Attempt): boolean {
   return attempt.kind === 'refused' && isRateLimit(attempt.failure);
 }
 
-/** An attempt without an answer says nothing about the quota. */
-function isWithinQuota(attempt: Attempt): boolean {
-  return (attempt.kind === 'ok' || attempt.kind === 'refused') && !isOverQuota(attempt);
-}
-
-function speedUp({ bucket, room }: Lane): void {
-  bucket.succeeded();
-  room.succeeded();
+/** An answer within the quota speeds the lane up. An attempt without an answer says nothing about the quota. */
+function leaveLane({ bucket, room }: Lane, attempt: Attempt): void {
+  const isAnswered = attempt.kind === 'ok' || attempt.kind === 'refused';
+  if (isAnswered && !isOverQuota(attempt)) {
+    bucket.succeeded();
+    room.succeeded();
+  }
+  room.leave();
 }
 
 function slowDown({ bucket, room }: Lane, delayMs: number): void {
@@ -178,7 +177,13 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
   return { kind: 'refused', failure: { ...failure, retryDelayMs } };
 }
 
-/** Adds to a 401 why the token could not be refreshed. */
+/** Gets a new token after a 401. If that fails, returns the attempt with the reason added. */
+async function refreshIfRejected(credential: TokenSource, attempt: Attempt, token: string): Promise<Attempt | null> {
+  if (attempt.kind !== 'refused' || attempt.failure.status !== 401) return null;
+  const refreshed = await credential.refresh(token);
+  return refreshed.kind === 'failed' ? notRefreshed(attempt.failure, refreshed.why) : null;
+}
+
 function notRefreshed(failure: ApiFailure, why: Diagnostic): Attempt {
   const detail = `${why.detail} ${failure.diagnostic.detail}`;
   return {
