@@ -209,16 +209,19 @@ function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation
     const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
     run.block(diagnostic('NOT_OURS', detail));
   } else if (prepared.options.baseline === true) decideBaseline(run);
-  else {
-    run.diff = diffToAdopt(run, seen);
-    if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
-    const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
-    const fields = changesToAccept(run, newestEntry(run));
-    if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
-    // An exec step keeps its change, so that its `confirm` still matches when it runs again.
-    const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
-    run.decide(isDone ? 'none' : 'adopt', ...seen.warnings);
-  }
+  else decideAcceptance(prepared, run, seen);
+}
+
+/** Adopts the live values, unless the log has them already. */
+function decideAcceptance(prepared: Prepared, run: StepRun, seen: ComparedResource): void {
+  run.diff = diffToAdopt(run, seen);
+  if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
+  const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
+  const fields = changesToAccept(run, newestEntry(run));
+  if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
+  // An exec step keeps its change, so that its `confirm` still matches when it runs again.
+  const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
+  run.decide(isDone ? 'none' : 'adopt', ...seen.warnings);
 }
 
 /** `adopt --baseline` touches only the stack's own resources that have none, and accepts no declared field. */

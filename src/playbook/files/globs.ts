@@ -38,19 +38,26 @@ async function expand(folder: string, at: string, segments: readonly string[], w
   if (walk.seen.size > MOST_FOLDERS)
     throw failure('CONFIG_INVALID', `The patterns lead through more than ${MOST_FOLDERS} folders.`);
   if (segment === '**') await expand(folder, at, rest, walk);
-  const entries = await readdir(join(folder, at), { withFileTypes: true }).catch(({ code }: NodeJS.ErrnoException) => {
-    if (code === 'ENOENT' || code === 'ENOTDIR' || walk.followLink === undefined) return [];
-    // Leaving data files out would leave their resources undeclared.
-    throw failure('FILE_UNREADABLE', `${join(folder, at)} can't be listed (${code}).`);
-  });
-  for (const entry of entries) {
+  for (const entry of await entriesOf(join(folder, at), walk)) {
+    if (!fitsSegment(segment, entry.name)) continue;
     const path = at === '' ? entry.name : `${at}/${entry.name}`;
-    const hidden = entry.name.startsWith('.') && !segment.startsWith('.');
-    if (hidden || (segment === '**' ? entry.name === 'node_modules' : !matches(segment, entry.name))) continue;
     const target = entry.isSymbolicLink() && walk.followLink ? await walk.followLink(path) : entry;
     if (target.isDirectory()) await expand(folder, path, segment === '**' ? segments : rest, walk);
     else if (target.isFile() && segment !== '**' && rest.length === 0) walk.found.add(path);
   }
+}
+
+function entriesOf(folder: string, walk: Walk) {
+  return readdir(folder, { withFileTypes: true }).catch(({ code }: NodeJS.ErrnoException) => {
+    if (code === 'ENOENT' || code === 'ENOTDIR' || walk.followLink === undefined) return [];
+    // Leaving data files out would leave their resources undeclared.
+    throw failure('FILE_UNREADABLE', `${folder} can't be listed (${code}).`);
+  });
+}
+
+function fitsSegment(segment: string, name: string): boolean {
+  if (name.startsWith('.') && !segment.startsWith('.')) return false;
+  return segment === '**' ? name !== 'node_modules' : matches(segment, name);
 }
 
 /** Does not backtrack, so no pattern can make it slow. */

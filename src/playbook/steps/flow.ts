@@ -34,8 +34,28 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
     .map(({ name }) => name);
   // Conditions elsewhere choose only among steps that infra never runs.
   const relevant = closureOf(providerSteps, reversed(arcs));
-  const reached = new Set(entryPoints(steps));
-  const connected = closureOf(reached, arcs);
+  const starts = new Set(entryPoints(steps));
+  const connected = closureOf(starts, arcs);
+  const { reached, denials } = followArcs(entries, starts, relevant);
+  for (const [name, entry] of entries) {
+    if (entry.skip?.kind === 'disabled') continue;
+    const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
+    entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
+    // A module's optional steps are its own business.
+    const isOptional = entry.context.scope !== null && denials.has(name);
+    if (entry.skip === null || entry.skip.kind === 'routing' || isOptional) continue;
+    const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
+    findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
+  }
+}
+
+/** Sets the `routes` of the steps that the flow reaches. `denials` says why a reached step's `when` keeps it out. */
+function followArcs(
+  entries: ReadonlyMap<string, WorkflowEntry>,
+  starts: Iterable<string>,
+  relevant: ReadonlySet<string>,
+) {
+  const reached = new Set(starts);
   const denials = new Map<string, string>();
   // Iterating a Set also visits the names that are added on the way.
   for (const name of reached) {
@@ -47,16 +67,7 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
     entry.routes = denial === null ? takenArcs(entry, relevant) : [];
     for (const { to } of entry.routes) reached.add(to);
   }
-  for (const [name, entry] of entries) {
-    if (entry.skip?.kind === 'disabled') continue;
-    const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
-    entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
-    // A module's optional steps are its own business.
-    const isOptional = entry.context.scope !== null && denials.has(name);
-    if (entry.skip === null || entry.skip.kind === 'routing' || isOptional) continue;
-    const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
-    findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
-  }
+  return { reached, denials };
 }
 
 const DISABLED: Skip = { kind: 'disabled', detail: 'its `enabled` is false' };

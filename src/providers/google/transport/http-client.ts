@@ -92,7 +92,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       if (delayMs === null || delayMs > budgetMs) return retries.result(attempt);
       const isLimited = isOverQuota(attempt);
       if (isLimited) slowDown(lane, delayMs);
-      const signedOut = await refreshIfRejected(credential, attempt, token);
+      const signedOut = isLimited ? null : await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
       if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
