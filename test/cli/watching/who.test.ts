@@ -145,7 +145,7 @@ test('a grant to everybody leads the report as a danger, and an edit of its buck
     const { stdout } = await cloud.run([verb, 'playbook.yaml', '--grants', '--who', '--format', 'markdown']);
     const [, lead] = stdout.split('\n#### ');
     expect(lead).toContain('Public access (1)');
-    expect(lead).toContain('acme-files: allUsers has roles/storage.objectViewer; changed by bob@acme.example');
+    expect(lead).toMatch(/acme-files: allUsers has roles\/storage.objectViewer;\s+changed by bob@acme.example/);
     expect(lead).not.toContain('ann@');
   }
 });
