@@ -12,9 +12,10 @@ const EVERYDAY_WORDS = /^(admin|config|container|content|file|health|iam|jobs|pl
 
 /** The Google services that a file names in code. A sentence with an example in it is no knowledge of a kind. */
 function servicesNamedIn({ path, texts }: SourceFile): readonly string[] {
-  const code = texts.filter((text) => !/\s|^.\.\.?\//.test(text));
+  const isPattern = (text: string) => /^\/.+\/[a-z]*$/.test(text);
+  const code = texts.filter((text) => isPattern(text) || !/\s|^.\.\.?\//.test(text));
   const words = code.flatMap((text) => [
-    ...text.matchAll(/(?<![\w-])(\w+)(?![\w-])(?=(\\?[.:]\w*s(?![\w-])|:[a-z]+:)?)/g),
+    ...text.matchAll(/(?<![\w-])(\w+)(?![\w-])(?=(\\?[.:]\w*s(?![\w-])|:[a-z]+:|\\\.\\[wS])?)/g),
   ]);
   const named = words.filter(
     ([, word = '', kind]) =>
@@ -29,6 +30,7 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'core/steps/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
   },
   'The name of any resource starts with its container, whose URN and full name have these APIs': {
+    'definition/inputs.ts': 'cloudresourcemanager',
     'names.ts': 'cloudbilling cloudresourcemanager',
   },
   'These hosts are part of the syntax of a member, in the policy of any resource': {
@@ -41,12 +43,11 @@ const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Any API refuses a quota project or an account with these permissions, and passes on a refusal of Compute': {
     'transport/failure-table.ts': 'compute iam serviceusage',
   },
+  "Any API's refusal may name one of Google's own accounts, whose address has this word": {
+    'transport/failure-details.ts': 'cloudbuild',
+  },
   'infra keeps its log in a bucket, and asks for the permissions on it': {
     'eventlog/stores/cloud-storage.ts': 'cloudresourcemanager storage',
-  },
-  'The import writes the grants on any resource as steps of this action': {
-    'inventory/generic-steps.ts': 'iam',
-    'inventory/inventory.ts': 'iam',
   },
   'infra signs in from a pipeline': { 'forge/sign-in.ts': 'iam' },
   "infra reads the secrets of any kind's step": { 'writes/secrets.ts': 'secretmanager' },

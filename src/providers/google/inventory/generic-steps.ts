@@ -32,6 +32,7 @@ import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
+import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
@@ -40,10 +41,6 @@ import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
 const BOOKKEEPING = /^(?:etag|selfLink|(?:\w+F|f)ingerprint|effectiveTime)$/;
 const TOP_IDS = ['name', 'id', 'kind', 'uid', 'generation', 'metageneration', 'projectNumber'];
 const TOP_TIMES = ['createTime', 'updateTime', 'creationTime', 'timeCreated', 'updated'];
-
-/** A user may set these, but each deployment or automatic upgrade moves them. */
-const SET_BY_EACH_ROLLOUT =
-  /^(run\.\w+ (client|clientVersion|template\.revision|spec\.template\.metadata\.name)|container\.\S+ ((nodePools\.)?version|\S*nodeImageConfig))$/;
 
 const ON_BY_DEFAULT =
   /(^|\.)(autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|automaticRestart|autoDelete|enableVtpm|enableIntegrityMonitoring|ipv4Enabled|storageAutoResize|useLegacySql)$/;
@@ -60,9 +57,8 @@ export function listedGeneric(kind: GenericDefinition, found: readonly Found[], 
   }));
   const drafts = found.map((item) => {
     const imported = importedFields(kind.type, item.body, item.list);
-    const settled = without(imported, item.list.schema, (_, { path }) =>
-      SET_BY_EACH_ROLLOUT.test(`${kind.type} ${path}`),
-    );
+    const { setByRollouts } = item.list.rules.service;
+    const settled = without(imported, item.list.schema, (_, { path }) => setByRollouts?.test(path) === true);
     const { fields, places } = leaveOutSecrets(objectOf(settled), isSecretAt);
     const byKey = withoutName(item, fields);
     return { item, fields, places, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
@@ -193,7 +189,7 @@ export async function grantsOn(kinds: readonly string[], finder: GenericFinder, 
   });
   return listedGrants(grants.flat(), survey, (resource) => ({
     home: homes.get(resource) ?? null,
-    action: 'google.iam.bindings.ensure',
+    action: `google.${RESOURCE_GRANTS}.ensure`,
     input: { resource },
   }));
 }

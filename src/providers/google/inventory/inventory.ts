@@ -16,6 +16,7 @@ import type { Stage } from '../definition/define-resource.ts';
 import type { Listed, Survey } from '../definition/listing.ts';
 import { kindNames } from '../generic/model/collections.ts';
 import type { Reads } from '../reads/reads.ts';
+import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import { GenericFinder, listable } from './generic-finder.ts';
 import { grantsOn, listedGeneric } from './generic-steps.ts';
 import { draftScope } from './steps.ts';
@@ -39,7 +40,6 @@ export const NOTHING_OWNED: UnmanagedQuery = { owned: [], isIgnored: () => false
 const STAGES: readonly Stage[] = ['hierarchy', 'creation', 'billing', 'apis', 'access', 'resource'];
 const BY_STAGE = STAGES.flatMap((stage) => RESOURCES.filter(({ order }) => order.stage === stage));
 export const LISTINGS = [...new Set(BY_STAGE.flatMap(({ listing }) => listing ?? []))];
-const RESOURCE_GRANTS = 'iam.bindings';
 export const DEFAULT_KINDS = [...LISTINGS.map(({ name }) => name), ...CURATED, RESOURCE_GRANTS];
 
 /** Lists one scope. Each call reads anew. */

@@ -46,13 +46,8 @@ const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
 /** A block that is there and is not enabled switches its feature off. */
 const SWITCH_OF_BLOCK = /\.enabled?$/;
 
-/** Fields with presence whose zero is Google's default, is invalid, or is sent only beside a `send_*_if_zero`. */
-const SAME_AS_NO_VALUE = [
-  /^(bigquery|sqladmin|storage|spanner|monitoring|orgpolicy) /,
-  /^(container|dataproc|cloudtasks) .*=0$/,
-  /\.(flexStart|enableNestedVirtualization|singleProcessOomKill|respectPdb\w+)=false$/,
-  /^run .*(gpuZonalRedundancyDisabled|useDefault|manualInstanceCount)=/,
-];
+/** Like a service's `sameAsNoValue`, for the options of machines that several APIs have. */
+const SAME_AS_NO_VALUE = /\.(flexStart|enableNestedVirtualization|singleProcessOomKill|respectPdb\w+)=false$/;
 
 /** Translates a resource of any kind of the API tables. Throws Untranslatable. */
 export function genericStep(type: string, attributes: Attributes): TranslatedStep {
@@ -168,8 +163,9 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     if (attributes.hasConfiguration || !field.hasPresence || field.type === 'object') return false;
     const rivals = parent.alternativesTo(field.path.replace(/.*\./, '')).map(folded);
     if (Object.keys(block).some((key) => rivals.includes(folded(key)) && !isEmpty(block[key]))) return false;
-    const place = `${located.collection.service} ${field.path}=${value}`;
-    return !SAME_AS_NO_VALUE.some((pattern) => pattern.test(place));
+    const { sameAsNoValue } = terraformRulesOf(located.collection.service);
+    const setting = `${field.path}=${value}`;
+    return !(sameAsNoValue === 'all' || sameAsNoValue?.test(setting) || SAME_AS_NO_VALUE.test(setting));
   }
 
   /** Whether the provider sends this zero, and Google can tell it from no value. */

@@ -78,6 +78,11 @@ export interface TerraformRules {
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
   /** By the service's name, and by kind. */
   readonly unasked?: Readonly<Record<string, Unasked>>;
+  /**
+   * Fields with presence whose zero is Google's default, is invalid, or is sent only beside a `send_*_if_zero`.
+   * The pattern matches `path=value`.
+   */
+  readonly sameAsNoValue?: RegExp | 'all';
   /** Its API table does not mark every field that has presence. */
   readonly hidesPresence?: true;
   /** The field of a result that has the resource's name in full: in all kinds, or in these. */

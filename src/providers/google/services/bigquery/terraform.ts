@@ -15,6 +15,7 @@ export const terraform: TerraformRules = {
     },
   },
   unasked: { bigquery: { defaults: { maxTimeTravelHours: '168' } } },
+  sameAsNoValue: 'all',
 };
 
 function asFields(list: Attribute = null): Attribute {

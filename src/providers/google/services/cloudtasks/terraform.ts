@@ -5,4 +5,5 @@ export const terraform: TerraformRules = {
     cloud_tasks_queue: { reshape: { '': withoutUsual('desired_state', 'RUNNING') } },
   },
   nameResult: { field: 'name' },
+  sameAsNoValue: /=0$/,
 };

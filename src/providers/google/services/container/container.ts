@@ -15,6 +15,7 @@ import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('container', {
   product: 'GKE',
+  setByRollouts: /^((nodePools\.)?version|\S*nodeImageConfig)$/,
   reported: [
     '.instanceGroupUrls',
     '.currentMasterVersion',

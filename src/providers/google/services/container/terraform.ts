@@ -51,6 +51,7 @@ export const terraform: TerraformRules = {
     },
   },
   ownParts: { 'container.clusters': ownCluster },
+  sameAsNoValue: /=0$/,
 };
 
 /** A cluster shows the node pools that other resources of the state, or Google, have made. */

@@ -32,4 +32,5 @@ export const terraform: TerraformRules = {
     [/^dataproc.*\.subnetworkUri$/, '{region}/subnetworks'],
     [/^dataproc.*\.zoneUri$/, 'zones'],
   ],
+  sameAsNoValue: /=0$/,
 };

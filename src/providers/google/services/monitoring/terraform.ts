@@ -9,4 +9,5 @@ export const terraform: TerraformRules = {
       defaults: { '.enabled': true },
     },
   },
+  sameAsNoValue: 'all',
 };

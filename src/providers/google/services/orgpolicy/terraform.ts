@@ -13,6 +13,7 @@ export const terraform: TerraformRules = {
       ),
     })),
   },
+  sameAsNoValue: 'all',
 };
 
 /** Terraform has "TRUE", "FALSE" and "" for these flags. Only `enforce` means something when it is false. */

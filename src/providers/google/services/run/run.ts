@@ -11,6 +11,7 @@ export const service = describeService('run', {
   stableResults: { uri: ['defaultUriDisabled'], urls: ['defaultUriDisabled'], uid: [] },
   wholeLists: { version: 'v2', page: PAGE_SIZE, kinds: ['jobs', 'services'] },
   reported: ['.status'],
+  setByRollouts: /^(client|clientVersion|template\.revision|spec\.template\.metadata\.name)$/,
   agent: /serverless-robot/,
   referredTo: {
     byText: [

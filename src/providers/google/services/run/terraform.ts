@@ -27,4 +27,5 @@ export const terraform: TerraformRules = {
     },
   },
   nameResult: { field: 'name' },
+  sameAsNoValue: /(gpuZonalRedundancyDisabled|useDefault|manualInstanceCount)=/,
 };

@@ -8,4 +8,5 @@ export const terraform: TerraformRules = {
     spanner_instance: { rename: { num_nodes: 'nodeCount' } },
   },
   shortNames: [[/^spanner.instances:config$/, 'instanceConfigs']],
+  sameAsNoValue: 'all',
 };

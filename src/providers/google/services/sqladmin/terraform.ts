@@ -41,4 +41,5 @@ export const terraform: TerraformRules = {
     },
   },
   hidesPresence: true,
+  sameAsNoValue: 'all',
 };

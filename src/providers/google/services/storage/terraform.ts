@@ -43,6 +43,7 @@ export const terraform: TerraformRules = {
   },
   hidesPresence: true,
   nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
+  sameAsNoValue: 'all',
 };
 
 function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Block): Block {
