@@ -92,7 +92,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       if (delayMs === null || delayMs > budgetMs) return retries.result(attempt);
       const isLimited = isOverQuota(attempt);
       if (isLimited) slowDown(lane, delayMs);
-      const signedOut = isLimited ? null : await refreshIfRejected(credential, attempt, token);
+      const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
       if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
@@ -179,7 +179,7 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
 
 /** Gets a new token after a 401. If that fails, returns the attempt with the reason added. */
 async function refreshIfRejected(credential: TokenSource, attempt: Attempt, token: string): Promise<Attempt | null> {
-  if (attempt.kind !== 'refused' || attempt.failure.status !== 401) return null;
+  if (attempt.kind !== 'refused' || attempt.failure.status !== 401 || isOverQuota(attempt)) return null;
   const refreshed = await credential.refresh(token);
   return refreshed.kind === 'failed' ? notRefreshed(attempt.failure, refreshed.why) : null;
 }
