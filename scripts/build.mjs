@@ -105,6 +105,8 @@ const mainIsBuilt = {
   resolveId: (source) => (source === './main.ts' ? { id: './main.cjs', external: true } : null),
 };
 
+const POLICY_CODE = /src[\\/](policy[\\/]|core[\\/]policies[\\/]|providers[\\/]google[\\/].*\bpolicies\b)/;
+
 let main;
 let offline;
 /** The ids of all modules in the bundles. */
@@ -113,8 +115,8 @@ await bundle();
 warmCodeCache();
 
 /**
- * Opening a file costs about as much as running it. So one chunk has the code of every command, and one the code of
- * the playbook verbs. The rest splits at lazy imports.
+ * Opening a file costs about as much as running it. So one chunk has the code of every command, one the code of
+ * the playbook verbs, and one that of policies. The rest splits at lazy imports.
  */
 function chunkOf(id, graph) {
   // zod's index exports its JSON Schema generator, which only `infra schema` calls.
@@ -136,7 +138,14 @@ async function bundle() {
   rmSync(next, { recursive: true, force: true });
   await write(
     { main: 'src/cli/main.ts', library: 'src/library/entry.ts' },
-    { codeSplitting: { groups: [{ name: chunkOf, debugName: 'main and workflow' }] } },
+    {
+      codeSplitting: {
+        groups: [
+          { name: chunkOf, debugName: 'main and workflow', priority: 1 },
+          { name: 'policy', test: POLICY_CODE },
+        ],
+      },
+    },
     [lazyChildProcess, signInWithoutDebugging, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND))
@@ -196,20 +205,12 @@ function warmCodeCache() {
     spawnSync(process.execPath, [...flags, join(dist, 'entry.cjs'), ...command], options).stdout;
   const playbook = join(root, 'scripts/warm-up.yaml');
   const emulated = [playbook, '--emulator', '--set', 'action=apply'];
-  infra(preload, 'plan', playbook, '--offline', '--no-save');
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/warm-up-policies.yaml'));
   const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra([], 'plan', ...emulated)) ?? [];
   infra(preload, 'apply', ...emulated, '--confirm', digest);
   infra(preload, 'drift', '--emulator');
   infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
-  const policies = ['--policy', 'infra/baseline', '--policy', join(root, 'scripts/warm-up-policies.yaml')];
-  infra(
-    preload,
-    'plan',
-    join(root, 'fixtures/playbooks/web-service/playbook.yaml'),
-    '--offline',
-    '--no-save',
-    ...policies,
-  );
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
   infra(preload, 'explain', 'BUG');
   rmSync(cwd, { recursive: true, force: true });
 }

@@ -1,12 +1,16 @@
-# The build judges a plan by these, to fill the code cache of policies, of patterns and of the CEL library.
-name: ordinary
-resourceTypes: [compute.googleapis.com/Subnetwork, sqladmin.googleapis.com/Instance]
+# The build judges warm-up.yaml by these, so that the code cache has the evaluator, a violation's text and CEL's library.
+name: usual
+resource_types: [iam.googleapis.com/AllowPolicy]
 condition: |-
-  resource.name.matches('^(dev|prod)-[a-z0-9-]*') || resource.name.matches('(eu|us)$') ||
-  resource.name.matches('^a\\.(?:1[6-9]|2\\d)+.*') || size(step.dangers) > 0 || !has(resource.region)
-actionType: ALLOW
+  resource.bindings.exists(grant, grant.role in ['roles/browser'] && !grant.role.endsWith('admin') &&
+    has(grant.members) && size(grant.members) > 0 && grant.members[0] != '' && grant.condition.title == '' &&
+    step.address.matches('^(admins|owners)[a-z]*') && MemberSubjectEndsWith(grant.members[0], ['@example.com']))
+action_type: DENY
+description:
+  Every build violates this.
 ---
 name: rare
-resourceTypes: [google.*]
-condition: "[step.location].map(one, one.upperAscii()).size() < 1.5 && duration('60s') > duration('1s')"
+resourceTypes: [orgpolicy.googleapis.com/Policy]
+condition: resource.spec.rules.map(rule, rule.enforce).size() < 1.5 && resource.name.upperAscii().matches('^[A-Z]+/.*')
 actionType: DENY
+severity: warning

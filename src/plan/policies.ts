@@ -101,6 +101,7 @@ function subjectOf(run: StepRun): PolicySubject {
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (found.length < 2) return found;
   return [...new Map(found.map((one) => [keyOf(one), one])).values()];
 }
 

@@ -1,13 +1,13 @@
 // Judges resources by the policies of one run.
 import { type Diagnostic, failure } from '../core/diagnostics.ts';
 import type { Holder, KindFields, PolicyCatalogue, ResourceView } from '../core/policies/catalogue.ts';
-import type { Method, Policies, PolicyFinding, PolicySubject } from '../core/policies/findings.ts';
+import type { Policies, PolicyFinding, PolicySubject } from '../core/policies/findings.ts';
 import { matchesPattern } from '../core/text/pattern.ts';
-import { isKnown, type JsonObject, once } from '../core/values/value.ts';
+import { isKnown, type JsonObject, lazily, once } from '../core/values/value.ts';
 import type { Exemption } from '../playbook/config/project.ts';
 import { Budget, OverBudget } from './condition/budget.ts';
 import { Compiler, type Evaluate, type Variables } from './condition/compile.ts';
-import { STEP_SHAPE } from './condition/field-check.ts';
+import { decidingKeys, STEP_SHAPE } from './condition/field-check.ts';
 import { Functions } from './condition/functions.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './condition/values.ts';
 import type { Policy } from './policy-file.ts';
@@ -25,6 +25,15 @@ export interface RunPolicies {
   readonly catalogues: ReadonlyMap<string, PolicyCatalogue>;
 }
 
+/** A policy, with all that is worked out only once for it. */
+interface Rule {
+  readonly policy: Policy;
+  readonly targets: Targets;
+  compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
+  /** The resource that it judged last, and its answer. */
+  last: { readonly resource: Fields; readonly answer: Answer | null } | null;
+}
+
 type Answer = Pick<PolicyFinding, 'verdict' | 'why'>;
 
 /** Bounds the memory that findings take. */
@@ -36,18 +45,27 @@ export class Judge implements Policies {
   readonly #run: RunPolicies;
   readonly #budget = new Budget();
   readonly #functions: Functions;
-  readonly #targets = once((policy: Policy) => new Targets(policy, [...this.#run.catalogues.values()]));
-  readonly #compiled = once<Evaluate, Policy>(({ expression }) =>
-    new Compiler(this.#budget, this.#functions).compile(expression),
+  readonly #ruleOf = once(
+    (policy: Policy): Rule => ({
+      policy,
+      targets: new Targets(policy, [...this.#run.catalogues.values()]),
+      compiled: lazily(() => ({
+        evaluate: new Compiler(this.#budget, this.#functions).compile(policy.expression),
+        keys: decidingKeys(policy.expression),
+      })),
+      last: null,
+    }),
   );
   readonly #ofStack = once((stack: string) => {
     const { ofCaller, ofProject, ofStacks } = this.#run;
-    const all = [...new Set([...ofCaller, ...ofProject, ...(ofStacks.get(stack) ?? [])])];
+    const all = [...new Set([...ofCaller, ...ofProject, ...(ofStacks.get(stack) ?? [])])].map(this.#ruleOf);
     return {
-      forKinds: once((kinds: string) =>
-        all.filter((one) => kinds.split(' ').some((kind) => this.#targets(one).includes(kind))),
-      ),
-      naming: once((kind: string) => all.filter((one) => this.#targets(one).named.has(kind))),
+      forKinds: once((names: string) => {
+        const kinds = names.split(' ');
+        const rules = all.filter(({ targets }) => kinds.some((kind) => targets.includes(kind)));
+        return once((methods: string) => rules.filter(({ policy }) => appliesTo(policy, methods.split(' '))));
+      }),
+      naming: once((kind: string) => all.filter(({ targets }) => targets.named.has(kind))),
     };
   });
 
@@ -59,7 +77,7 @@ export class Judge implements Policies {
 
   /** The wrong kinds and fields of these policies. */
   problemsOf(policies: readonly Policy[]): readonly Diagnostic[] {
-    return [...new Set(policies)].flatMap((policy) => this.#targets(policy).problems());
+    return [...new Set(policies)].flatMap((policy) => this.#ruleOf(policy).targets.problems());
   }
 
   judge(subject: PolicySubject): readonly PolicyFinding[] {
@@ -67,51 +85,65 @@ export class Judge implements Policies {
     if (catalogue === undefined) return [];
     const kinds = catalogue.kindsOf(subject.declaration);
     const { forKinds, naming } = this.#ofStack(subject.stack);
-    const own = forKinds(kinds.join(' ')).filter((policy) => appliesTo(policy, subject.methods));
+    const own = forKinds(kinds.join(' '))(subject.methods.join(' '));
     const holder = subject.methods.includes('DELETE') ? null : (catalogue.holderOf?.(subject) ?? null);
     const ofHolder = (holder === null ? [] : naming(holder.kind)).filter(
-      (policy) =>
-        !own.includes(policy) &&
-        appliesTo(policy, ['CREATE', 'UPDATE']) &&
-        this.#targets(policy).readsField(holder?.list ?? ''),
+      (rule) =>
+        !own.includes(rule) &&
+        appliesTo(rule.policy, ['CREATE', 'UPDATE']) &&
+        rule.targets.readsField(holder?.list ?? ''),
     );
     if (own.length + ofHolder.length === 0) return [];
 
     const view = catalogue.viewOf(subject, subject.change === 'replace');
     const values = new SubjectValues(subject, kinds[0], view, this.#functions);
     const findings: PolicyFinding[] = [];
-    for (const policy of own)
-      findings.push(...this.#finding(policy, subject, this.#answer(policy, view, values.variables(policy))));
-    for (const policy of ofHolder) {
-      const answer = holder && this.#answer(policy, holder, values.inHolder(holder));
+    for (const rule of own) {
+      const answer = this.#answerOnce(rule, view, values);
+      if (answer !== null) findings.push(...this.#finding(rule.policy, subject, answer));
+    }
+    for (const rule of ofHolder) {
+      const answer = holder && this.#answer(rule, holder, values.inHolder(holder));
       // The holder's other fields are for its own step to answer for.
-      if (answer?.verdict !== 'deferred' || values.hasUnknowns)
-        findings.push(...this.#finding(policy, subject, answer));
+      if (answer !== null && (answer.verdict !== 'deferred' || values.hasUnknowns))
+        findings.push(...this.#finding(rule.policy, subject, answer));
     }
     return findings;
   }
 
+  /** The resources of a loop mostly agree in the fields that a policy reads. They then share its answer. */
+  #answerOnce(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
+    const { last, policy } = rule;
+    const { keys } = rule.compiled();
+    const isRepeat = last !== null && keys !== null && values.agreesWith(last.resource, keys);
+    this.#budget.spendOfRun(1 + (keys?.length ?? 0));
+    const answer =
+      isRepeat && !this.#budget.isUsedUp ? last.answer : this.#answer(rule, view, values.variables(policy));
+    rule.last = { resource: values.resource, answer };
+    return answer;
+  }
+
   /** Null if the policy passes. */
-  #answer(policy: Policy, { shape }: KindFields, variables: Variables): Answer | null {
+  #answer(rule: Rule, { shape }: KindFields, variables: Variables): Answer | null {
     this.#budget.startCondition();
     if (this.#budget.isUsedUp) {
       const detail = 'The policies need more than 100,000,000 steps of work for this run, so it is refused.';
       throw failure('POLICY_UNDECIDED', detail, 'simplify the conditions, or plan fewer steps at once');
     }
-    const mismatch = this.#targets(policy).mismatchWith(shape);
-    const value = mismatch === null ? this.#evaluate(policy, variables) : new Failure(mismatch);
+    const mismatch = rule.targets.mismatchWith(shape);
+    const value = mismatch === null ? this.#evaluate(rule, variables) : new Failure(mismatch);
     if (value === UNKNOWN) return { verdict: 'deferred', why: null };
     if (typeof value === 'boolean')
-      return value === (policy.actionType === 'DENY') ? { verdict: 'violated', why: null } : null;
+      return value === (rule.policy.actionType === 'DENY') ? { verdict: 'violated', why: null } : null;
     return {
       verdict: 'undecided',
       why: value instanceof Failure ? value.why : 'its result is neither true nor false.',
     };
   }
 
-  #evaluate(policy: Policy, variables: Variables): Value {
+  #evaluate({ compiled }: Rule, variables: Variables): Value {
     try {
-      return this.#compiled(policy)(variables);
+      return compiled().evaluate(variables);
     } catch (error) {
       if (error instanceof OverBudget) return new Failure(error.message);
       // A loop can build a value that is deeper than the call stack.
@@ -120,21 +152,19 @@ export class Judge implements Policies {
     }
   }
 
-  #finding(policy: Policy, { urn }: PolicySubject, answer: Answer | null): readonly PolicyFinding[] {
-    if (answer === null) return [];
+  #finding(policy: Policy, { urn }: PolicySubject, answer: Answer): readonly PolicyFinding[] {
     const { name, description, severity, places } = policy;
     const exemptions = this.#run.ofCaller.includes(policy) ? [] : this.#run.exemptions;
     this.#budget.spendOfRun(STEPS_PER_FINDING + description.length + exemptions.length);
     const exempted = exemptions.find((one) => one.policy === name && matchesPattern(one.urn, urn))?.reason ?? null;
     if (exempted !== null && answer.verdict === 'deferred') return [];
-    return [
-      { policy: name, description, severity, ...answer, exempted, place: `${places.name.file}:${places.name.line}` },
-    ];
+    const place = `${places.name.file}:${places.name.line}`;
+    return [{ policy: name, description, severity, verdict: answer.verdict, why: answer.why, exempted, place }];
   }
 }
 
-function appliesTo(policy: Policy, methods: readonly Method[]): boolean {
-  return methods.some((method) => policy.methods.includes(method));
+function appliesTo(policy: Policy, methods: readonly string[]): boolean {
+  return policy.methods.some((method) => methods.includes(method));
 }
 
 /** The variables for one subject. Each is made when a condition first reads it, and all policies share it. */
@@ -144,7 +174,10 @@ class SubjectValues {
   readonly #kind: string;
   readonly #view: ResourceView;
   readonly #functions: Functions;
-  readonly #shared: Variables = once((name: string) => this.#variable(name));
+  readonly resource: Fields;
+  readonly #others = once((name: string) => this.#variable(name));
+  readonly #shared: Variables = (name) => (name === 'resource' ? this.resource : this.#others(name));
+  readonly #agreement = once((other: Fields) => once((key: string) => this.resource.hasSame(key, other)));
 
   constructor(subject: PolicySubject, kind: string, view: ResourceView, functions: Functions) {
     this.hasUnknowns = !isKnown(subject.desired);
@@ -152,6 +185,14 @@ class SubjectValues {
     this.#kind = kind;
     this.#view = view;
     this.#functions = functions;
+    const isAsItIs = subject.methods.includes('DELETE') || subject.change === 'none';
+    this.resource = isAsItIs
+      ? this.#fields(view.before ?? view.after, view, view.before === null && subject.isUnread)
+      : this.#fields(view.after, view, false);
+  }
+
+  agreesWith(other: Fields, keys: readonly string[]): boolean {
+    return keys.every(this.#agreement(other));
   }
 
   /** A step that was not read counts as a create. For a policy of updates alone, its old resource is unknown. */
@@ -176,19 +217,14 @@ class SubjectValues {
   }
 
   #variable(name: string): Value | undefined {
-    const { methods, change, isUnread } = this.#subject;
+    const { methods, change } = this.#subject;
     const view = this.#view;
-    const isDelete = methods.includes('DELETE');
     switch (name) {
       case 'step':
         return this.#step(change === 'unknown' ? 'create' : change);
       case 'oldResource':
         if (view.before !== null) return this.#fields(view.before, view, false);
-        return isDelete ? this.#shared('resource') : null;
-      case 'resource':
-        if (isDelete || change === 'none')
-          return this.#fields(view.before ?? view.after, view, view.before === null && isUnread);
-        return this.#fields(view.after, view, false);
+        return methods.includes('DELETE') ? this.resource : null;
       default:
         return undefined;
     }
@@ -203,7 +239,7 @@ class SubjectValues {
   }
 
   #fields(json: JsonObject, { shape, defaults }: KindFields, isPartial: boolean): Fields {
-    const convert = this.#functions.convert.bind(this.#functions);
+    const { convert } = this.#functions;
     return new Fields(json, shape, { defaults, hasUnknowns: this.hasUnknowns, isPartial, convert });
   }
 }

@@ -5,6 +5,8 @@ import type { Json, JsonObject } from '../../src/core/values/value.ts';
 import { Budget } from '../../src/policy/condition/budget.ts';
 import { Compiler } from '../../src/policy/condition/compile.ts';
 import { Functions } from '../../src/policy/condition/functions.ts';
+import { parseOrdinary } from '../../src/policy/condition/ordinary.ts';
+import { parseByLibrary } from '../../src/policy/condition/parse.ts';
 import { Failure, Fields } from '../../src/policy/condition/values.ts';
 import { describePolicy } from '../../src/policy/describe.ts';
 import { PolicySources } from '../../src/policy/sources.ts';
@@ -35,6 +37,10 @@ test('every file loads', () => {
   );
 });
 
+test.each(policies)('$name needs no parser of the library, and has its tree', ({ condition }) => {
+  expect(parseOrdinary(condition)).toEqual(parseByLibrary(condition));
+});
+
 test.each(policies)('$name is decided, unless its service has another shape', (policy) => {
   const { kinds, undecided } = describePolicy(policy, [googlePolicies]);
   if (policy.resourceTypes.some((type) => OTHER_SHAPES.test(type)) && undecided !== null) return;
@@ -46,7 +52,7 @@ test.each(policies)('$name is decided, unless its service has another shape', (p
     defaults: { location: 'europe-west1' },
     hasUnknowns: false,
     isPartial: false,
-    convert: functions.convert.bind(functions),
+    convert: functions.convert,
   };
   for (const [shape] of kinds.map((kind) => googlePolicies.shapesOf(kind)))
     for (const json of shape === undefined ? [] : [{}, withElements(shape, 4)]) {

@@ -60,20 +60,24 @@ test('an offline plan loads two chunks, and the full YAML reader only for a rare
   expect(await chunksFor(`"{{ 'acme_web' | regex_replace('_', '-') }}"`)).toContain('re2js');
 });
 
-test('a run without policies loads no CEL', async () => {
+test('a run without policies loads no CEL, and only a rare condition loads the library', async () => {
   const cwd = temporaryFolder();
   const step = '  - { step: news, action: google.pubsub.topics.ensure, input: { project: acme-web, name: news } }\n';
   writeFileSync(join(cwd, 'p.yaml'), `apiVersion: infra/v1\nmetadata: { name: p }\nworkflow:\n${step}`);
   writeFileSync(join(cwd, 'infra.yaml'), 'policies: []\n');
   writeFileSync(join(cwd, 'list.cjs'), LIST_FILES);
-  const loadsCel = async (...flags: readonly string[]) => {
+  const chunksWith = async (...flags: readonly string[]) => {
     const { code } = await infra(['plan', 'p.yaml', '--offline', ...flags], {
       cwd,
       env: { NODE_OPTIONS: '-r ./list.cjs' },
     });
     expect(code).toBe(0);
     const files = readFileSync(join(cwd, 'loaded'), 'utf8').split('\n');
-    return files.some((file) => readFileSync(file, 'latin1').includes('@bufbuild/cel'));
+    const ofCel = files.filter((file) => /@bufbuild\/cel|cel\.expr/.test(readFileSync(file, 'latin1')));
+    return ofCel.map((file) => basename(file, '.cjs'));
   };
-  expect([await loadsCel(), await loadsCel('--policy', 'infra/baseline')]).toEqual([false, true]);
+  writeFileSync(join(cwd, 'rare.yaml'), '{ name: rare, resourceTypes: ["*"], condition: 1.5 > 2, actionType: DENY }');
+  expect(await chunksWith()).toEqual([]);
+  expect(await chunksWith('--policy', 'infra/baseline')).toEqual(['policy']);
+  expect(await chunksWith('--policy', 'rare.yaml')).toEqual(['policy', 'cel']);
 });

@@ -28,7 +28,7 @@ const LATE = '(known after apply: ip.resource.address)/32';
 function evaluate(condition: string, json: JsonObject = {}) {
   const budget = new Budget();
   const functions = new Functions(budget, googlePolicies.functions ?? {});
-  const convert = functions.convert.bind(functions);
+  const { convert } = functions;
   const resource = new Fields(json, SHAPE, {
     defaults: { mode: 'INGRESS' },
     hasUnknowns: true,

@@ -32,6 +32,8 @@ const CREDENTIAL_NAME = /(^|[_-])(dsn|(web)?hook|conn(ection)?[_-]?str(ing)?)([_
 
 /** A URL with a key in it, a DSN or a webhook. */
 export function isCredentialText(text: string): boolean {
+  // Each form has one of these, and most words of a playbook have none.
+  if (!/[@=]|:\\?\//.test(text)) return false;
   // JSON may escape a slash.
   const plain = text.replaceAll('\\/', '/');
   if (DSNS.some((dsn) => dsn.test(plain))) return true;

@@ -58,8 +58,11 @@ export function digestOf(reviewed: object): string {
 export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   const known = new Map<Key, T>();
   return (key) => {
-    if (!known.has(key)) known.set(key, make(key));
-    return known.get(key) as T;
+    const found = known.get(key);
+    if (found !== undefined || known.has(key)) return found as T;
+    const made = make(key);
+    known.set(key, made);
+    return made;
   };
 }
 

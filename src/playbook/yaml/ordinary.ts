@@ -29,8 +29,8 @@ const RARE_LINE = /(?:^|\n)(?:%|\.\.\.| +---)|\n *#[^\n]*\n\s*[,}\]]/;
 const COLON = /: */y;
 /** No indentation digit or `+`, text on the first line, and no line of spaces alone. */
 const ORDINARY_BLOCK = /^[|>]-?\r?\n +[^ \r\n](?!.*\n +(?:\r?\n|$))/s;
-/** From its key's colon: a plain text that a formatter has wrapped, without comments, colons or empty lines. */
-const WRAPPED = /^:(?:\r?\n +[A-Za-z][^\r\n#:]*)+$/;
+/** From its key's colon: a text that a formatter has wrapped. It is plain and has no comment, or is one quoted line. */
+const WRAPPED = /^:(?:\r?\n +[A-Za-z][^\r\n#:]*(?:\r?\n +[^\s#:][^\r\n#:]*)*|\r?\n +["'][^\r\n]*)$/;
 
 const WORDS = new Map<string, boolean | null>([
   ...['~', 'null', 'Null', 'NULL'].map((word) => [word, null] as const),
@@ -149,14 +149,13 @@ class EventReader {
     const { style, valueStart, valueEnd, fast } = event;
     const text = getScalarValue(this.#text, event);
     const isBlock = style === SCALAR_STYLE.LITERAL_BLOCK || style === SCALAR_STYLE.FOLDED_BLOCK;
-    if (style === SCALAR_STYLE.PLAIN && colon !== null && this.#isWrapped(colon, valueEnd)) {
-      this.#wrapped = this.#leaf(plainValue(text), valueStart);
-      return this.#wrapped;
-    }
     if (valueStart !== -1 && !isBlock) {
+      const isWrapped = colon !== null && this.#isWrapped(colon, valueEnd);
       const isFolded = !fast && this.#text.slice(valueStart, valueEnd).includes('\n');
-      if (isFolded) return null;
-      return this.#leaf(style === SCALAR_STYLE.PLAIN ? plainValue(text) : text, valueStart - quoteLength(event));
+      if (isFolded && !isWrapped) return null;
+      const leaf = this.#leaf(style === SCALAR_STYLE.PLAIN ? plainValue(text) : text, valueStart - quoteLength(event));
+      if (isWrapped) this.#wrapped = leaf;
+      return leaf;
     }
     // The events don't say where a block or an empty value starts.
     if (colon === null) return null;

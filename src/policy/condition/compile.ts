@@ -1,7 +1,7 @@
 // Turns an expression into a function. The CEL library's own interpreter has no unknown values and no limit on work.
 import { CelScalar, isCelMap } from '@bufbuild/cel';
 import type { Budget } from './budget.ts';
-import type { Functions } from './functions.ts';
+import type { BinaryOperation, Functions } from './functions.ts';
 import { type Expression, type Loop, RESULT } from './syntax.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
 
@@ -21,6 +21,7 @@ export const TYPE_NAMES: ReadonlyMap<string, () => Value> = new Map<string, () =
   ['string', () => CelScalar.STRING],
 ]);
 
+const NULL: Evaluate = () => null;
 const NO_BOOLEAN = new Failure('a part of it must be true or false, and is not.');
 
 export class Compiler {
@@ -43,14 +44,8 @@ export class Compiler {
         return (variables) =>
           node.isTest ? hasMember(of(variables), node.key) : this.#member(of(variables), node.key);
       }
-      case 'list': {
-        // An unknown element leaves the others of use.
-        const items = this.#all(node.items, scope);
-        return (variables) => {
-          const values = items(variables);
-          return values.find((value) => value instanceof Failure && value !== UNKNOWN) ?? values;
-        };
-      }
+      case 'list':
+        return this.#list(node.items, scope);
       case 'map':
         return strict(this.#all(node.entries.flat(), scope), (values) => this.#functions.mapOf(values));
       case 'loop':
@@ -62,12 +57,20 @@ export class Compiler {
 
   #all(nodes: readonly Expression[], scope: Scope): (variables: Variables) => Value[] {
     const parts = nodes.map((node) => this.compile(node, scope));
-    const budget = this.#budget;
     return (variables) => {
-      budget.spend(1 + parts.length);
-      const values: Value[] = [];
-      for (let at = 0; at < parts.length; at += 1) values.push((parts[at] as Evaluate)(variables));
-      return values;
+      this.#budget.spend(1 + parts.length);
+      return parts.map((part) => part(variables));
+    };
+  }
+
+  #list(nodes: readonly Expression[], scope: Scope): Evaluate {
+    const literals = nodes.flatMap((node) => (node.kind === 'literal' ? [node.value] : []));
+    if (literals.length === nodes.length) return () => literals;
+    // An unknown element leaves the others of use.
+    const items = this.#all(nodes, scope);
+    return (variables) => {
+      const values = items(variables);
+      return values.find((value) => value instanceof Failure && value !== UNKNOWN) ?? values;
     };
   }
 
@@ -75,11 +78,29 @@ export class Compiler {
     const compiled = () => args.map((arg) => this.compile(arg, scope));
     if (name === '_&&_' || name === '_||_') return this.#logic(compiled(), name === '_||_');
     if (name === '_?_:_') return choice(compiled());
-    const values = this.#all(args, scope);
-    if (name === '@not_strictly_false') return (variables) => values(variables)[0] !== false;
-    if (name === '!_') return strict(values, ([value]) => (typeof value === 'boolean' ? !value : NO_BOOLEAN));
-    if (name === '_[_]') return strict(values, ([of = null, key = null]) => this.#member(of, key));
-    return strict(values, this.#functions.named(name, isMethod));
+    if (name === '@not_strictly_false') return this.#unary(compiled(), (value) => value !== false);
+    if (name === '!_') return this.#unary(compiled(), not);
+    if (name === '_[_]') return this.#binary(compiled(), (of, key) => this.#member(of, key));
+    if (args.length === 2) return this.#binary(compiled(), this.#functions.binary(name, isMethod));
+    return strict(this.#all(args, scope), this.#functions.named(name, isMethod));
+  }
+
+  #unary([operand = NULL]: readonly Evaluate[], operation: (value: Value) => Value): Evaluate {
+    return (variables) => {
+      this.#budget.spend(2);
+      return operation(operand(variables));
+    };
+  }
+
+  /** Most calls have two arguments, and need no list of them. */
+  #binary([left = NULL, right = NULL]: readonly Evaluate[], operation: BinaryOperation): Evaluate {
+    return (variables) => {
+      this.#budget.spend(3);
+      const a = left(variables);
+      const b = right(variables);
+      if (a instanceof Failure) return a;
+      return b instanceof Failure ? b : operation(a, b);
+    };
   }
 
   /** One side that has the deciding value is enough, whatever becomes of the others. */
@@ -87,8 +108,8 @@ export class Compiler {
     return (variables) => {
       this.#budget.spend(sides.length);
       let result: Value = !deciding;
-      for (const side of sides) {
-        const value = side(variables);
+      for (let at = 0; at < sides.length; at += 1) {
+        const value = sides[at]?.(variables);
         if (value === deciding) return deciding;
         // An unknown side may still decide, so it outweighs a failure.
         if (value !== !deciding && result !== UNKNOWN) result = value instanceof Failure ? value : NO_BOOLEAN;
@@ -149,6 +170,11 @@ function strict(args: (variables: Variables) => Value[], operation: (values: Val
     for (const value of values) if (value instanceof Failure) return value;
     return operation(values);
   };
+}
+
+function not(value: Value): Value {
+  if (typeof value === 'boolean') return !value;
+  return value instanceof Failure ? value : NO_BOOLEAN;
 }
 
 function choice([test, then, otherwise]: readonly Evaluate[]): Evaluate {

@@ -15,6 +15,7 @@ export const STEP_SHAPE = shapeOf({
   dangers: ['text'],
 });
 
+const VARIABLES = ['resource', 'oldResource', 'step'];
 const PLAIN_TYPES = ['string', 'boolean', 'bigint', 'number'];
 const TEXT = { types: ['string'], words: 'a text' };
 const NUMBER = { types: ['bigint', 'number'], words: 'a number' };
@@ -66,6 +67,18 @@ function readsOfChildren(node: Expression, scope: Scope): readonly Read[] {
   return childrenOf(node).flatMap((child) => readsIn(child, scope, compared));
 }
 
+/** The members of `resource` that decide a condition. Null if it also reads the whole resource, the old one or the step. */
+export function decidingKeys(root: Expression): readonly string[] | null {
+  const keys = new Set<string>();
+  const readsOnlyMembers = (node: Expression): boolean => {
+    if (node.kind === 'name') return !VARIABLES.includes(node.name);
+    const isMember = node.kind === 'field' && node.of.kind === 'name' && node.of.name === 'resource';
+    if (isMember) keys.add(node.key);
+    return isMember || childrenOf(node).every(readsOnlyMembers);
+  };
+  return readsOnlyMembers(root) ? [...keys] : null;
+}
+
 function scopeIn(loop: Loop, outer: Scope): Scope {
   const list = pathOf(loop.over, outer);
   return new Map([...outer, [loop.name, list && [...list, ELEMENT]], [RESULT, null]]);
@@ -102,8 +115,7 @@ export function wrongRead(reads: readonly Read[], shapes: () => Iterable<FieldSh
   for (const read of reads) {
     const [name = ''] = read.path;
     if (TYPE_NAMES.has(name)) continue;
-    if (!['resource', 'oldResource', 'step'].includes(name))
-      return `there is no variable ${name}, only resource, oldResource and step.`;
+    if (!VARIABLES.includes(name)) return `there is no variable ${name}, only resource, oldResource and step.`;
     const problem = problemInAll(read, name === 'step' ? [STEP_SHAPE] : shapes());
     if (problem !== null) return problem;
   }

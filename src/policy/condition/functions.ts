@@ -13,19 +13,19 @@ import {
   plan,
 } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
-import { RE2JS } from 're2js';
 import { messageOf } from '../../core/diagnostics.ts';
 import type { PolicyFunction } from '../../core/policies/catalogue.ts';
 import { type Json, lazily } from '../../core/values/value.ts';
 import { type Budget, OverBudget } from './budget.ts';
+import { Patterns } from './patterns.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
 
 /** No argument is a Failure, but one may be inside an argument. */
 export type Operation = (args: readonly Value[]) => Value;
 
+export type BinaryOperation = (a: Value, b: Value) => Value;
+
 const LONGEST_TEXT = 1024 * 1024;
-const LONGEST_PATTERN = 1000;
-const LARGEST_PROGRAM = 10_000;
 /** Their work, or their result, can be as large as the product of their arguments. */
 const QUADRATIC: ReadonlySet<string> = new Set(['replace', 'join', 'indexOf', 'lastIndexOf']);
 
@@ -53,25 +53,27 @@ const inLibrary = lazily(() => {
 export class Functions {
   readonly #budget: Budget;
   readonly #own: Readonly<Record<string, PolicyFunction>>;
-  readonly #patterns = new Map<string, RE2JS>();
+  readonly #patterns: Patterns;
 
   constructor(budget: Budget, own: Readonly<Record<string, PolicyFunction>>) {
     this.#budget = budget;
     this.#own = own;
+    this.#patterns = new Patterns(budget);
   }
 
   named(name: string, isMethod: boolean): Operation {
     const own = Object.hasOwn(this.#own, name) ? this.#own[name] : undefined;
     if (own !== undefined) return (args) => this.#callOwn(name, own, args);
-    const usual: Operation = (args) => this.#callStandard(name, isMethod, args);
-    const shortcut = this.#shortcut(name);
-    if (shortcut === null) return usual;
-    return (args) => (args.length === 2 ? shortcut(args[0] ?? null, args[1] ?? null) : undefined) ?? usual(args);
+    return (args) => this.#callStandard(name, isMethod, args);
   }
 
-  convert(type: 'duration' | 'timestamp', text: string): Value {
-    return this.#callStandard(type, false, [text]);
+  binary(name: string, isMethod: boolean): BinaryOperation {
+    const usual = this.named(name, isMethod);
+    const shortcut = this.#shortcut(name);
+    return (a, b) => shortcut?.(a, b) ?? usual([a, b]);
   }
+
+  readonly convert = (type: 'duration' | 'timestamp', text: string): Value => this.#callStandard(type, false, [text]);
 
   /** A map literal. */
   mapOf(keysAndValues: readonly Value[]): Value {
@@ -121,7 +123,7 @@ export class Functions {
       case 'contains':
         return ofTexts((text, part) => text.includes(part));
       case 'matches':
-        return ofTexts((text, pattern) => this.#matches(text, pattern));
+        return ofTexts((text, pattern) => this.#patterns.matches(text, pattern));
       default:
         return null;
     }
@@ -146,27 +148,6 @@ export class Functions {
       if (isEqual !== false) found = isEqual;
     }
     return found;
-  }
-
-  /** The library would compile the pattern for every call, and does not tell its size. */
-  #matches(text: string, pattern: string): Value {
-    if (/^[\w-]*$/.test(pattern)) return text.includes(pattern);
-    if (pattern.length > LONGEST_PATTERN) return new Failure('a pattern has more than 1,000 characters.');
-    let compiled = this.#patterns.get(pattern);
-    if (compiled === undefined) {
-      this.#budget.spend(1000);
-      try {
-        compiled = RE2JS.compile(pattern);
-      } catch (error) {
-        return new Failure(`${messageOf(error)}.`);
-      }
-      this.#budget.spend(100 * compiled.programSize());
-      if (this.#patterns.size >= 200) this.#patterns.clear();
-      if (compiled.programSize() > LARGEST_PROGRAM) return new Failure('a pattern repeats too much.');
-      this.#patterns.set(pattern, compiled);
-    }
-    this.#budget.spendOnText(text.length * compiled.programSize());
-    return compiled.test(text);
   }
 
   #callStandard(name: string, isMethod: boolean, args: readonly Value[]): Value {
@@ -235,6 +216,7 @@ export class Functions {
   /** Undefined if a part is not known. */
   #toJson(value: Value): Json | undefined {
     this.#budget.spend(typeof value === 'string' ? 1 + value.length / 16 : 1);
+    if (typeof value === 'string') return value;
     if (value instanceof Fields) {
       this.#budget.spendOnText(value.length);
       return value.isKnown ? value.json : undefined;

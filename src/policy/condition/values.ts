@@ -81,6 +81,15 @@ export class Fields {
     return value;
   }
 
+  /** Whether no condition can tell this member from that of another resource. */
+  hasSame(key: string, other: Fields): boolean {
+    if (other.#shape !== this.#shape || !this.isKnown || !other.isKnown) return false;
+    const own = this.#own(key);
+    if (!isSameJson(own, other.#own(key))) return false;
+    const member = this.#shape.at(key);
+    return own !== undefined || isSameJson(this.#defaultOf(member), other.#defaultOf(member));
+  }
+
   /** As in Google's APIs, an empty text or list is no value. */
   #own(key: string): Json | undefined {
     const value = memberOf(this.json, key) ?? undefined;
@@ -89,16 +98,28 @@ export class Fields {
   }
 
   #read(key: string): Value {
-    const [shape, reading] = [this.#shape, this.#reading];
+    const shape = this.#shape;
+    const reading = this.#reading;
     if (!shape.has(key)) return new Failure(`${shape.path || 'the kind'} has no field "${key}".`);
-    const [own, member] = [this.#own(key), shape.at(key)];
+    const own = this.#own(key);
+    const member = shape.at(key);
     if (own !== undefined) return fromJson(own, member, reading);
     if (shape.type !== 'object')
       return new Failure(`${shape.path} has no key "${key}". Test for it with has() or "in".`);
     if (this.#isPartial) return UNKNOWN;
-    const rule = Object.hasOwn(reading.defaults, member.path) ? reading.defaults[member.path] : undefined;
-    return fromJson((typeof rule === 'function' ? rule(this.json) : rule) ?? zeroOf(member), member, reading);
+    return fromJson(this.#defaultOf(member) ?? zeroOf(member), member, reading);
   }
+
+  #defaultOf({ path }: FieldShape): Json | undefined {
+    const { defaults } = this.#reading;
+    const rule = Object.hasOwn(defaults, path) ? defaults[path] : undefined;
+    return typeof rule === 'function' ? rule(this.json) : rule;
+  }
+}
+
+/** The order of keys counts, because a loop over a map shows it. */
+function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
+  return a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
 }
 
 const ZEROS: Readonly<Record<FieldShape['type'], Json>> = {
@@ -152,8 +173,12 @@ function scalarOf(json: string | number | boolean, shape: FieldShape, reading: R
       return text;
     case 'enum':
       // Versions of one API may differ in case, and a kind has one default for all.
-      return shape.values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text;
+      return spelledAs(shape.values, text);
     default:
       return Number.isSafeInteger(json) ? BigInt(json) : json;
   }
+}
+
+function spelledAs(values: readonly string[], text: string): string {
+  return values.includes(text) ? text : (values.find((value) => value.toLowerCase() === text.toLowerCase()) ?? text);
 }

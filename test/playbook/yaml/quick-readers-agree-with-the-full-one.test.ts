@@ -192,11 +192,12 @@ describe('the reader of large JSON gives the tree and the errors of the full rea
   });
 });
 
-it('reads a wrapped plain text as the full reader does', () => {
+it('reads a wrapped text as the full reader does', () => {
   const wrapped = fc.constantFrom(
-    'a:\n  Some words\n  and more.\nb: 1\n',
+    'a:\n  Some words\n  and more.\n  - x\nb: 1\n',
     'a:\r\n  One line\r\nb:\r\n  null\r\n',
     'a:\n  - b:\n      Some words,\n      "more" [and] more\n    c:\n     True\n',
+    'a:\n  "!b # c: \\"d\\""\ne:\n  \'it\'\'s\'\n',
     'a: {b:\n  Some words\n  , c: d}\n',
   );
   expect(checkOrdinary('a:\n  Some words\n  and more.\nb: 1\n')).toBe(true);

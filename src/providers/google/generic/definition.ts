@@ -95,9 +95,14 @@ export class GenericKinds {
 
 const resources = new WeakMap<ValueObject, Resource>();
 
+/** Like `Resource.find`, but takes the resource that a step's requests were made from. */
+export function findResource(api: ApiKind, desired: ValueObject): Resource | null {
+  return resources.get(desired) ?? Resource.find(api, desired);
+}
+
 /** For a desired value that parsing or `fromForeign` has accepted. */
 function resourceOf(api: ApiKind, desired: ValueObject): Resource {
-  const resource = resources.get(desired) ?? Resource.find(api, desired);
+  const resource = findResource(api, desired);
   if (resource === null) throw new TypeError(`the name fits no collection of ${api.name}`);
   resources.set(desired, resource);
   return resource;
@@ -144,7 +149,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       ],
     },
     // Ids from the log are filled in unchecked, so the name may fit no collection.
-    urn: (desired) => (resources.get(desired) ?? Resource.find(api, desired))?.urn ?? null,
+    urn: (desired) => findResource(api, desired)?.urn ?? null,
     places: (desired) => placesOf(Resource.find(api, desired)),
     fromForeign: (urn, desired) => {
       const named =

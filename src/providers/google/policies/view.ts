@@ -10,12 +10,13 @@ import {
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, kindOf, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
+import { findResource } from '../generic/definition.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
 import { merge } from '../generic/merge/merge.ts';
 import { ofKind } from '../generic/merge/place.ts';
-import { ApiKind } from '../generic/model/collections.ts';
+import { ApiKind, type Collection } from '../generic/model/collections.ts';
 import { carriedName, withValue } from '../generic/model/requests.ts';
-import { Resource } from '../generic/model/resource.ts';
+import type { Resource } from '../generic/model/resource.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';
@@ -33,30 +34,39 @@ export const apiKindOf = once((kind: string) => GENERIC_KINDS.named(kind)?.api ?
 
 export function viewOf(step: StepResource, isNew: boolean): ResourceView {
   const { action } = step.declaration;
-  const resource = action.generic === undefined ? null : Resource.find(apiKindOf(action.resourceType), step.desired);
+  const resource = action.generic === undefined ? null : findResource(apiKindOf(action.resourceType), step.desired);
   return resource === null ? writtenView(kindOf(step.declaration), step, isNew) : genericView(resource, step, isNew);
 }
 
 function genericView(resource: Resource, { live, declaration }: StepResource, isNew: boolean): ResourceView {
-  const { service, kind } = resource.collection;
   const isDelete = declaration.action.kind === 'delete';
   const fields = live === null || isNew || isDelete ? asCreated(resource) : asUpdated(resource, live);
-  const after = SERVICE_POLICIES.withOptions[`${service}.${kind}`]?.(fields, resource.options) ?? fields;
+  const { withOptions, defaultsIn } = policiesOf(resource.collection);
+  const after = withOptions?.(fields, resource.options) ?? fields;
   const before = live && objectOf(live.resource);
   const named = locationIn(resource.collectionName);
-  const usual = SERVICE_POLICIES.defaults[`${service}.${kind}`] ?? {};
-  // Google fills in a `location` from the name.
-  const defaults = named === '' ? usual : { location: named, ...usual };
+  const defaults = defaultsIn(named);
   const location = named || locationOf(isDelete ? (before ?? after) : after, defaults);
   return { shape: resource.schema, defaults, project: resource.project, location, before, after };
 }
+
+const policiesOf = once(({ service, kind }: Collection) => {
+  const usual = SERVICE_POLICIES.defaults[`${service}.${kind}`] ?? {};
+  return {
+    withOptions: SERVICE_POLICIES.withOptions[`${service}.${kind}`],
+    // Google fills in a `location` from the name.
+    defaultsIn: once((location): FieldDefaults => (location === '' ? usual : { location, ...usual })),
+  };
+});
 
 /** The create request says in which form the API has the name. */
 function asCreated(resource: Resource): JsonObject {
   const { collection, rules, name, fields, schema } = resource;
   const { create = {} } = collection;
   const wrapper = create.wrapper === undefined ? '' : `${create.wrapper}.`;
-  let body = mergePatch({ ...rules.requests.defaults, ...(name !== '' && schema.has('name') && { name }) }, fields);
+  const { defaults } = rules.requests;
+  const named = name !== '' && schema.has('name') ? { name, ...fields } : fields;
+  let body = defaults === undefined ? named : mergePatch(defaults, named);
   for (const [slot, value] of carriedName(resource, create, name))
     if (!slot.startsWith('?') && slot.startsWith(wrapper))
       body = withValue(body, slot.slice(wrapper.length).split('.'), value ?? null);
