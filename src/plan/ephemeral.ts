@@ -28,7 +28,7 @@ export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
  */
 export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
   if (item.stack === null || !model.isEphemeral?.(item.stack) || !followsEphemeralStack(item)) return null;
-  const desired = item.catalogue.withGuardOff?.(item.spec.resourceType, item.declaration.desired) ?? null;
+  const desired = item.catalogue.withGuardOff?.(item.declaration) ?? null;
   return desired && { ...item, declaration: { ...item.declaration, desired } };
 }
 

@@ -105,7 +105,7 @@ export interface OwnershipCatalogue {
 /** The planner's part: checked inputs, and the requests that a change would send. */
 export interface PlanCatalogue extends DangerCatalogue {
   /** The desired values with the cloud's deletion protection off. Null unless they have it on. */
-  withGuardOff?(resourceType: string, desired: ValueObject): ValueObject | null;
+  withGuardOff?(declaration: Declaration): ValueObject | null;
   /** Undefined for a type whose container can't be stopped. */
   stoppedBy?(resourceType: string): StoppedBy | undefined;
   /** The JSON key `backend`: rest or yc. */

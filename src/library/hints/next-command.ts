@@ -45,7 +45,9 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   // A stack of infra.yaml stands for its playbooks.
   const hasOperand =
     given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
-  const context = contextWords(run, verb, hasOperand);
+  // A rollback writes, so the run's policies must bind it too.
+  const rules = verb === 'recover' && words.includes('--rollback') ? flagWords(run.flags, 'policies', 'rulesFrom') : [];
+  const context = [...contextWords(run, verb, hasOperand), ...rules];
   // The URN to abandon stays last, where its reader looks for it.
   return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
 }

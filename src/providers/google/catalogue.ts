@@ -92,7 +92,7 @@ export const googleCatalogue: ProviderCatalogue = {
   namedWithin,
   traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
-  withGuardOff: (resourceType, desired) => withGuardOff(RULE_BOOK.ofKind(resourceType), desired),
+  withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
   titleOf: (resourceType) => {
     const kind = definitionOf(resourceType, '');
     return kind && titleOf(kind, RULE_BOOK);

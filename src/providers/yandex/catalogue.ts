@@ -24,6 +24,7 @@ import {
 import { fieldDangers } from '../kit/dangers.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind } from './actions.ts';
+import { emptyingWords } from './bucket-emptying.ts';
 import { isChild, wordsOf } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { grantsOf } from './grants.ts';
@@ -87,6 +88,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     holdsData: false,
     takesAlong: [],
   }),
+  withGuardOff,
   validateResolved,
   complete,
   defer,
@@ -114,6 +116,14 @@ function traitsOf(resourceType: string): ResourceTraits {
     isContainer,
     isGrant,
   };
+}
+
+/** The label `infra-spec` covers the switch, so it is made again. */
+function withGuardOff(declaration: Declaration): ValueObject | null {
+  const { desired } = declaration;
+  if (desired['deletion_protection'] !== true) return null;
+  const labels = isMap(desired['labels']) ? { labels: omit(mapAt(desired, 'labels'), [SPEC_LABEL]) } : {};
+  return withSpec(declaration, { ...desired, ...labels, deletion_protection: false });
 }
 
 /** Rebuilds a declaration from a fact. The URN and the recorded labels name the owner. */
@@ -222,7 +232,8 @@ function requests(context: ChangeContext): readonly PlannedRequest[] {
   if (isChild(definition))
     return childCommands(definition, context, '<nonce>').map((command) => planned(wordsOf(command)));
   const id = observation?.id ?? '<resolved id>';
-  if (change === 'delete') return [planned(deleteWords(definition, id))];
+  if (change === 'delete')
+    return [...emptyingWords(declaration, id), deleteWords(definition, id)].map((words) => planned(words));
   if (change === 'create') {
     const shown = displayObject(desired);
     const words = createWords(definition, shown, {

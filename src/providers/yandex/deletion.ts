@@ -3,6 +3,7 @@ import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diag
 import type { Declaration } from '../../core/steps/resource.ts';
 import { listAt } from '../../core/values/value.ts';
 import { kindOf, LISTED_KINDS } from './actions.ts';
+import { emptyingWarnings } from './bucket-emptying.ts';
 import { childrenOfDeleted } from './children/observe.ts';
 import { canUse } from './kind.ts';
 import type { Live } from './model.ts';
@@ -66,7 +67,11 @@ export async function deletionBlockers(
     const detail = `The ${other.kind} ${other.name} (${other.id}) uses it.`;
     blockers.push(diagnostic('CONFLICT', detail, { urn: urnOfLive(other), hint: 'Delete that first.' }));
   }
-  return [...blockers, ...problems.map((why) => ({ ...why, severity: 'warning' as const }))];
+  return [
+    ...blockers,
+    ...emptyingWarnings(declaration, live),
+    ...problems.map((why) => ({ ...why, severity: 'warning' as const })),
+  ];
 }
 
 /** A folder's deletion takes all its contents, so it must have none. Throws DiagnosticError if a kind can't be listed. */

@@ -206,3 +206,11 @@ it('recover --rollback leaves the interrupted run open while a policy is broken'
   expectExit(await cloud.recover('--rollback'), 0);
   expect(cloud.counts).toEqual(EMPTY);
 });
+
+it("repeats the caller's policies in the hint of a rollback", async () => {
+  const cloud = await openYcCloudInside();
+  cloud.writeText('keep.yaml', KEEP_HELD);
+  cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', when: 'after' } });
+  const { stdout } = await cloud.converge('--policy', 'keep.yaml');
+  expect(stdout).toMatch(/infra recover --rollback[^,]* --policy keep.yaml/);
+});

@@ -1,9 +1,9 @@
 // Object Storage and Cloud Registry.
 import { isList, isObject, type Json, type JsonObject, objectsAt, ownEntry } from '../../json.ts';
-import { denied, invalidField, notFound, precondition, RpcFailure } from '../cli/failures.ts';
+import { denied, FakeFailure, invalidField, notFound, precondition, RpcFailure } from '../cli/failures.ts';
 import { type FlagTypes, parseProperties } from '../cli/flags.ts';
 import { message } from '../cli/output.ts';
-import { type Call, type Command, folderOf } from '../resources/command.ts';
+import { type Call, type Command, folderOf, type Outcome } from '../resources/command.ts';
 import { partOf, storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
 import { answer } from './changes.ts';
@@ -86,8 +86,8 @@ function encryption(text: string, call: Call) {
 const nameOf = ({ flags, operands }: Call) => flags.text('name') ?? operands[0] ?? '';
 
 /** A bucket's name is unique in all of Yandex Cloud. */
-function bucketOf(call: Call): Stored {
-  const found = ownEntry(call.world.state.services[BUCKET] ?? {}, nameOf(call));
+function bucketOf(call: Call, name = nameOf(call)): Stored {
+  const found = ownEntry(call.world.state.services[BUCKET] ?? {}, name);
   if (found === undefined)
     throw call.world.knobs.services?.missing === 'denied' ? denied() : notFound('The specified bucket does not exist');
   if (call.world.state.folders[found.folderId]?.forbidden) throw denied();
@@ -144,6 +144,15 @@ function checkEmpty(stored: Stored): void {
   if (partOf(stored, 'objects').length > 0) throw precondition(`${stored.id} is not empty`);
 }
 
+/** As in S3, a bucket with versioning keeps each object as an older version. */
+function removeObjects(call: Call): Outcome {
+  const [, name] = /^s3:\/\/([^/]+)\/?$/.exec(call.operands[0] ?? '') ?? [];
+  if (name === undefined || !call.flags.bool('recursive')) throw new FakeFailure('only a whole bucket is emulated');
+  const bucket = bucketOf(call, name);
+  if (bucket.row['versioning'] !== 'VERSIONING_ENABLED') bucket.parts['objects'] = [];
+  return { output: undefined };
+}
+
 function spelled(path: string, choices: readonly string[]): Setting {
   const value = (text: string, { world }: Call) => {
     const known = world.knobs.services?.upperCaseRegistry ? choices.map((one) => one.toUpperCase()) : choices;
@@ -189,6 +198,12 @@ export const storageCommands: readonly Command[] = [
     words: `${BUCKET} get`,
     flags: { name: 'string', full: 'bool' },
     run: (call) => ({ output: call.flags.bool('full') ? message(bucketOf(call).row) : basicView(bucketOf(call)) }),
+  },
+  {
+    words: 'storage s3 rm',
+    flags: { recursive: 'bool', 'only-show-errors': 'bool' },
+    isChange: true,
+    run: removeObjects,
   },
   {
     words: `${BUCKET} delete`,

@@ -29,7 +29,10 @@ inputs:
     minimum: 1
     default: 1
     description: Raise it to generate a new password. The old one stops working at once.
-  deletion_protection: { type: boolean, default: true, description: Yandex Cloud refuses to delete the cluster. }
+  deletion_protection:
+    type: boolean
+    default: true
+    description: Yandex Cloud refuses to delete the cluster. It is off for one that an ephemeral stack makes.
 workflow:
   - step: cluster
     action: yandex.postgresql.cluster.ensure

@@ -1,5 +1,6 @@
-import { DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
+import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
+import { emptyingWords } from '../bucket-emptying.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import type { Live } from '../model.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
@@ -31,6 +32,8 @@ export async function remove(write: Write): Promise<WriteResult> {
   if (isRollback) await checkUnused(write, live);
   if (definition.scope === 'cloud') throwErrors(await folderContents(yc, live.id));
 
+  // An empty bucket can go even if this fails, as it does with an older yc. The cloud refuses to delete any other.
+  for (const words of emptyingWords(write.operation.declaration, live.id)) await write.send(words).catch(causeOf);
   if (!write.isResumed) await write.send(deleteWords(definition, live.id));
   const after = await write.confirm(read(), 'the read that should confirm the deletion failed.');
   if (after !== null) throw write.uncertain('it can still be read.');

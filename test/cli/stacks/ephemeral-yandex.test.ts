@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import type { YcCloud } from '../../support/e2e/yandex.ts';
+import { applied, census, changes, declare, openCloud, SERVICE, stored, theOne } from '../yandex/services/support.ts';
+
+const CREDENTIAL = 'credentials: { sandbox: { type: yc_profile } }\nstacks: { shop: { credential: sandbox } }\n';
+const configOf = (ephemeral: boolean) =>
+  `stack: shop\nplaybooks: [playbook.yaml]\nstacks: { shop: { ephemeral: ${ephemeral} } }`;
+
+async function openPreview(ephemeral = true): Promise<YcCloud> {
+  const cloud = await openCloud();
+  cloud.writeText('.config/infra/config.yaml', CREDENTIAL);
+  cloud.writeText('infra.yaml', configOf(ephemeral));
+  return cloud;
+}
+
+function fillBuckets(cloud: YcCloud): void {
+  cloud.fake.change(({ services }) => {
+    for (const { parts } of Object.values(services['storage bucket'] ?? {})) parts['objects'] = [{ key: 'data.csv' }];
+  });
+}
+
+async function withFilledBucket(keys: object = {}, ephemeral = true): Promise<YcCloud> {
+  const cloud = await openPreview(ephemeral);
+  declare(cloud, { files: ['storage.bucket', { name: 'acme-files' }, keys] });
+  await applied(cloud);
+  fillBuckets(cloud);
+  cloud.fake.clearCommands();
+  return cloud;
+}
+
+async function destroy(cloud: YcCloud) {
+  const line = ['destroy', '--stack', 'shop', '--format', 'json'];
+  const { stdout } = await cloud.run(line);
+  return { planned: stdout, ...(await cloud.run([...line, '--confirm', JSON.parse(stdout).digest])) };
+}
+
+test('a whole service goes from the log, with its database and its filled bucket', async () => {
+  const cloud = await openPreview();
+  const before = census(cloud);
+  cloud.writeText('playbook.yaml', SERVICE.replace(', versioning: enabled', ''));
+  await applied(cloud);
+  expect(await changes(cloud)).toEqual({});
+  fillBuckets(cloud);
+
+  cloud.writeText('infra.yaml', configOf(false));
+  expect(await changes(cloud)).toEqual({ 'db/cluster': 'update' });
+
+  cloud.writeText('infra.yaml', configOf(true));
+  const destroyed = await destroy(cloud);
+  expect(destroyed.planned).toContain('emptied first');
+  expectExit(destroyed, 0);
+  expect(census(cloud)).toEqual(before);
+});
+
+test('a filled bucket stays under protect: true', async () => {
+  const cloud = await withFilledBucket({ protect: true });
+  expectExit(await destroy(cloud), 2);
+  expect(cloud.writes).toEqual([]);
+});
+
+test('a bucket from before the stack was ephemeral is never emptied', async () => {
+  const cloud = await withFilledBucket({ protect: false }, false);
+  cloud.writeText('infra.yaml', configOf(true));
+  expect((await destroy(cloud)).code).not.toBe(0);
+  expect(theOne(cloud, 'storage bucket').parts['objects']).toHaveLength(1);
+});
+
+test('an empty bucket goes also where yc fails to empty it', async () => {
+  const cloud = await openPreview();
+  declare(cloud, { files: ['storage.bucket', { name: 'acme-files' }] });
+  await applied(cloud);
+  cloud.fake.addFaults({ match: 'storage s3 rm', action: { kind: 'fail', failure: 'unknown_flag' } });
+  expectExit(await destroy(cloud), 0);
+  expect(stored(cloud, 'storage bucket')).toEqual([]);
+});
