@@ -6,8 +6,7 @@ condition: |-
     has(grant.members) && size(grant.members) > 0 && grant.members[0] != '' && grant.condition.title == '' &&
     step.address.matches('^(admins|owners)[a-z]*') && MemberSubjectEndsWith(grant.members[0], ['@example.com']))
 action_type: DENY
-description:
-  Every build violates this.
+description: Every build violates this.
 ---
 name: rare
 resourceTypes: [orgpolicy.googleapis.com/Policy]
