@@ -3,6 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, inject, test } from 'vitest';
 import { GLOBAL_FLAGS } from '../../src/emulator/yc/cli/flags.ts';
 import { COMMANDS } from '../../src/emulator/yc/commands.ts';
+import { CHILD_KINDS, LISTED_KINDS } from '../../src/providers/yandex/actions.ts';
+import { parentsOf } from '../../src/providers/yandex/children/identity.ts';
+import { beforeFlags } from '../../src/providers/yandex/yc/errors.ts';
+import { OTHER_SERVICES } from '../../src/providers/yandex/yc/other-services.ts';
 import { SETTINGS, SETTINGS_EDITS } from '../cli/yandex/services/settings.ts';
 import {
   applied,
@@ -15,7 +19,7 @@ import {
   MACHINE_EDITS,
   openCloud,
 } from '../cli/yandex/services/support.ts';
-import { LOOKED_UP } from './support/yc-looked-up.ts';
+import { LOOKED_UP, LOOKED_UP_VERBS } from './support/yc-looked-up.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -59,7 +63,7 @@ function flagsOf(command: string): Flags | null {
   const own = reference.commands[words]?.flags ?? (LOOKED_UP[words] && named(...LOOKED_UP[words]));
   if (own) return own;
   const [, group = '', verb = ''] = /^(.*) (\S+)$/.exec(words) ?? [];
-  return reference.verbs[group]?.includes(verb) === false ? null : (UNIFORM[verb] ?? null);
+  return (reference.verbs[group] ?? LOOKED_UP_VERBS[group])?.includes(verb) ? (UNIFORM[verb] ?? null) : null;
 }
 
 test('the fake takes no command or flag that the reference lacks', () => {
@@ -72,6 +76,23 @@ test('the fake takes no command or flag that the reference lacks', () => {
   expect([...unknown, ...Object.keys(GLOBAL_FLAGS).filter((flag) => !(`--${flag}` in reference.globalFlags))]).toEqual(
     [],
   );
+});
+
+test('the reference and the fake have the commands that follow from our tables of kinds', () => {
+  const ofKinds = LISTED_KINDS.flatMap(({ command, replacesLabels, lacksOperations, nameAsId }) => {
+    const labels = replacesLabels ? [] : ['add-labels', 'remove-labels'];
+    const operations = lacksOperations || nameAsId ? [] : ['list-operations'];
+    return ['list', 'get', 'update', 'delete', ...labels, ...operations].map((verb) => [...command, verb]);
+  });
+  const ofChildren = CHILD_KINDS.flatMap((kind) =>
+    parentsOf(kind).flatMap((parent) => [
+      beforeFlags(kind.child.list({ ...parent, id: '' })),
+      ...(kind.isGrant ? ['add', 'remove'].map((verb) => [...parent.kind.command, `${verb}-access-binding`]) : []),
+    ]),
+  );
+  const ofOthers = OTHER_SERVICES.map(({ command }) => [...command, 'list']);
+  const ours = [...ofKinds, ...ofChildren, ...ofOthers].map((words) => words.join(' '));
+  expect(ours.filter((words) => flagsOf(words) === null || !COMMANDS.some((one) => one.words === words))).toEqual([]);
 });
 
 function problemsOf(argv: readonly string[]): readonly string[] {
