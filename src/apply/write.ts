@@ -1,5 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
@@ -36,7 +37,7 @@ export async function writeBatch(execution: Execution, batch: readonly StepRun[]
 async function replace(execution: Execution, run: StepRun, deletion: StepRun): Promise<void> {
   const { ports, journal } = execution;
   const startedAt = ports.clock.now();
-  const create = operationOf(execution, { run, nonce: execution.nonce });
+  const create = operationOf(execution, run);
   const unreadable = await providerOf(run).checkSecrets?.(create, execution.hooks);
   if (unreadable) return finish(execution, run, ended('failed', run.locate(unreadable)));
 
@@ -78,20 +79,27 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   if (first === undefined) return;
   const startedAt = ports.clock.now();
 
-  const intents = await logIntents(execution, runs).catch(causeOf);
-  if ('code' in intents) {
-    for (const run of runs) finishWrite(execution, run, ended('failed', intents));
-    return;
-  }
-  for (const { run, sequence, nonce } of intents) run.intent = { sequence, nonce };
+  const provider = providerOf(first);
+  const logged = lazily(() => logIntents(execution, runs));
+  const failUnlogged = (why: Diagnostic) => {
+    for (const run of runs) finishWrite(execution, run, ended('failed', why));
+  };
+  const unlogged = provider.callsBeforeSend ? null : await logged().then(() => null, causeOf);
+  if (unlogged !== null) return failUnlogged(unlogged);
 
   for (const { address, item, change, urn } of runs)
     ports.emit({ type: 'step_start', address, action: item.step.action, change, urn, words: item.spec.words });
-  const operations = intents.map((intent) => operationOf(execution, intent));
-  const results = await providerOf(first).write(operations, execution.hooks);
+  const operations = runs.map((run) => operationOf(execution, run, resumed(run)?.intent.operation_id));
+  const results = await provider.write(operations, {
+    ...execution.hooks,
+    beforeSend: () => logged().then(() => undefined),
+  });
+  // A write that sent nothing gets its intent now, because an outcome needs one.
+  const intents = await logged().catch(causeOf);
+  if ('code' in intents) return failUnlogged(intents);
 
-  const conclusions = intents.map(({ run, sequence }, index) => {
-    const result = results[index] ?? NO_ANSWER;
+  const conclusions = intents.map(({ run, sequence }) => {
+    const result = results[runs.indexOf(run)] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
     return { run, sequence, result, facts };
   });
@@ -167,14 +175,16 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
       replaces: run.settlement?.verdict === 'hidden' ? run.settlement.open : undefined,
     })),
   );
-  return [...earlier, ...logged];
+  const intents = [...earlier, ...logged];
+  for (const one of intents) one.run.intent = { sequence: one.sequence, nonce: one.nonce };
+  return intents;
 }
 
 function resumed({ settlement }: StepRun): OpenIntent | null {
   return settlement?.verdict === 'pending' ? settlement.open : null;
 }
 
-function operationOf(execution: Execution, { run, nonce }: Omit<Intended, 'sequence'>): WriteOperation {
+function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce): WriteOperation {
   const { item, settlement } = run;
   const { verb, options } = execution.prepared;
   const wasWritten = (other: StepRun) => other.endedAs('changed', 'deleted');

@@ -83,6 +83,8 @@ export interface OpenIntent {
   readonly sequence: number;
   readonly intent: IntentBody;
   readonly target: string;
+  /** In milliseconds. An older checkpoint or recording lacks it. */
+  readonly loggedAt?: number | null;
   /** A crash can separate a `done` outcome from its fact. This says which of the two the log has. */
   readonly recorded: 'outcome' | 'fact' | null;
   /** The cloud operation of a pending outcome. The next run resumes it. */

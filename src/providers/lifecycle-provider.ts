@@ -11,7 +11,13 @@ import type {
 } from '../core/documents/inventory.ts';
 import type { Translator } from '../core/documents/translation.ts';
 import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
-import type { ChangeContext, ComparedObservation, Declaration, Identified } from '../core/steps/resource.ts';
+import type {
+  ChangeContext,
+  ComparedObservation,
+  Declaration,
+  Identified,
+  WriteChange,
+} from '../core/steps/resource.ts';
 import type { AuthSpec, EndpointSpec, GuardSpec, PollSpec } from '../core/steps/step.ts';
 import type { Json, JsonObject, ValueObject } from '../core/values/value.ts';
 import type { LiveImport } from './kit/terraform/document.ts';
@@ -189,6 +195,8 @@ export interface WriteHooks {
   readonly stop?: AbortSignal;
   /** Runs a pause, during which other steps may send requests in this one's place. */
   idle?(pause: () => Promise<void>): Promise<void>;
+  /** Logs the write's intent, if it is not logged yet. Throws DiagnosticError, and then nothing may be sent. */
+  beforeSend?(): Promise<void>;
   /** A long-running operation was issued or is still being polled. */
   onOperation(address: string, operation: string, attempt: number): void;
   /** Puts an operation into the log before it is awaited, so that a killed run can resume it. Never rejects. */
@@ -201,6 +209,8 @@ export interface WriteHooks {
 export interface LifecycleProvider extends CloudProvider {
   /** Returns results in the order of the operations. A cloud failure is a result, not an exception. */
   write(operations: readonly WriteOperation[], hooks: WriteHooks): Promise<readonly WriteResult[]>;
+  /** It awaits `beforeSend` before each request, so that a run that is killed in the reads before leaves no open intent. */
+  readonly callsBeforeSend?: true;
   /** A session for one step, whose reads wait out the refusals that recent changes explain. */
   openPatientSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
@@ -213,8 +223,13 @@ export interface LifecycleProvider extends CloudProvider {
 
 /** The result of searching for a nonce. `not_found` does not prove that the create failed. */
 export type OperationFinding =
-  /** `isUnproven`: the resource can't carry a nonce, so somebody else may have made it. */
-  | { readonly kind: 'found'; readonly id: string; readonly resource: Json; readonly isUnproven?: boolean }
+  | {
+      readonly kind: 'found';
+      readonly id: string;
+      readonly resource: Json;
+      /** It can't carry a nonce, so somebody else may have made it, with other values in the fields that no read shows. */
+      readonly unproven?: { readonly unreadFields: readonly string[] };
+    }
   /** `isRepeatable`: a second create does no harm, even if the first one still arrives. */
   | { readonly kind: 'not_found'; readonly isRepeatable?: boolean }
   | { readonly kind: 'unreadable'; readonly why: Diagnostic }
@@ -222,6 +237,20 @@ export type OperationFinding =
   | { readonly kind: 'conflict'; readonly why: Diagnostic };
 
 export type OperationState = 'running' | 'succeeded' | 'failed';
+
+/** A request whose answer, and so the name of its operation, never reached the log. */
+export interface LostRequest {
+  readonly change: WriteChange;
+  readonly fact: ProviderFact;
+  /** The time of its intent, in milliseconds. */
+  readonly sentAt: number;
+}
+
+/** The operation that a request started. One that the cloud never accepted has no name, and counts as failed. */
+export interface TracedOperation {
+  readonly name: string | null;
+  readonly state: OperationState;
+}
 
 /** A created resource, and the nonce that it must carry. */
 export interface CreatedResource {
@@ -234,6 +263,8 @@ export interface Recovery {
   findOperation(target: Target, nonce: string): Promise<OperationFinding>;
   /** The state of a logged long-running operation; null if the cloud does not say. */
   stateOf?(operation: string): Promise<OperationState | null>;
+  /** Null if the cloud's lists of operations don't tell. */
+  findLostOperation?(request: LostRequest): Promise<TracedOperation | null>;
   /** Deletes the resource if it carries the nonce and nothing uses it; `noop` if it is gone. Call it newest first. */
   rollBack(target: Target, made: CreatedResource, timeoutMs: number | null): Promise<WriteResult>;
 }

@@ -17,8 +17,8 @@ import {
   findByNonce,
   type IntentEvidence,
   isCertain,
-  operationStateOf,
   settleIntent,
+  traceOperation,
 } from '../plan/decide/open-intents.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
@@ -159,21 +159,21 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     return [{ open, verdict: 'unresolved', facts: [] }, sight];
   }
   const recorded = ownership.model.owned.get(urn)?.lastDesired;
-  const operationState = await operationStateOf(open, access.provider);
+  const trace = await traceOperation(open, access.provider);
   const target = {
     ...access.target,
-    operationState,
     recorded,
     interrupted: operation === 'delete' ? undefined : fact,
     grants: () => ownedGrants(ownership),
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
     wasRestarting: open.intent.restarts,
     pendingCreate: operation === 'create' ? open.operationName : null,
+    ...trace,
   };
   const finding = await findByNonce(open, access.provider, target);
   const seen: ComparedObservation =
     finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
-  const sight = { seen, finding, operationState };
+  const sight = { seen, finding, ...trace };
   return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, sight), sight];
 }
 

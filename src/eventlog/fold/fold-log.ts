@@ -111,7 +111,8 @@ export class LogFold {
     this.#sealed &&= isSealed;
     if (!this.#admits(target, recordedAt)) return;
     if (item.kind === 'outcome') this.#intents.outcome(item.outcome);
-    if (item.kind === 'intent' && sequence !== null) this.#intents.intent(sequence, item.intent, this.#options.target);
+    if (item.kind === 'intent' && sequence !== null)
+      this.#intents.intent(sequence, item.intent, this.#options.target, timeOf(recordedAt));
     if (item.kind !== 'fact') return;
     for (const key of item.dropped ?? []) this.#dropped.add(`${item.fact.resource_type}.${key}`);
     this.#intents.fact(item.fact.urn);

@@ -22,8 +22,8 @@ export function startOpenIntents(from: readonly OpenIntent[] = []) {
   };
   for (const one of from) put(one);
   return {
-    intent(sequence: number, intent: IntentBody, target: string): void {
-      put({ sequence, intent, target, recorded: null, operationName: null, namedOperation: null });
+    intent(sequence: number, intent: IntentBody, target: string, loggedAt: number | null = null): void {
+      put({ sequence, intent, target, loggedAt, recorded: null, operationName: null, namedOperation: null });
     },
     outcome({ intent_sequence, status, operation_name }: OutcomeBody): void {
       const one = open.get(intent_sequence);

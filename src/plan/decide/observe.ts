@@ -28,7 +28,7 @@ import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 import { decideStep } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
-import { findByNonce, noteOpenIntent, operationStateOf } from './open-intents.ts';
+import { findByNonce, noteOpenIntent, traceOperation } from './open-intents.ts';
 import { secretNotes } from './secret-notes.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
@@ -91,15 +91,15 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   if (run.kind === 'read') return await planRead(run, session, dependencies);
 
   const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
-  const operationState = await operationStateOf(open, opened.provider);
-  const target = { ...named, desired: run.desired, operationState };
+  const trace = await traceOperation(open, opened.provider);
+  const target = { ...named, desired: run.desired, ...trace };
   const seen = await session.observe(target);
   if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return run.decide('unknown', seen.why);
   const finding = await findByNonce(open, opened.provider, target);
   run.observation = seen;
   clearObstacles(run, [...dependencies.values(), ...(await plannedSteps(context, item.after)).values()]);
   addDeletionRisks(context, run);
-  decideStep(context, run, { seen: run.observation, finding, operationState });
+  decideStep(context, run, { seen: run.observation, finding, ...trace });
   protectOtherStacks(run);
   await guardLog(run, context.ports.log);
   await blockIfOccupied(context, run);

@@ -1,9 +1,9 @@
-import { advice, infra } from '../../core/advice.ts';
+import { advice, type Hint, infra } from '../../core/advice.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
-import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
+import { displayObject, isJsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import type {
@@ -21,32 +21,62 @@ import type { Settlement, StepRun } from '../step-run.ts';
 // from a read what happened, and what that means for the step's plan. apply/journal.ts records it.
 
 /** The result of a read. `finding` is set if the cloud keeps a create's nonce, and then it alone counts. */
-export interface IntentEvidence {
+export interface IntentEvidence extends OperationTrace {
   readonly seen: ComparedObservation;
   readonly finding: OperationFinding | null;
-  readonly operationState?: OperationState | null;
+}
+
+/** The cloud's operation behind an open intent. */
+interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate'> {
+  /** Its name, if the log lacks it and the cloud's list of operations has it. */
+  readonly lostOperation?: string | null;
 }
 
 /** Ask before reading the resource: a read that is older than the operation's end proves nothing. */
-export async function operationStateOf(open: OpenIntent | undefined, { recovery }: LifecycleProvider) {
-  return open?.operationName == null ? null : ((await recovery?.stateOf?.(open.operationName)) ?? null);
+export async function traceOperation(
+  open: OpenIntent | undefined,
+  { recovery }: LifecycleProvider,
+): Promise<OperationTrace> {
+  if (open?.operationName != null) return { operationState: (await recovery?.stateOf?.(open.operationName)) ?? null };
+  if (open?.loggedAt == null) return {};
+  const { operation: change, provider_fact: fact } = open.intent;
+  const found = await recovery?.findLostOperation?.({ change, fact, sentAt: open.loggedAt });
+  if (found == null) return {};
+  const pendingCreate = change === 'create' ? found.name : null;
+  return { operationState: found.state, lostOperation: found.name, pendingCreate };
 }
 
 /** Null unless the intent is a create and the provider can search by nonce. */
 export async function findByNonce(open: OpenIntent | undefined, { recovery }: LifecycleProvider, target: Target) {
   if (open?.intent.operation !== 'create' || recovery === undefined) return null;
-  return await recovery.findOperation(target, open.intent.operation_id);
+  return await recovery.findOperation({ ...target, interrupted: open.intent.provider_fact }, open.intent.operation_id);
 }
 
-export function settleIntent(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement {
+/** The evidence on a create for a destroy, which goes on with a resource that is found even while its create runs. */
+export async function searchCreate(
+  open: OpenIntent,
+  provider: LifecycleProvider,
+  target: Target,
+): Promise<Omit<IntentEvidence, 'seen'>> {
+  if (open.intent.operation !== 'create') return { finding: null };
+  const { operationState } = await traceOperation(open, provider);
+  const finding = await findByNonce(open, provider, { ...target, operationState });
+  return operationState === 'running' ? { finding } : { finding, operationState };
+}
+
+export function settleIntent(author: Author, logged: OpenIntent, sight: IntentEvidence): Settlement {
+  const open = sight.lostOperation == null ? logged : { ...logged, operationName: sight.lostOperation };
   const verdict = verdictOn(author, open, sight);
   const answer = sight.finding ?? sight.seen;
   const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
   // The intent of an update carries the baseline from before it.
   const made = open.intent.operation === 'create' && sight.seen.kind === 'present' ? sight.seen : null;
   const fulfilled = withFreshBaseline(spelled, made?.undeclared);
+  const unproven = answer.kind === 'found' ? answer.unproven : undefined;
   const fact: ProviderFact =
-    answer.kind === 'found' && answer.isUnproven ? { ...fulfilled, origin: 'found' } : fulfilled;
+    unproven === undefined
+      ? fulfilled
+      : { ...fulfilled, origin: 'found', desired: omit(objectOf(fulfilled.desired), unproven.unreadFields) };
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
 }
 
@@ -122,17 +152,30 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
 }
 
 /** Why the step can't be decided until its open intent is settled; null if it can. */
-export function unsettledIntent({ settlement, kind }: StepRun): Diagnostic | null {
+export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
   if (settlement === null) return null;
   const { open, verdict } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
     const detail = 'an earlier run was interrupted here, and a read does not show whether its request succeeded.';
-    return diagnostic('OUTCOME_UNKNOWN', detail, { hint });
+    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
   const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation: open.operationName });
+}
+
+/** The way out of a create that only a person can settle. Null for other requests, and without a way to look. */
+function abandonHint(
+  { catalogue }: StepRun['item'],
+  { intent, operationName, namedOperation }: OpenIntent,
+): Hint | null {
+  const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
+  const declaration = change === 'create' ? catalogue.declarationOf(fact.resource_type, urn, fact.desired) : null;
+  const operation = namedOperation ?? operationName;
+  const lookup = declaration && catalogue.lookupOf?.(declaration, { change, nonce, resourceId: null, operation });
+  if (!lookup) return null;
+  return advice`To look: ${lookup}. If it appears, plan again. When you know that it was never made: ${infra('recover', '--abandon', urn)}`;
 }
 
 /** A pending operation is resumed only if the step still asks for the same thing. */

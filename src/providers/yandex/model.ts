@@ -350,6 +350,8 @@ export interface ChildTraits {
   readonly isRepeatable?: true;
   /** Whether an operation of the parent may have written the item with this key. */
   readonly isWrittenBy?: (metadata: OperationMetadata, key: string) => boolean;
+  /** The API's name for it, as in `CreateUserMetadata`. With it, the parent's operations settle a lost answer. */
+  readonly apiName?: string;
   /** The deletion of its parent is refused (`error`) or warned of while the item is there. */
   readonly inDeletedParent?: 'error' | 'warning';
   /** Desired keys that `defaults` adds, and that no input sets. */

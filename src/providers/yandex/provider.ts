@@ -17,6 +17,7 @@ import type {
 import { BASIC_KINDS, findKind, kindOf, LISTED_KINDS } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
+import { findLostOperation } from './children/lost-operation.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { surveyNamed } from './import/lives.ts';
@@ -90,6 +91,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
+    callsBeforeSend: true,
     write: (operations, hooks) =>
       Promise.all(
         operations.map((one) =>
@@ -102,6 +104,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
       findOperation: (target, nonce) =>
         findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
       stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
+      findLostOperation: (request) => findLostOperation(yc, request),
       rollBack: (target, made, timeoutMs) =>
         carryOut(
           new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),

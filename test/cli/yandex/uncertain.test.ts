@@ -12,6 +12,7 @@ import {
   urnOf,
   type YcCloud,
 } from '../../support/e2e/yandex.ts';
+import { casesOf } from '../../support/soak.ts';
 
 /** Each create, with the steps that do not depend on it and can be applied first. */
 const CREATES = [
@@ -70,7 +71,7 @@ const NOT_MADE: Readonly<Record<string, FakeYcFaultAction>> = {
 type Create = (typeof CREATES)[number];
 type Ready = { readonly cloud: YcCloud; readonly digest: string | null };
 
-const QUICK = (text: string) => text.replace('command_timeout: 60', 'command_timeout: 60, mutation_timeout: 1');
+const QUICK = (text: string) => text.replace('command_timeout: 60', 'command_timeout: 60, mutation_timeout: 0.05');
 /** The machine needs every other step and most of the commands, so only its own case includes it. */
 const playbookFor = (create: Create) => (text: string) =>
   create.address === 'instance' ? text : text.slice(0, text.indexOf('  - step: instance'));
@@ -109,9 +110,15 @@ function sent(cloud: YcCloud, { match }: Create): number {
   return cloud.writes.filter((words) => words === match).length;
 }
 
-// Concurrent, because the cases mostly wait for processes and each has its own cloud.
-describe.each(CREATES)('$address', { concurrent: true }, (create) => {
-  it.each(Object.entries(MADE))(
+/** The creates take the faults in turn. A soak gives each of them all. */
+function faultsFor(create: Create, faults: Readonly<Record<string, FakeYcFaultAction>>) {
+  const all = Object.entries(faults);
+  const first = CREATES.indexOf(create) % all.length;
+  return [...all.slice(first), ...all.slice(0, first)].slice(0, casesOf(all.length));
+}
+
+describe.each(CREATES)('$address', (create) => {
+  it.each(faultsFor(create, MADE))(
     '%s: found by its nonce, recorded, and not made twice',
     async (_what, action) => {
       const { cloud, digest } = await cut(create, action);
@@ -129,7 +136,7 @@ describe.each(CREATES)('$address', { concurrent: true }, (create) => {
     60_000,
   );
 
-  it.each(Object.entries(NOT_MADE))(
+  it.each(faultsFor(create, NOT_MADE))(
     '%s: uncertain until it is abandoned, then made once',
     async (_what, action) => {
       const { cloud, digest } = await cut(create, action);

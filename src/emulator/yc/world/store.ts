@@ -10,11 +10,12 @@ const timedOut = (message: string) => new FakeFailure(message);
 /** Changes the state atomically. A throw changes nothing. */
 export function transact<T>(path: string, run: (state: FakeYcState) => T): T {
   return withLock(`${path}.lock`, timedOut, () => {
-    const state = readState(path);
-    const before = JSON.stringify(state);
+    const before = readText(path);
+    const state = parseState(before, path);
     const result = run(state);
     const after = JSON.stringify(state);
-    if (after !== before) replaceFile(path, after);
+    // A read leaves a file of another layout as it is.
+    if (after !== before && after !== JSON.stringify(parseState(before, path))) replaceFile(path, after);
     return result;
   });
 }
@@ -30,12 +31,24 @@ export function createOrTransact(path: string, run: (state: FakeYcState) => void
 
 /** Needs no lock, because the file is replaced by renaming. */
 export function readState(path: string): FakeYcState {
+  return parseState(readText(path), path);
+}
+
+function readText(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    throw new FakeFailure(`there is no state at ${path}`);
+  }
+}
+
+function parseState(text: string, path: string): FakeYcState {
   const damaged = `${path} is not a state file of the fake yc`;
   let parsed: unknown;
   try {
-    parsed = JSON.parse(readFileSync(path, 'utf8'));
-  } catch (error) {
-    throw new FakeFailure(error instanceof SyntaxError ? `${damaged}: it is not JSON` : `there is no state at ${path}`);
+    parsed = JSON.parse(text);
+  } catch {
+    throw new FakeFailure(`${damaged}: it is not JSON`);
   }
   if (!isObject(parsed) || parsed['format'] !== 1) throw new FakeFailure(damaged);
   const state = { ...emptyState(), ...parsed };

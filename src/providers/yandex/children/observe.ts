@@ -107,7 +107,7 @@ export async function describeChild(
   const applied = appliedValues(definition, target, item);
   const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
   const own = (await inspect?.({ item, desired: displayObject(target.desired), applied, itemsOf })) ?? item;
-  const unreadable = [SOURCES, ...definition.fields.filter(({ change }) => change === 'unreadable').map(fieldKey)];
+  const unreadable = unreadFieldsOf(definition);
   const actual = {
     ...Object.fromEntries(Object.entries(applied).filter(([key]) => unreadable.includes(key))),
     ...own.fields,
@@ -135,6 +135,10 @@ export async function describeChild(
   };
 }
 
+function unreadFieldsOf({ fields }: ChildKind): readonly string[] {
+  return [SOURCES, ...fields.filter(({ change }) => change === 'unreadable').map(fieldKey)];
+}
+
 async function itemsIn(kind: KindDefinition, id: string, reads: Reads): Promise<readonly Item[]> {
   if (!isChild(kind) || !isId(id)) return [];
   const parents = parentsOf(kind).map((parent) => ({ ...parent, id }));
@@ -154,20 +158,23 @@ function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): J
   return isFromFact ? displayObject(desired) : objectOf(recorded);
 }
 
-/** Without a marker, only the logged operation proves that this run made a user or a database. A grant is all in its key. */
+/** Without a marker, only its operation proves that this run made a user or a database. A grant is all in its key. */
 export async function findCreatedChild(
   definition: ChildKind,
   target: ChildTarget,
   reads: Reads,
   nonce: string,
 ): Promise<OperationFinding> {
-  const found = await findChild(definition, { ...target, resourceId: null }, reads);
+  const desired = objectOf(target.interrupted?.desired ?? displayObject(target.desired));
+  const found = await findChild(definition, { ...target, desired, resourceId: null }, reads);
   const { isMarked, isIdempotent, isRepeatable = false } = definition.child;
   if (found === null) return { kind: 'not_found', isRepeatable };
   if (isMarked && markerOf(found.item)?.nonce !== nonce) return { kind: 'not_found' };
   const { resource } = await describeChild(definition, target, reads, found);
-  const isUnproven = !isMarked && !isIdempotent && target.operationState !== 'succeeded';
-  return { kind: 'found', id: childId(found.parent, found.item.key), resource, isUnproven };
+  const finding = { kind: 'found', id: childId(found.parent, found.item.key), resource } as const;
+  const isOurOperation = target.operationState === 'succeeded' || target.operationState === 'running';
+  if (isMarked || isIdempotent || isOurOperation) return finding;
+  return { ...finding, unproven: { unreadFields: unreadFieldsOf(definition) } };
 }
 
 /** The children that would go with a deleted parent. The engine drops those that the plan deletes first. */

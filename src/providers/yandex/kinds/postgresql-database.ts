@@ -55,6 +55,7 @@ export const postgresqlDatabase = defineChild(
       outputs: { name: found.name },
     }),
     keyOf: (fields) => String(fields['name']),
+    apiName: 'Database',
     isWrittenBy: (metadata, key) => metadata['database_name'] === key,
     inDeletedParent: 'warning',
     ownerKind: 'postgresql_user',

@@ -62,6 +62,7 @@ export const postgresqlUser = defineChild(
       return { key: found.name, fields, outputs: { name: found.name, permissions } };
     },
     keyOf: (fields) => String(fields['name']),
+    apiName: 'User',
     isWrittenBy: (metadata, key) => metadata['user_name'] === key,
     // The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
     // If it declares none, drift watches those on other people's databases.

@@ -123,6 +123,7 @@ export class Write {
     const { declaration, desired } = this.operation;
     const seconds = Math.min(this.yc.settings.mutationTimeout, (this.operation.timeoutMs ?? Infinity) / 1000);
     const words = await withFiles(await withCloud(this.yc, command), { ...declaration, desired }, this.yc.userData);
+    await this.#hooks.beforeSend?.();
     await this.yc.fence?.();
     const result = await runYc(this.yc, words, seconds, secret);
     this.#elapsedMs += result.elapsedMs;

@@ -121,7 +121,7 @@ const declaredReads = lazily(() => {
     parentsOf(kind).map((parent) => beforeFlags(kind.child.list({ ...parent, id: '' }))),
   );
   const others = OTHER_SERVICES.map(({ command }) => [...command, 'list']);
-  return [...listed, ...children, ...others, ['iam', 'user-account', 'get'], ['operation', 'get']];
+  return [...listed, ...children, ...others, ['iam', 'user-account', 'get'], ['iam', 'whoami'], ['operation', 'get']];
 });
 
 function isRead(command: readonly string[]): boolean {

@@ -16,7 +16,7 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
     words: `yc ${words.join(' ')}`,
     ask,
     // A machine's metadata has its user data, and people put secrets into variables.
-    hide: (body) => mapLeaves(body, (leaf, keys) => (mayBeSecret(keys) ? REDACTED : leaf)) as Json,
+    hide: (body) => mapLeaves(body, (leaf, keys) => (mayBeSecret(words, keys) ? REDACTED : leaf)) as Json,
     shape: z.union([
       z.strictObject({ body: z.unknown() }),
       z.strictObject({ failure: z.object({ code: z.enum(Object.keys(CODES)), detail: z.string() }) }),
@@ -26,6 +26,8 @@ export function tapedRead(words: Words, folderId: string, ask: () => Promise<YcA
   };
 }
 
-function mayBeSecret(keys: readonly string[]): boolean {
+function mayBeSecret(words: Words, keys: readonly string[]): boolean {
+  // An operation's own metadata only names its subject.
+  if (words.includes('list-operations') && !keys.includes('response')) return false;
   return keys.includes('metadata') || ['environment', 'command', 'args'].includes(keys.at(-2) ?? '');
 }

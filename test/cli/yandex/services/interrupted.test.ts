@@ -1,9 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { CommandResult } from '../../../../src/providers/command-runner.ts';
+import type { ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
+import type { Operation } from '../../../../src/emulator/yc/world/state.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { copyOf, outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
   applied,
   census,
@@ -13,114 +12,12 @@ import {
   destroy,
   EVERYTHING,
   edited,
-  intercepted,
   only,
   openCloud,
-  SERVICE,
   settled,
   theOne,
   writesOf,
 } from './support.ts';
-
-type Moment =
-  | 'killed before it is sent'
-  | 'killed after it is sent'
-  | 'killed while it runs'
-  | 'left without its answer';
-
-const LOST = new CommandResult({ end: 'timeout', exitCode: null, stdout: '', stderr: '', elapsedMs: 1 });
-const isWrite = (command: readonly string[]) =>
-  command.length > 1 && !command.slice(0, 5).some((word) => /^(get|list)/.test(word));
-
-/** Applies until one run ends well. Each write meets the mishap once. Returns how many did. */
-async function applyThrough(cloud: YcCloud, moment: Moment): Promise<number> {
-  const files = [join(cloud.folder, '.infra/eventlog.jsonl'), cloud.fake.stateFile];
-  const met = new Set<string>();
-  // A kill leaves the log and the cloud as they are at that moment.
-  let atKill: readonly Buffer[] | null = null;
-  let lastWrite = '';
-  const troubled = intercepted(cloud, (run) => async (command, ...rest) => {
-    if (atKill !== null) return LOST;
-    if (isWrite(command)) lastWrite = command.join(' ').replace(/\b[0-9a-f]{32}\b/g, '');
-    const isDue = moment === 'killed while it runs' ? command[0] === 'operation' && lastWrite !== '' : isWrite(command);
-    if (!isDue || met.has(lastWrite)) return await run(command, ...rest);
-    met.add(lastWrite);
-    if (moment === 'killed after it is sent' || moment === 'left without its answer') await run(command, ...rest);
-    if (moment !== 'left without its answer') atKill = files.map((file) => readFileSync(file));
-    return LOST;
-  });
-  for (let round = 0; round < 40; round += 1) {
-    let { plan } = await cloud.plan();
-    // A create that never left can't be told from one that is still under way, so a person says so.
-    const unsent = plan.steps.find(({ diagnostics }) => diagnostics.some(({ code }) => code === 'OUTCOME_UNKNOWN'));
-    if (unsent !== undefined) {
-      expect(moment).toBe('killed before it is sent');
-      expectExit(await cloud.recover('--credential', 'sandbox', '--abandon', unsent.urn ?? ''), 0);
-      ({ plan } = await cloud.plan());
-    }
-    // An operation that ends between the plan and the apply makes the digest stale, and the next round plans again.
-    const { code } = await troubled.run([
-      'apply',
-      'playbook.yaml',
-      '--confirm',
-      plan.digest ?? '',
-      '--parallelism',
-      '1',
-    ]);
-    if (code === 0) return met.size;
-    for (const [index, file] of files.entries()) if (atKill !== null) writeFileSync(file, atKill[index] ?? '');
-    atKill = null;
-  }
-  throw new Error('the service did not converge');
-}
-
-const MOMENTS: readonly Moment[] = [
-  'killed before it is sent',
-  'killed after it is sent',
-  'killed while it runs',
-  'left without its answer',
-];
-
-test.each(MOMENTS)(
-  'each write of the service is %s, and nothing is made twice',
-  { timeout: 120_000 },
-  async (moment) => {
-    const cloud = await openCloud({ operationPolls: 4 });
-    cloud.writeText('playbook.yaml', SERVICE);
-    expect(await applyThrough(cloud, moment)).toBeGreaterThanOrEqual(moment === 'killed while it runs' ? 5 : 21);
-    expect(await changes(cloud)).toEqual({});
-    expect(census(cloud)).toEqual({
-      network: 1,
-      subnet: 3,
-      grants: 2,
-      'vpc gateway': 1,
-      'vpc route-table': 1,
-      'managed-postgresql cluster': 1,
-      'managed-postgresql cluster: hosts': 1,
-      'managed-postgresql cluster: user': 1,
-      'managed-postgresql cluster: database': 1,
-      'lockbox secret': 1,
-      'lockbox secret: versions': 1,
-      'iam service-account': 1,
-      'serverless container': 1,
-      'serverless container: deployments': 1,
-      'storage bucket': 1,
-      'dns zone': 1,
-      'dns zone: records': 3,
-      'certificate-manager certificate': 1,
-    });
-    const creates = writesOf(cloud).filter(
-      (words) => / (create|request|deploy)/.test(words) && words !== 'vpc subnet create',
-    );
-    expect(creates).toEqual([...new Set(creates)]);
-
-    cloud.writeText('playbook.yaml', SERVICE.replace('name: shop-db,', 'name: shop-db, rotation: 2, disk_gib: 30,'));
-    await applyThrough(cloud, moment);
-    expect(await changes(cloud)).toEqual({});
-    expect(census(cloud)).toMatchObject({ 'lockbox secret: versions': 2, 'serverless container: deployments': 2 });
-    expect((await cloud.recover('--credential', 'sandbox')).document.unresolved).toEqual([]);
-  },
-);
 
 const DATABASE = {
   ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg', 'db'),
@@ -157,15 +54,68 @@ describe('a long operation', () => {
   });
 });
 
-test('a database whose create lost its answer counts as found, because nothing proves who made it', async () => {
-  const cloud = await openCloud();
-  declare(cloud, DATABASE);
-  cloud.fake.addFaults({ match: 'managed-postgresql database create', action: { kind: 'exit', when: 'after' } });
-  expectExit(await cloud.converge(), 7);
-  const { document } = await cloud.recover('--credential', 'sandbox', '--rollback');
-  expect(document.rolled_back.map(({ address }) => address)).toEqual([]);
-  expect(cloud.rows.findLast((row) => JSON.stringify(row).includes('postgresql_database'))).toMatchObject({
-    provider_fact: { origin: 'found' },
+describe('a user whose create lost its answer', () => {
+  const CLUSTER = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'kms', 'secret', 'password', 'pg');
+  const CREATE = 'managed-postgresql user create';
+  let prepared: Promise<YcCloud> | undefined;
+
+  async function lost(when: 'before' | 'after', services: ServiceKnobs = {}, operationPolls = 0): Promise<YcCloud> {
+    prepared ??= cloudWith(CLUSTER);
+    const cloud = copyOf(await prepared);
+    declare(cloud, { ...CLUSTER, ...only(EVERYTHING, 'owner') });
+    cloud.fake.setKnobs({ services, operationPolls });
+    cloud.fake.addFaults({ match: CREATE, action: { kind: 'exit', when } });
+    expectExit(await cloud.converge(), 7);
+    cloud.fake.clearFaults();
+    cloud.fake.clearCommands();
+    return cloud;
+  }
+
+  const users = (cloud: YcCloud) => census(cloud)['managed-postgresql cluster: user'] ?? 0;
+  const rollBack = (cloud: YcCloud) => cloud.recover('--credential', 'sandbox', '--rollback');
+  const inAnHour = () => new Date(Date.now() + 3_600_000).toISOString();
+
+  test.each(['text', 'object'] as const)('is proven by its operation and whoami as %s', async (whoami) => {
+    const cloud = await lost('after', { whoami });
+    expect((await rollBack(cloud)).document.rolled_back).toMatchObject([{ address: 'owner' }]);
+    expect(users(cloud)).toBe(0);
+  });
+
+  test('is awaited while its operation runs', async () => {
+    const cloud = await lost('after', {}, 12);
+    expect((await cloud.recover('--credential', 'sandbox')).document.unresolved[0]?.hint).toContain('still running');
+    await settled(cloud);
+    expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test('is deleted by a destroy that follows at once', async () => {
+    const cloud = await lost('after');
+    await destroy(cloud);
+    expect(writesOf(cloud)).toContain('managed-postgresql user delete app');
+  });
+
+  test.each<[string, ServiceKnobs, Partial<Operation>]>([
+    ['another account has created it', {}, { createdBy: 'ajesomebodyelse00001' }],
+    ['it was created an hour later', {}, { createdAt: inAnHour() }],
+    ['the list lacks its operation', { omitsPartOperations: true }, {}],
+    ['yc has no whoami', { unknownCommand: 'iam whoami' }, {}],
+    ['the operations cannot be listed', { unknownCommand: 'managed-postgresql cluster list-operations' }, {}],
+  ])('counts as found, and gets its password, if %s', async (_, services, differences) => {
+    const cloud = await lost('after', services);
+    cloud.fake.change(({ operations }) => {
+      for (const one of Object.values(operations)) if (one.description === CREATE) Object.assign(one, differences);
+    });
+    expect((await rollBack(cloud)).document.rolled_back).toEqual([]);
+    expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { resource_type: 'postgresql_user', origin: 'found' } });
+    await applied(cloud);
+    expect(writesOf(cloud)).toEqual(['managed-postgresql user update app']);
+  });
+
+  test('is not created again on its absence alone', async () => {
+    const cloud = await lost('before', { unknownCommand: 'managed-postgresql cluster list-operations' });
+    expect(await changes(cloud)).toEqual({ owner: 'blocked' });
+    cloud.fake.setKnobs({ services: {} });
+    expect(await changes(cloud)).toEqual({ owner: 'create' });
   });
 });
 

@@ -1,21 +1,20 @@
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
-import { applied, census, destroy, openCloud, SERVICE, settled, theOne, writesOf } from './support.ts';
+import { FakeClock } from '../../../support/fake-clock.ts';
+import { closeAfterwards } from '../../../support/opened.ts';
+import { isWrite, type Mishap, TroubledRun } from './mishaps.ts';
+import { census, changes, destroy, intercepted, openCloud, SERVICE, theOne } from './support.ts';
 
 const CLUSTER = 'managed-postgresql cluster';
 const RELEASED = SERVICE.replace('name: shop-db,', 'name: shop-db, deletion_protection: false,').replace(
   'reconcile: enforce,',
   'reconcile: enforce, protect: false,',
 );
-
-async function cloudOf(playbook: string): Promise<YcCloud> {
-  const cloud = await openCloud();
-  cloud.writeText('playbook.yaml', playbook);
-  return cloud;
-}
 
 /** The container must get the very password that the database has. */
 function expectOnePassword(cloud: YcCloud): void {
@@ -32,21 +31,77 @@ test('the service takes at most 30 lines', () => {
   expect(SERVICE.trimEnd().split('\n').length).toBeLessThanOrEqual(30);
 });
 
-test('a service gets a new image, a new password and a larger disk, drifts, is pruned and destroyed', {
-  timeout: 60_000,
-}, async () => {
-  const cloud = await cloudOf(SERVICE);
-  await settled(cloud);
-  expectOnePassword(cloud);
-  let playbook = SERVICE;
-  const edit = async (from: string | RegExp, to: string, ...flags: readonly string[]) => {
-    playbook = playbook.replace(from, to);
-    cloud.writeText('playbook.yaml', playbook);
-    cloud.fake.clearCommands();
-    await settled(cloud, ...flags);
-    return writesOf(cloud);
-  };
+const CREATES = [
+  ...['vpc network', 'vpc gateway', 'vpc route-table', 'vpc subnet', 'vpc subnet', 'vpc subnet'],
+  ...[CLUSTER, 'lockbox secret', 'iam service-account', 'serverless container', 'storage bucket', 'dns zone'],
+];
+const FIRST_WRITES = [
+  ...CREATES.map((words) => `${words} create`),
+  'certificate-manager certificate request',
+  'dns zone add-records',
+  'lockbox secret add-access-binding',
+  'lockbox secret add-version',
+  'managed-postgresql database create app',
+  'managed-postgresql user create app',
+  'serverless container add-access-binding',
+  'serverless container revision deploy',
+  'storage bucket update',
+];
+const LAST_WRITES = [
+  ...CREATES.map((words) => `${words} delete`),
+  'certificate-manager certificate delete',
+  'dns zone delete-records',
+  'lockbox secret remove-access-binding',
+  'lockbox secret schedule-version-destruction',
+  'lockbox secret schedule-version-destruction',
+  'managed-postgresql database delete app',
+  'managed-postgresql user delete app',
+];
 
+/** `yc` lists no operation that would show whether one of these creates has arrived. */
+const UNPROVABLE = [
+  'network',
+  'gateway',
+  'routes',
+  'subnet-a',
+  'subnet-b',
+  'subnet-d',
+  'db-cluster',
+  'db-secret',
+  'db-password',
+  'app-account',
+  'app-container',
+  'files',
+  'zone',
+  'tls',
+];
+
+test.each<[string, readonly Mishap[], readonly string[]]>([
+  ['killed once it is sent', ['killed once it is sent'], []],
+  ['killed as yc starts, and while it runs', ['killed as yc starts', 'killed while its operation runs'], UNPROVABLE],
+  ['left without its answer', ['left without its answer'], []],
+])('a service lives its whole life, with each write %s, and sent once', async (_, mishaps, needPerson) => {
+  const cloud = await openCloud({ operationPolls: 3 });
+  const clock = new FakeClock();
+  closeAfterwards(clock);
+  let playbook = RELEASED;
+  const abandoned: string[] = [];
+  const writesOf = async (verb: 'apply' | 'destroy', ...flags: readonly string[]) => {
+    cloud.writeText('playbook.yaml', playbook);
+    const run = new TroubledRun(cloud, clock, mishaps);
+    await run.finish(verb, ...flags);
+    expect(run.unmet).toEqual([]);
+    abandoned.push(...run.abandoned);
+    return run.sent;
+  };
+  const edit = (from: string, to: string, ...flags: readonly string[]) => {
+    playbook = playbook.replace(from, to);
+    return writesOf('apply', ...flags);
+  };
+  const drift = () => cloud.run(['drift', '--credential', 'sandbox']);
+
+  expect((await writesOf('apply')).toSorted()).toEqual(FIRST_WRITES.toSorted());
+  expectOnePassword(cloud);
   expect(await edit('shop:1', 'shop:2')).toEqual(['serverless container revision deploy']);
   expect(await edit('name: shop-db,', 'name: shop-db, rotation: 2,')).toEqual([
     'lockbox secret add-version',
@@ -57,29 +112,41 @@ test('a service gets a new image, a new password and a larger disk, drifts, is p
   expect(await edit('rotation: 2,', 'rotation: 2, disk_gib: 40,')).toEqual([`${CLUSTER} update`]);
 
   await cloud.yc('storage', 'bucket', 'update', '--name', 'acme-shop-files', '--public-read');
-  const drift = await cloud.run(['drift', '--credential', 'sandbox']);
-  expect([drift.code, drift.stdout]).toEqual([2, expect.stringContaining('public_read')]);
-  expect(await edit('', '')).toEqual(['storage bucket update']);
+  expect(await drift()).toMatchObject({ code: 2, stdout: expect.stringContaining('public_read') });
+  expect(await writesOf('apply')).toEqual(['storage bucket update']);
 
   expect(await edit('public: true', 'public: false', '--prune')).toEqual([
     'serverless container remove-access-binding',
   ]);
+  expect(await changes(cloud)).toEqual({});
+  expectExit(await drift(), 0);
 
-  // The data stays, with all that it needs.
+  expect((await writesOf('destroy')).toSorted()).toEqual(LAST_WRITES.toSorted());
+  expect(census(cloud)).toEqual({});
+  expect(abandoned.toSorted()).toEqual(needPerson.toSorted());
+  expect((await cloud.recover('--credential', 'sandbox')).document).toMatchObject({ resolved: [], unresolved: [] });
+});
+
+test('a kill before yc starts would find no intent, and a destroy keeps the data with all that it needs', async () => {
+  const cloud = await openCloud();
+  cloud.writeText('playbook.yaml', SERVICE);
+  const log = '.infra/eventlog.jsonl';
+  const afterIntents: (readonly string[])[] = [];
+  const watched = intercepted(cloud, (run) => (command, ...rest) => {
+    const intents = existsSync(join(cloud.folder, log)) ? cloud.readText(log).split('"provider.intent"').length - 1 : 0;
+    if (intents > afterIntents.length) afterIntents.push(command);
+    return run(command, ...rest);
+  });
+  expectExit(await watched.converge('--parallelism', '1'), 0);
+  expect(afterIntents.map(isWrite)).toEqual(Array(19).fill(true));
+
   await destroy(cloud);
   expect(census(cloud)).toMatchObject({
     [`${CLUSTER}: database`]: 1,
     [`${CLUSTER}: user`]: 1,
-    'lockbox secret: versions': 2,
+    'lockbox secret: versions': 1,
     'storage bucket': 1,
     subnet: 1,
   });
   expect(census(cloud)).not.toHaveProperty(['serverless container']);
-});
-
-test('a released service is destroyed whole', { timeout: 60_000 }, async () => {
-  const cloud = await cloudOf(RELEASED);
-  await applied(cloud);
-  expectExit(await destroy(cloud), 0);
-  expect(census(cloud)).toEqual({});
 });

@@ -36,7 +36,8 @@ const STEPS = {
 } as const;
 
 test('no secret is in an argument, the environment, an output or a stored file', { timeout: 60_000 }, async () => {
-  const plain = await openCloud();
+  // Without whoami, a user whose create lost its answer gets its password by an update.
+  const plain = await openCloud({ services: { unknownCommand: 'iam whoami' } });
   const seen: unknown[] = [];
   const withStdin: string[] = [];
   const cloud = new YcCloud(plain.folder, plain.tools, plain.executable, plain.fake, async (argv, options) => {

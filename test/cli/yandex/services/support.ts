@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import type { FakeYcKnobs } from '../../../../src/emulator/yc/options.ts';
 import type { Stored } from '../../../../src/emulator/yc/world/state.ts';
 import type { CommandRunner, Program } from '../../../../src/providers/command-runner.ts';
+import type { Timing } from '../../../../src/providers/google/transport/timing.ts';
 import { IMAGE, KEY, ZONE } from '../../../providers/yandex/support/steps.ts';
 import { infraInside } from '../../../support/cli-host.ts';
 import { ROOT } from '../../../support/cli-process.ts';
@@ -20,9 +21,15 @@ export function openCloud(knobs: FakeYcKnobs = {}): Promise<YcCloud> {
 type Run = CommandRunner['run'];
 
 /** The same cloud, with every command passing through `around`. */
-export function intercepted({ folder, tools, executable, fake }: YcCloud, around: (run: Run) => Run): YcCloud {
+export function intercepted(
+  { folder, tools, executable, fake }: YcCloud,
+  around: (run: Run) => Run,
+  timing?: Timing,
+): YcCloud {
   const runnerOf = (program: Program) => ({ run: around(runnerInside(program).run) });
-  return new YcCloud(folder, tools, executable, fake, (argv, options) => infraInside(argv, { ...options, runnerOf }));
+  return new YcCloud(folder, tools, executable, fake, (argv, options) =>
+    infraInside(argv, { ...options, runnerOf, timing }),
+  );
 }
 
 /** Steps by name: the kind, the input, and further keys of the step. */
@@ -123,7 +130,7 @@ export function census(cloud: YcCloud): Readonly<Record<string, number>> {
 }
 
 export function writesOf(cloud: YcCloud): readonly string[] {
-  return cloud.commands.filter((words) => words !== '' && !/ (list|get)\b/.test(words));
+  return cloud.commands.filter((words) => words !== '' && !/ (list|get|whoami)\b/.test(words));
 }
 
 const RELEASED = { protect: false };
