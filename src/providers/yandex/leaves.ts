@@ -1,17 +1,19 @@
 import type { Change, FieldDiff, Leaf } from '../../core/changes/change.ts';
+import type { FieldRules } from '../../core/changes/diff.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../../core/values/value.ts';
 import { fieldKey } from './kind.ts';
 import type { Field, KindDefinition } from './model.ts';
 
 type Difference = FieldDiff & { readonly path: string };
 
-/** The changed values inside each field. Labels stay one field, because infra's own are among them. */
-export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change): readonly Leaf[] {
+/** The changed values inside each field. `rules` are the step's, in which `allow_restart` frees some fields. */
+export function leavesOf({ fields }: KindDefinition, { diff, fixed }: Change, rules: FieldRules): readonly Leaf[] {
   return fields.flatMap((one) => {
     const field = fieldKey(one);
     const sides = diff[field];
-    if (sides === undefined || one.change === 'labels') return [];
-    const changeable = fixed.includes(field) || one.change === 'by hand' ? 'no' : 'yes';
+    if (sides === undefined) return [];
+    const isRefused = rules[field] === 'fixed' || Boolean(one.refusal?.(sides.desired, sides.actual));
+    const changeable = fixed.includes(field) || isRefused ? 'no' : 'yes';
     return differences({ ...sides, path: field }, one).map((leaf): Leaf => ({ field, ...leaf, changeable }));
   });
 }
@@ -35,8 +37,8 @@ function differences(whole: Difference, field: Field): readonly Difference[] {
 }
 
 /** The members that may tell a list's elements apart, best first. */
-function namingMembers({ input }: Field): readonly string[] {
-  return input.item?.members?.map(({ key }) => key) ?? [];
+function namingMembers({ input, isUnkeyed }: Field): readonly string[] {
+  return isUnkeyed ? [] : (input.item?.members?.map(({ key }) => key) ?? []);
 }
 
 /** Null unless each element of the list has a text of its own there. */

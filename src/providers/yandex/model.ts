@@ -116,6 +116,8 @@ export interface Field {
   readonly isListOf?: string;
   /** Of this map, only the keys that the step declares are compared. */
   readonly comparesDeclaredKeys?: true;
+  /** No member names an element of this list, so it is one leaf: parts of two elements must never be mixed. */
+  readonly isUnkeyed?: true;
   /** Why no update leads from `actual` to `desired`, or null. It continues a sentence that starts with the key. */
   readonly refusal?: (desired: Json, actual: Json) => string | null;
   /** The input is the path of a local file, which `yc` reads. */

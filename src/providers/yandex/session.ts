@@ -42,11 +42,10 @@ export function openSession(yc: Yc): ReadSession {
   };
 }
 
-/** The basic kinds' plans keep the form that they were released with. */
 function withLeaves(seen: ComparedObservation, { declaration }: Target): ComparedObservation {
-  const definition = kindOf(declaration.action.resourceType);
-  if (seen.kind !== 'present' || definition.isBasic) return seen;
-  return { ...seen, change: { ...seen.change, leaves: leavesOf(definition, seen.change) } };
+  if (seen.kind !== 'present') return seen;
+  const leaves = leavesOf(kindOf(declaration.action.resourceType), seen.change, declaration.fields);
+  return { ...seen, change: { ...seen.change, leaves } };
 }
 
 /** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */

@@ -100,6 +100,7 @@ export const securityGroup = defineKind({
     {
       input: listField(objectField('rules', RULE_FIELDS, readRule), { required: true, min: 1, max: 50 }, asSet),
       change: 'in place',
+      isUnkeyed: true,
     },
   ],
   peers: { list: 'rules', input: 'security_group_dependency', field: 'security_group_id', self: { predefined: SELF } },
