@@ -54,7 +54,7 @@ export const PLANS = {
   ),
   DANGEROUS_VALUE: warn(
     'An undeclared field has a dangerous value',
-    "The resource's last fact has no baseline, as with releases up to 0.3.0. So `drift` can't tell whether the value is new. `infra adopt --baseline` accepts it. To undo it, declare the field.",
+    "The resource's last fact has no baseline, so `drift` can't tell whether the value is new. `infra adopt --baseline` accepts it. To undo it, declare the field.",
   ),
   BUG: entry('bug', 'A bug in infra', 'infra hit an internal error. Please report it.'),
 } as const satisfies Record<string, CodeEntry>;
