@@ -66,6 +66,10 @@ export function hintText(hint: Hint, write: (command: Command) => string = comma
   return hint.map((part) => (typeof part === 'string' ? part : 'verb' in part ? write(part) : part.text)).join('');
 }
 
+export function distinctHints(hints: readonly Hint[]): readonly Hint[] {
+  return [...new Map(hints.map((hint) => [hintText(hint), hint])).values()];
+}
+
 export function joinHints(hints: readonly Hint[], separator: string): Hint {
   const parts = hints.flatMap((hint, index) => (index === 0 ? hint : [separator, hint].flat()));
   return parts.every((part) => typeof part === 'string') ? parts.join('') : parts;

@@ -1,3 +1,4 @@
+import { distinctHints, joinHints } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import {
   FORMAT_VERSION,
@@ -240,9 +241,10 @@ export function isUndecided({ change, held }: StepRun): boolean {
 function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {
   const undecided = runs.filter(isUndecided);
   if (undecided.length === 0) return [];
-  const ways = [...new Set(undecided.flatMap(({ diagnostics }) => diagnostics.slice(0, 1).map(wayToRead)))];
+  const found = undecided.flatMap(({ diagnostics }) => diagnostics.slice(0, 1).map(wayToRead));
+  const ways = found.length === 0 ? [wayToRead(null)] : distinctHints(found);
   const detail = `${undecided.length} step${undecided.length === 1 ? ' was' : 's were'} planned without reading the cloud, so this plan has no digest and can't be applied.`;
-  return [diagnostic('UNDECIDED', detail, { hint: `${ways.join(' ') || wayToRead(null)} Then plan again.` })];
+  return [diagnostic('UNDECIDED', detail, { hint: joinHints([...ways, 'Then plan again.'], ' ') })];
 }
 
 /** The reviewer should know what a failure would delete. */

@@ -1,5 +1,5 @@
 import { type Execution, hasFailed } from '../apply/execution.ts';
-import { advice, type Hint, hintOf } from '../core/advice.ts';
+import { advice, type Hint, hintOf, hintText } from '../core/advice.ts';
 import { driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Diagnostic, diagnostic, faultOf } from '../core/diagnostics.ts';
 import { redact } from '../core/secrets/redaction.ts';
@@ -126,7 +126,7 @@ function reportData(run: StepRun): Data {
   });
   if (seen === null) {
     const why = run.end?.diagnostics[0] ?? null;
-    const advice = run.provider !== null && why !== null ? why.detail : wayToRead(why);
+    const advice = run.provider !== null && why !== null ? why.detail : hintText(wayToRead(why));
     return { ...head, drift: 'undetermined', changed: false, desired, ...unread(advice) };
   }
   const actual = run.live?.actual ?? {};

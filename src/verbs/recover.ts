@@ -224,7 +224,7 @@ function howToCheck({ ports, request }: Recovering, { intent, operationName, nam
   if (!lookup && operationName)
     return `Its operation ${operationName} may still run: apply the same digest again later.`;
   const command = infra('recover', ...(request.rollback ? ['--rollback'] : []), '--abandon', urn);
-  return advice`${lookup ? `To look: ${lookup}.` : 'Look for it in the cloud.'} When you know that it was never made or is gone: ${command}`;
+  return advice`${lookup ? advice`To look: ${lookup}.` : 'Look for it in the cloud.'} When you know that it was never made or is gone: ${command}`;
 }
 
 /** A create that the log shows as done. */

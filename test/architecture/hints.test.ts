@@ -48,8 +48,6 @@ const NO_HINTS: Readonly<Record<string, readonly string[]>> = {
   'providers/google/definition/inputs.ts': ['https://console.cloud.google.com'],
   // A detail names the command without its operands.
   'providers/yandex/model.ts': ['yc compute '],
-  // The lookup of an interrupted write is made of the provider's own reads.
-  'providers/yandex/yc/commands.ts': ['yc ${', 'yc operation '],
   // These tell which version or command failed, or was recorded.
   'providers/yandex/yc/errors.ts': ['yc ${'],
   'providers/yandex/yc/other-services.ts': ['yc ${'],
@@ -69,6 +67,7 @@ test('a harmless command only reads or signs in', () => {
   const calls = SOURCES.flatMap(({ code }) => [...code.matchAll(AS_DATA)]);
   const commands = calls.flatMap(([, marker, , text = '']) => (marker === 'harmless' ? text : []));
   expect(commands.length).toBeGreaterThan(5);
-  const onlyReads = /^gcloud auth |^(gcloud|yc)( [a-z-]+){1,2} (list|describe|get)\b/;
+  // The lookup of an interrupted write takes its words from the provider's own reads.
+  const onlyReads = /^gcloud auth |^(gcloud|yc)( [a-z-]+){1,2} (list|describe|get)\b|^yc \$\{read\./;
   expect(commands.filter((command) => !onlyReads.test(command))).toEqual([]);
 });

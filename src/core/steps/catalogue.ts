@@ -1,3 +1,4 @@
+import type { Hint } from '../advice.ts';
 import type { DangerCatalogue } from '../changes/dangers.ts';
 import type { Diagnostic } from '../diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
@@ -149,5 +150,5 @@ export interface ApplyCatalogue {
   /** Whether the provider reads the resource as part of every write, so that an apply need not refresh it. */
   readsBeforeWrite?(declaration: Declaration): boolean;
   /** Instructions for checking an interrupted request by hand. */
-  lookupOf?(declaration: Declaration, interrupted: Interrupted): string | null;
+  lookupOf?(declaration: Declaration, interrupted: Interrupted): Hint | null;
 }

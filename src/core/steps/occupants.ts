@@ -1,4 +1,4 @@
-import { type Hint, hintText, joinHints } from '../advice.ts';
+import { distinctHints, type Hint, joinHints } from '../advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../diagnostics.ts';
 import { groupBy } from '../graph.ts';
 
@@ -17,8 +17,7 @@ export interface Occupant {
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
   return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);
-    const remedies = new Map(group.map(({ remedy }) => [hintText(remedy), remedy]));
-    const hint = joinHints([...remedies.values()], ' ');
+    const hint = joinHints(distinctHints(group.map(({ remedy }) => remedy)), ' ');
     return relation === 'contents'
       ? diagnostic('NOT_EMPTY', `It can't be deleted while it contains ${names}.`, { hint })
       : diagnostic('IN_USE', `It can't be deleted while it is used by ${names}.`, { hint });

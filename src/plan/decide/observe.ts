@@ -1,3 +1,4 @@
+import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, diagnosticsOf, faultOf, throwErrors } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
@@ -200,10 +201,11 @@ function planUnread(run: StepRun, { why, isStated }: Extract<OpenedProvider, { k
 }
 
 /** A sentence that says how to make an unread step readable. */
-export function wayToRead(why: Diagnostic | null): string {
+export function wayToRead(why: Diagnostic | null): Hint {
   if (why === null || faultOf(why) === 'auth') return 'Give the step an auth that works here.';
   if (why.code === 'UNDECIDED') return 'Leave out --offline.';
-  return why.hint === null ? 'Fix the problem listed for the step.' : `${why.hint.replace(/\.$/, '')}.`;
+  const hint = hintOf(why) ?? 'Fix the problem listed for the step.';
+  return hintText(hint).endsWith('.') ? hint : joinHints([hint, '.'], '');
 }
 
 /** An ensure step whose credential the cloud rejects is planned like one without: shown, but with no digest. */

@@ -3,6 +3,7 @@ import { advice, type Hint, harmless, hinted, hintOf, hintText, infra, onRealClo
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { occupiedBy } from '../../../src/core/steps/occupants.ts';
 import { emulatorHint, withoutConsoleLinks } from '../../../src/library/hints/emulator-hints.ts';
+import { wayToRead } from '../../../src/plan/decide/observe.ts';
 import { OpenSecrets } from '../../../src/providers/google/writes/secrets.ts';
 
 const LEFT_OUT = '[left out: it would change the real cloud]';
@@ -42,4 +43,10 @@ it('still knows a command among the remedies of several contents', () => {
   const [why = hinted(null)] = occupiedBy([REMOVE, 'Wait.', [...REMOVE]].map(occupant));
   expect(why.hint).toBe(`${hintText(REMOVE)} Wait.`);
   expect(emulatorHint(hintOf(why), {})).toBe(`${LEFT_OUT} Wait. ${INSTEAD}`);
+});
+
+it('still knows a command in the advice on an unread step', () => {
+  const why = diagnostic('BILLING_REQUIRED', 'Refused.', { hint: onRealCloud('gcloud billing projects link acme') });
+  expect(hintText(wayToRead(why))).toBe('gcloud billing projects link acme.');
+  expect(emulatorHint(wayToRead(why), {})).toBe(`${LEFT_OUT}. ${INSTEAD}`);
 });

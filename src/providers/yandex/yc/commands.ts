@@ -1,3 +1,4 @@
+import { type Advice, advice, harmless } from '../../../core/advice.ts';
 import { droppedKeys } from '../../../core/changes/diff.ts';
 import type { Declaration, Interrupted } from '../../../core/steps/resource.ts';
 import {
@@ -176,18 +177,20 @@ function flagWords(flag: Field['flag'], key: string, values: JsonObject): Words 
 }
 
 /** Commands that a person can run to see what became of an interrupted write. */
-export function lookupCommands(declaration: Declaration, interrupted: Interrupted): string {
+export function lookupCommands(declaration: Declaration, interrupted: Interrupted): Advice {
   const [definition, owner] = [kindOf(declaration.action.resourceType), ownerOf(declaration)];
   const { change, nonce, resourceId, operation } = interrupted;
   const place = `--folder-id ${owner.folderId} --format json`;
   const labels = `${RESOURCE_LABEL}: ${owner.logicalId}${change === 'create' ? `, ${NONCE_LABEL}: ${nonce}` : ''}`;
   // Both ids come from a log, so they are checked before they enter a command.
+  const show = (read: Words) => harmless(`yc ${read.join(' ')} ${place}`);
   const look = isChild(definition)
-    ? `yc ${childListWords(definition, declaration, resourceId).join(' ')} ${place}`
+    ? show(childListWords(definition, declaration, resourceId))
     : resourceId !== null && isId(resourceId)
-      ? `yc ${getWords(definition, resourceId).join(' ')} ${place}`
-      : `yc ${command(definition, 'list').join(' ')} ${place} (by the labels ${labels})`;
-  return operation !== null && OPERATION_ID.test(operation) ? `${look}; yc operation get ${operation}` : look;
+      ? show(getWords(definition, resourceId))
+      : advice`${show(command(definition, 'list'))} (by the labels ${labels})`;
+  if (operation === null || !OPERATION_ID.test(operation)) return look;
+  return advice`${look}; ${harmless(`yc operation get ${operation}`)}`;
 }
 
 function childListWords(definition: ChildKind, { desired }: Declaration, resourceId: string | null): Words {
