@@ -49,6 +49,7 @@ const NO_HINTS: Readonly<Record<string, readonly string[]>> = {
   // A detail names the command without its operands.
   'providers/yandex/model.ts': ['yc compute '],
   // These tell which version or command failed, or was recorded.
+  'providers/yandex/children/lost-operation.ts': ['yc ${'],
   'providers/yandex/yc/errors.ts': ['yc ${'],
   'providers/yandex/yc/other-services.ts': ['yc ${'],
   'providers/yandex/yc/reads.ts': ['yc ${'],

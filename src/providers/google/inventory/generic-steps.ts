@@ -32,7 +32,6 @@ import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
 import { grantsIn, listedGrants } from '../services/cloudresourcemanager/binding.ts';
-import { RESOURCE_GRANTS } from '../services/iam/resource-binding.ts';
 import type { Found, GenericFinder } from './generic-finder.ts';
 import { without, withoutReported } from './reported.ts';
 import { leaveOutSecrets, mayBeSecret } from './without-secrets.ts';
@@ -177,8 +176,13 @@ function stepOf(
   };
 }
 
-/** The grants on the resources of these kinds. */
-export async function grantsOn(kinds: readonly string[], finder: GenericFinder, survey: Survey): Promise<Listed> {
+/** The grants on the resources of these kinds, as steps of `action`. */
+export async function grantsOn(
+  kinds: readonly string[],
+  finder: GenericFinder,
+  survey: Survey,
+  action: string,
+): Promise<Listed> {
   const found = (await Promise.all(kinds.map((kind) => finder.find(kind)))).flat();
   const homes = new Map(
     found.map(({ name, list, home }) => [policyResource(`//${list.collection.service}.googleapis.com/${name}`), home]),
@@ -189,7 +193,7 @@ export async function grantsOn(kinds: readonly string[], finder: GenericFinder, 
   });
   return listedGrants(grants.flat(), survey, (resource) => ({
     home: homes.get(resource) ?? null,
-    action: `google.${RESOURCE_GRANTS}.ensure`,
+    action,
     input: { resource },
   }));
 }
