@@ -83,6 +83,7 @@ export const LOOKED_UP: Readonly<Record<string, readonly string[]>> = {
   'serverless function update': UPDATE,
   'serverless function version list': ['function-id', 'function-name', 'limit'],
   'storage bucket delete': ['name', 'async'],
+  'storage s3 rm': ['recursive', 'only-show-errors'],
 };
 
 const COMMON = ['list', 'get', 'delete', 'update', 'list-operations'];

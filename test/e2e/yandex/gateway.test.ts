@@ -155,14 +155,15 @@ it('doctor checks yc, the folder and read access', async () => {
     JSON.parse(stdout)
       .checks.filter(({ name }: { name: string }) => name.startsWith('yandex'))
       .map(({ status }: { status: string }) => status);
-  expect(statuses(sound.stdout)).toEqual(['ok', 'ok', 'ok']);
-  cloud.fake.addFaults({ match: 'resource-manager', action: { kind: 'fail', failure: 'unauthenticated' } });
+  expect(statuses(sound.stdout)).toEqual(['ok', 'ok', 'ok', 'ok']);
+  cloud.fake.addFaults({ match: 'resource-manager folder', action: { kind: 'fail', failure: 'unauthenticated' } });
   const expired = await cloud.run(argv);
   expectExit(expired, 4);
-  expect(statuses(expired.stdout)).toEqual(['ok', 'fail', 'ok']);
+  expect(statuses(expired.stdout)).toEqual(['ok', 'fail', 'ok', 'ok']);
   const without = await cloud.run(argv, { INFRA_YC: '/nowhere/yc' });
   expect(without.code).toBe(6);
-  expect(cloud.writes).toEqual([]);
+  // One word alone asks a service's help.
+  expect(cloud.writes.filter((words) => words.includes(' '))).toEqual([]);
 });
 
 it('an undeclared resource is an orphan, which a generated playbook removes', async () => {
