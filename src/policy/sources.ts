@@ -1,9 +1,10 @@
 // Finds and reads policy files.
-import { readFileSync, statSync } from 'node:fs';
+import { closeSync, openSync, readSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import { failure, throwErrors } from '../core/diagnostics.ts';
 import { decodeText } from '../core/text/text-encoding.ts';
+import { lazily } from '../core/values/value.ts';
 import { expandGlobs } from '../playbook/files/globs.ts';
 import { readTextFile } from '../playbook/files/playbook-files.ts';
 import { Findings } from '../playbook/yaml/findings.ts';
@@ -32,7 +33,7 @@ export class PolicySources {
   async ofPath(given: string): Promise<readonly Policy[]> {
     if (given === BASELINE) return this.#parse(BASELINE, BASELINE, baseline);
     const path = resolve(this.#cwd, given);
-    if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFiles([path]);
+    if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFile(path, () => null);
     const files = await filesIn(path, '.', (link) => followed(join(path, link)));
     if (files.length === 0) throw failure('POLICY_INVALID', `The folder ${given} has no .yaml, .yml or .json file.`);
     return this.#ofFiles(files.map((file) => join(path, file)));
@@ -57,13 +58,15 @@ export class PolicySources {
     throwErrors(this.#findings.list());
   }
 
-  async #ofFiles(paths: readonly string[]): Promise<readonly Policy[]> {
+  async #ofFiles(regularFiles: readonly string[]): Promise<readonly Policy[]> {
     const policies: Policy[] = [];
-    for (const path of paths) {
-      const shown = relative(this.#cwd, path);
-      policies.push(...(this.#read.get(path) ?? this.#parse(path, shown, await textOf(path, shown))));
-    }
+    for (const path of regularFiles) policies.push(...(await this.#ofFile(path, smallText)));
     return policies;
+  }
+
+  async #ofFile(path: string, readQuickly: typeof smallText): Promise<readonly Policy[]> {
+    const shown = relative(this.#cwd, path);
+    return this.#read.get(path) ?? this.#parse(path, shown, readQuickly(path) ?? (await textOf(path, shown)));
   }
 
   #parse(key: string, shown: string, text: string): readonly Policy[] {
@@ -80,20 +83,28 @@ export class PolicySources {
   }
 }
 
-/** A library has many small files, and an asynchronous read of each takes longer than its parsing. */
+/** Takes a shell's pipe too, and words every problem. */
 async function textOf(path: string, shown: string): Promise<string> {
-  const info = unlessFailed(() => statSync(path));
-  if (info !== null && info.size > MOST_BYTES) throw tooLarge(shown);
-  const decoded = info?.isFile() ? unlessFailed(() => decodeText(readFileSync(path))) : null;
-  // The usual reader takes a shell's pipe, and words every problem.
-  return decoded?.kind === 'text' ? decoded.text : (await readTextFile(path, shown)).text;
+  if (((await stat(path).catch(() => null))?.size ?? 0) > MOST_BYTES) throw tooLarge(shown);
+  return (await readTextFile(path, shown)).text;
 }
 
-function unlessFailed<T>(read: () => T): T | null {
+const SMALL_FILE = lazily(() => Buffer.alloc(64 * 1024));
+
+/** A library has many small files, and `textOf` takes longer for one than its parsing. Null leaves the file to it. */
+function smallText(regularFile: string): string | null {
+  let descriptor: number | undefined;
   try {
-    return read();
+    descriptor = openSync(regularFile, 'r');
+    const bytes = SMALL_FILE();
+    const length = readSync(descriptor, bytes);
+    const isWhole = length < bytes.length && readSync(descriptor, bytes, length, 1, null) === 0;
+    const decoded = isWhole ? decodeText(bytes.subarray(0, length)) : null;
+    return decoded?.kind === 'text' ? decoded.text : null;
   } catch {
     return null;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 

@@ -62,7 +62,8 @@ export function policyErrorsOf(
 
 export function findingDiagnostic(finding: PolicyFinding): Diagnostic {
   const { policy, description, verdict, severity, why, exempted, place } = finding;
-  const named = description === '' ? `${policy}.` : `${policy}: ${description.replace(/(?<![.!?])$/, '.')}`;
+  const named =
+    description === '' ? `${policy}.` : `${policy}: ${description}${'.!?'.includes(description.slice(-1)) ? '' : '.'}`;
   if (exempted !== null) return diagnostic('POLICY_EXEMPTED', `${named} The resource is exempt: ${exempted}`);
   if (verdict === 'deferred')
     return diagnostic(

@@ -22,6 +22,8 @@ export const TYPE_NAMES: ReadonlyMap<string, () => Value> = new Map<string, () =
 ]);
 
 const NULL: Evaluate = () => null;
+const NO_VARIABLES: Variables = () => undefined;
+const STEPS_PER_ELEMENT = 6;
 const NO_BOOLEAN = new Failure('a part of it must be true or false, and is not.');
 
 export class Compiler {
@@ -76,19 +78,20 @@ export class Compiler {
 
   #call({ name, args, isMethod }: Expression & { kind: 'call' }, scope: Scope): Evaluate {
     const compiled = () => args.map((arg) => this.compile(arg, scope));
-    if (name === '_&&_' || name === '_||_') return this.#logic(compiled(), name === '_||_');
+    if (isChain({ name })) return this.#logic(compiled(), name === '_||_');
     if (name === '_?_:_') return choice(compiled());
-    if (name === '@not_strictly_false') return this.#unary(compiled(), (value) => value !== false);
-    if (name === '!_') return this.#unary(compiled(), not);
+    if (name === '!_') return this.#negation(compiled());
     if (name === '_[_]') return this.#binary(compiled(), (of, key) => this.#member(of, key));
     if (args.length === 2) return this.#binary(compiled(), this.#functions.binary(name, isMethod));
     return strict(this.#all(args, scope), this.#functions.named(name, isMethod));
   }
 
-  #unary([operand = NULL]: readonly Evaluate[], operation: (value: Value) => Value): Evaluate {
+  #negation([operand = NULL]: readonly Evaluate[]): Evaluate {
     return (variables) => {
       this.#budget.spend(2);
-      return operation(operand(variables));
+      const value = operand(variables);
+      if (typeof value === 'boolean') return !value;
+      return value instanceof Failure ? value : NO_BOOLEAN;
     };
   }
 
@@ -108,12 +111,8 @@ export class Compiler {
     return (variables) => {
       this.#budget.spend(sides.length);
       let result: Value = !deciding;
-      for (let at = 0; at < sides.length; at += 1) {
-        const value = sides[at]?.(variables);
-        if (value === deciding) return deciding;
-        // An unknown side may still decide, so it outweighs a failure.
-        if (value !== !deciding && result !== UNKNOWN) result = value instanceof Failure ? value : NO_BOOLEAN;
-      }
+      for (let at = 0; at < sides.length && result !== deciding; at += 1)
+        result = joined(result, sides[at]?.(variables) ?? null, deciding);
       return result;
     };
   }
@@ -122,7 +121,10 @@ export class Compiler {
     const [item, soFar] = [{ value: null as Value }, { value: null as Value }];
     const scope = new Map([...outer, [loop.name, item], [RESULT, soFar]]);
     const [over, start] = [this.compile(loop.over, outer), this.compile(loop.start, outer)];
-    const [goesOn, step] = [this.compile(loop.goesOn, scope), this.compile(loop.step, scope)];
+    // `exists` and `all` are a chain of `||` or `&&` over the elements.
+    const [, test] = loop.step.kind === 'call' && isChain(loop.step) ? loop.step.args : [];
+    if (test !== undefined) return this.#search(over, item, this.compile(test, scope), start(NO_VARIABLES) === false);
+    const step = this.compile(loop.step, scope);
     const result = this.compile(loop.result, scope);
     return (variables) => {
       const items = itemsOf(over(variables));
@@ -131,10 +133,24 @@ export class Compiler {
       soFar.value = start(variables);
       for (const value of items) {
         item.value = value;
-        if (goesOn(variables) !== true) break;
         soFar.value = step(variables);
       }
       return result(variables);
+    };
+  }
+
+  #search(over: Evaluate, item: { value: Value }, test: Evaluate, deciding: boolean): Evaluate {
+    return (variables) => {
+      const items = itemsOf(over(variables));
+      if (items instanceof Failure) return items;
+      this.#budget.spend(1 + items.length);
+      let result: Value = !deciding;
+      for (let at = 0; at < items.length && result !== deciding; at += 1) {
+        this.#budget.spend(STEPS_PER_ELEMENT);
+        item.value = items[at] ?? null;
+        result = joined(result, test(variables), deciding);
+      }
+      return result;
     };
   }
 
@@ -172,9 +188,15 @@ function strict(args: (variables: Variables) => Value[], operation: (values: Val
   };
 }
 
-function not(value: Value): Value {
-  if (typeof value === 'boolean') return !value;
-  return value instanceof Failure ? value : NO_BOOLEAN;
+function isChain({ name }: { readonly name: string }): boolean {
+  return name === '_&&_' || name === '_||_';
+}
+
+/** One more side of `&&` or `||`. An unknown side may still decide, so it outweighs a failure. */
+function joined(soFar: Value, side: Value, deciding: boolean): Value {
+  if (side === deciding) return deciding;
+  if (side === !deciding || soFar === UNKNOWN) return soFar;
+  return side instanceof Failure ? side : NO_BOOLEAN;
 }
 
 function choice([test, then, otherwise]: readonly Evaluate[]): Evaluate {

@@ -1,6 +1,6 @@
 // Parses the CEL that most conditions are written in, many times faster than the library's parser. It reports nothing:
 // a text with an error or a rare form is left to that parser, whose trees this one must match.
-import { childrenOf, DEEPEST, type Expression, type Loop, RESULT } from './syntax.ts';
+import { childrenOf, DEEPEST, type Expression, RESULT } from './syntax.ts';
 import type { Scalar } from './values.ts';
 
 /** A text that escapes only backslashes and quotes, a word, an operator of two characters, or any other character. */
@@ -174,25 +174,19 @@ function functionCall(name: string, args: readonly Expression[]): Expression {
 
 const SO_FAR: Expression = { kind: 'name', name: RESULT };
 
-/** The macros that most conditions use. */
-const LOOPS = new Map<string, (test: Expression) => Pick<Loop, 'start' | 'goesOn' | 'step'>>([
-  [
-    'exists',
-    (test) => ({ start: literal(false), goesOn: unlessFalse(call('!_', SO_FAR)), step: call('_||_', SO_FAR, test) }),
-  ],
-  ['all', (test) => ({ start: literal(true), goesOn: unlessFalse(SO_FAR), step: call('_&&_', SO_FAR, test) })],
+/** The macros that most conditions use, with the operator that joins their elements. */
+const SEARCHES = new Map([
+  ['exists', '_||_'],
+  ['all', '_&&_'],
 ]);
 const RARE_LOOPS = ['map', 'filter', 'exists_one', 'existsOne'];
 
-function unlessFalse(test: Expression): Expression {
-  return call('@not_strictly_false', test);
-}
-
 function methodCall(receiver: Expression, name: string, args: readonly Expression[]): Expression {
   if (RARE_LOOPS.includes(name)) throw new NotOrdinary();
-  const loop = LOOPS.get(name);
-  if (loop === undefined) return { kind: 'call', name, args: [receiver, ...args], isMethod: true };
+  const operator = SEARCHES.get(name);
+  if (operator === undefined) return { kind: 'call', name, args: [receiver, ...args], isMethod: true };
   const [element, test] = args;
   if (element?.kind !== 'name' || test === undefined || args.length > 2) throw new NotOrdinary();
-  return { kind: 'loop', name: element.name, over: receiver, ...loop(test), result: SO_FAR };
+  const [start, step] = [literal(name === 'all'), call(operator, SO_FAR, test)];
+  return { kind: 'loop', name: element.name, over: receiver, start, step, result: SO_FAR };
 }

@@ -44,13 +44,12 @@ function fromLibrary(parsed: Parsed | undefined, depth: number): Expression {
       return { kind: 'map', entries };
     }
     case 'comprehensionExpr': {
-      const { iterVar, iterRange, accuInit, loopCondition, loopStep, result } = node.value;
+      const { iterVar, iterRange, accuInit, loopStep, result } = node.value;
       return {
         kind: 'loop',
         name: iterVar,
         over: inner(iterRange),
         start: inner(accuInit),
-        goesOn: inner(loopCondition),
         step: inner(loopStep),
         result: inner(result),
       };

@@ -18,7 +18,6 @@ export interface Loop {
   readonly name: string;
   readonly over: Expression;
   readonly start: Expression;
-  readonly goesOn: Expression;
   readonly step: Expression;
   readonly result: Expression;
 }
@@ -42,6 +41,6 @@ export function childrenOf(node: Expression): readonly Expression[] {
     case 'map':
       return node.entries.flat();
     case 'loop':
-      return [node.over, node.start, node.goesOn, node.step, node.result];
+      return [node.over, node.start, node.step, node.result];
   }
 }

@@ -44,8 +44,9 @@ export const googlePolicies: PolicyCatalogue = {
 function kindsOf({ action, urn }: Declaration): readonly [string, ...string[]] {
   const kind = kindOfAction(action.name);
   if (action.isGrant !== true || !isGrant(kind)) return [kindNamed(kind)[0] ?? kind];
+  if (kind !== ANY_GRANT) return [kind, ANY_GRANT];
   const ofUrn = urn === null ? null : definitionOf(action.resourceType, urn);
-  return [kind, ANY_GRANT, kindOfAction((ofUrn && actionOf(ofUrn, 'ensure')?.name) ?? action.name)];
+  return [kind, kindOfAction((ofUrn && actionOf(ofUrn, 'ensure')?.name) ?? action.name)];
 }
 
 function isGrant(kind: string): boolean {
