@@ -26,10 +26,10 @@ export interface DangerContext {
   readonly followsReplacement: boolean;
 }
 
+/** Only for the warnings of a step's read or write. A warning about its input belongs to the plan, so it needs a field's rule. */
 const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['STOPS_WORKLOADS', 'stopped-workload'],
   ['RESTARTS', 'stopped-workload'],
-  ['OPEN_TO_EVERYBODY', 'public-access'],
   ['GRANTS_LOST', 'role-lost'],
 ]);
 

@@ -40,3 +40,35 @@ it.each([
   cloud.write({ steps: [rule(fields)], defaults: { stack: 'prod' } });
   expect((await cloud.plan('--prune')).plan.steps[0]?.change).toBe(change);
 });
+
+it.each([
+  [{}, ['public-access']],
+  [{ sourceRanges: [], targetTags: ['web'] }, ['public-access']],
+  [{ sourceTags: ['bastion'] }, []],
+  [{ direction: 'EGRESS' }, []],
+  [{ disabled: true }, []],
+])('a new rule with %j has the dangers %j, also offline', async (fields, dangers) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [rule(fields)] });
+  expect((await cloud.plan()).plan.steps[0]?.dangers).toEqual(dangers);
+  expect((await cloud.plan('--offline')).plan.steps[0]?.dangers).toEqual(dangers);
+});
+
+const RDP = [{ IPProtocol: 'tcp', ports: ['3389'] }];
+
+it.each([
+  [{ sourceTags: ['bastion'] }, { sourceTags: [] }, ['public-access']],
+  [{ sourceRanges: ['10.0.0.0/8'] }, { sourceRanges: null }, ['public-access']],
+  [{}, { allowed: RDP }, ['public-access']],
+  [{ sourceRanges: [] }, { sourceRanges: [], allowed: RDP }, ['public-access']],
+  [{ disabled: true }, { disabled: false }, ['public-access']],
+  [{ sourceRanges: [], targetTags: ['web'] }, { sourceRanges: [], targetTags: [] }, ['public-access']],
+  [{}, { priority: 900 }, []],
+  // The live range stays.
+  [{ sourceRanges: ['10.0.0.0/8'] }, { allowed: RDP }, ['dropped-field']],
+])('the update from %j to %j has the dangers %j', async (before, after, dangers) => {
+  const cloud = await openProject();
+  await applySteps(cloud, [rule(before)]);
+  cloud.write({ steps: [rule(after)], defaults: { stack: 'prod' } });
+  expect((await cloud.plan()).plan.steps[0]).toMatchObject({ change: 'update', dangers });
+});

@@ -1,4 +1,5 @@
-import { jsonEquals, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
+import { inlineValue } from '../../../../core/text/inline-value.ts';
+import { type JsonObject, jsonEquals, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
 import { type DangerRule, isInternet, protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -44,16 +45,37 @@ function keptIfLast(lists: readonly string[]) {
 
 const TARGETS = ['targetTags', 'targetServiceAccounts', 'destinationRanges'];
 
-/** Set on `allowed`, which both sides have. */
-const LOSES_TARGETS: DangerRule = {
-  kind: 'public-access',
-  needsBothSides: true,
-  find: (_, [before], [after]) => {
-    const [had, has] = [objectOf(before?.holders[0]), objectOf(after?.holders[0])];
-    const isOpen = listOf(has['sourceRanges']).some(isInternet) && !letsNothingIn(has);
-    return isOpen && !lacks(had, TARGETS) && lacks(has, TARGETS) ? ['it opens every machine of the network'] : [];
-  },
-};
+function isOpen(rule: JsonObject): boolean {
+  const admitsAll = hasNoSource(rule) || listOf(rule['sourceRanges']).some(isInternet);
+  return admitsAll && !lacks(rule, ['allowed']) && !letsNothingIn(rule);
+}
+
+/** Judges the whole firewall rule. It is set on `allowed`, which every rule that lets something in has. */
+function opensRule(
+  needsBothSides: boolean,
+  describe: (had: JsonObject, has: JsonObject) => string | false,
+): DangerRule {
+  return {
+    kind: 'public-access',
+    needsBothSides,
+    find: (_, [before], [after]) => {
+      const [had, has] = [objectOf(before?.holders[0]), objectOf(after?.holders[0])];
+      const text = isOpen(has) && describe(had, has);
+      return text === false ? [] : [text];
+    },
+  };
+}
+
+const NO_SOURCE = opensRule(false, (had, has) => {
+  const allowed = has['allowed'] ?? null;
+  const wasAsOpen = isOpen(had) && jsonEquals(had['allowed'] ?? null, allowed);
+  return hasNoSource(has) && !wasAsOpen && `no source, which means "0.0.0.0/0", allowed ${inlineValue(allowed)}`;
+});
+
+const LOSES_TARGETS = opensRule(
+  true,
+  (had, has) => !lacks(had, TARGETS) && lacks(has, TARGETS) && 'it opens every machine of the network',
+);
 
 export const refinement = refine('compute.firewalls', {
   noun: 'firewall rule',
@@ -89,5 +111,10 @@ export const refinement = refine('compute.firewalls', {
       ['targetTags', 'targetServiceAccounts'],
     ],
   },
-  dangers: { sourceRanges: OPEN_SOURCES, allowed: LOSES_TARGETS, denied: DENIES, 'logConfig.enable': protects() },
+  dangers: {
+    sourceRanges: OPEN_SOURCES,
+    allowed: [NO_SOURCE, LOSES_TARGETS],
+    denied: DENIES,
+    'logConfig.enable': protects(),
+  },
 });
