@@ -24,11 +24,11 @@ const DSNS: readonly RegExp[] = [
   // Oracle: `app/x@db:1521`.
   /^jdbc:\S+[:/]\w+\/[^\s@]+@|^\w+\/[^\s@/$%{<]+@(?!sha\d+:)(\/\/)?[\w.-]+:\d+/i,
   // `Server=db;Pwd=x`. ODBC may put the password in braces.
-  /(^|;)\s*(pwd|password|(account|sharedaccess|instrumentation)key|sharedaccesssignature)=([^\s$%{<'"]|\{[^{\s])/i,
+  new RegExp(String.raw`(^|;)\s*${secretWords('connection string')}=([^\s$%{<'"]|\{[^{\s])`, 'i'),
   // Kafka's login modules.
   /LoginModule required\b[^;]{0,500}\bpassword="[^"$%{<]/,
 ];
-const CREDENTIAL_NAME = /(^|[_-])(dsn|(web)?hook|conn(ection)?[_-]?str(ing)?)([_-]?ur[il])?$/i;
+const CREDENTIAL_NAME = new RegExp(`(^|[_-])${secretWords('address')}([_-]?ur[il])?$`, 'i');
 
 /** A URL with a key in it, a DSN or a webhook. */
 export function isCredentialText(text: string): boolean {

@@ -16,8 +16,11 @@ const OPEN_KEY =
   /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
 
 /** The value names or locates a secret: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
-const LOCATES_SECRET =
-  /\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b(password|passphrase|token|key|credentials?) secret$|\b(kms|secret manager|application credentials)\b/;
+const LOCATES_SECRET = new RegExp(
+  String.raw`\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b${secretWords('kept in a secret')} secret$|\b(kms|secret manager|application credentials)\b`,
+);
+const MOSTLY_A_NAME = new RegExp(String.raw`\b${secretWords('mostly a name')}$`);
+const NEVER_A_NAME = new RegExp(String.raw`\b${secretWords('never a name')}$`);
 /** The value is a setting: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
 const CONFIGURES_SECRET =
   /\b(ttl|length|size|count|limit|type|mode|policy|encryption|algorithm|issuer|audience|lifetime|expiry|timeout|interval|history|seconds|minutes|days|enabled|revision)$|\b(page|sync|execution) token$/;
@@ -50,8 +53,7 @@ export function isNamedLikeSecret(name: string): boolean {
 export function isSecretField(key: string): boolean {
   if (!isNamedLikeSecret(key)) return false;
   const words = wordsOf(key);
-  if (/\b(secret|credentials?)$/.test(words)) return /\b(client|consumer|shared|site|jwt|signing) secret$/.test(words);
-  return ENDS_WITH_SECRET_WORD.test(words);
+  return (MOSTLY_A_NAME.test(words) ? NEVER_A_NAME : ENDS_WITH_SECRET_WORD).test(words);
 }
 
 /** A switch, or the name of a secret or KMS key, is public wherever it stands. */

@@ -18,10 +18,9 @@ const LONGEST_LINE = 4000;
 const ROOT_KEYS = [/^apiVersion:/m, /^workflow:/m];
 /** The value of `auth` says whether it has a secret. A module of the user's may declare any input secret. */
 const SIGN_OF_SECRETS = new RegExp(
-  String.raw`${secretWords('key', 'word ending')}|key|\b(pass|pwd?|cookie)\b|[_-](pass|pwd?)\b|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
+  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
   'i',
 );
-const CAMEL_CASE_SIGN = /[a-z](Pass|Pwd?)\b|auth[A-Z_]/;
 /** A playbook shows the values of these keys in every plan. */
 const PUBLIC_KEYS = /^(apiVersion|step|kind|action|use|stack|reconcile)$/;
 
@@ -69,10 +68,11 @@ export function sourceLine(text: string, at: { line: number; column: number }, s
 }
 
 /** All errors of a file share one search of its text. */
-const mayHaveSecrets = once(
-  (text: string) =>
-    SIGN_OF_SECRETS.test(text) || CAMEL_CASE_SIGN.test(text) || [...new Set(text.split(/\s+/))].some(isCredentialText),
-);
+const mayHaveSecrets = once((text: string) => {
+  const words = text.replace(/([a-z\d])([A-Z])/g, '$1 $2');
+  const hasSign = SIGN_OF_SECRETS.test(text) || SIGN_OF_SECRETS.test(words) || /auth[A-Z_]/.test(text);
+  return hasSign || [...new Set(text.split(/\s+/))].some(isCredentialText);
+});
 
 /** The lines that the last one is indented under, innermost first. */
 function outerLines(lines: readonly string[]): readonly string[] {

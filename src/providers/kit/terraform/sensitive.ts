@@ -1,3 +1,4 @@
+import { secretWords } from '../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json } from '../../../core/values/value.ts';
 import { memberAt, textsIn } from './json.ts';
 
@@ -5,8 +6,9 @@ import { memberAt, textsIn } from './json.ts';
 export type IsSensitive = (type: string, path: readonly string[]) => boolean;
 
 /** The secrets of providers whose schemas infra does not have, as `type.attribute`. */
-export const WELL_KNOWN_SECRET =
-  /^random_password\.(result|bcrypt_hash)$|\.(password|secret_key|private_key(_pem|_openssh)?)$/;
+export const WELL_KNOWN_SECRET = new RegExp(
+  String.raw`^random_password\.(result|bcrypt_hash)$|\.${secretWords('attribute')}$`,
+);
 
 /** One mask in the shape of `value`, from Terraform's masks and the schema's marks. */
 export function maskOf(

@@ -3,11 +3,12 @@ import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../..
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { type Keys, mapLeaves, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
 import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
+import { secretWords } from '../../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
 /** Output-only fields that hold a credential. */
-const ISSUED_SECRET = /(^|\.)(secret|token|clientSecret|clientKey|keyString|credentials|\w+(Password|Token))$/;
+const ISSUED_SECRET = new RegExp(String.raw`(^|\.)(${secretWords('issued')}|\w+${secretWords('issued ending')})$`, 'i');
 
 /** A resource's secrets, as its step and its facts know them. */
 interface KnownSecrets {
