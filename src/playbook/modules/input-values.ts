@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { type Keys, mapLeaves, memberAt, placeText, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
@@ -20,6 +21,8 @@ export interface Arguments {
   /** The step. */
   readonly node: TreeNode;
   readonly names: readonly string[];
+  /** By the input that an unknown name was meant to be: that name's error. */
+  readonly misspelt: ReadonlyMap<string, Diagnostic>;
   /** Throws TemplateError. */
   read(name: string, isTracing: boolean): Passed;
 }
@@ -97,6 +100,8 @@ export class InputValues implements InputSource {
     const { given } = this.#of;
     const { key } = entry;
     if (spec.secret && given === null && !needsSecrets) return Secret.of(undefined, `workload.${key}`);
+    const misspelling = given?.misspelt.get(key);
+    if (given && misspelling) throw new PassedError([misspelling], given.node);
     const about = spec.description === undefined ? '' : ` (${spec.description})`;
     const detail = `${given?.use ?? 'The playbook'} needs the input "${key}"${about}.`;
     const hint = given ? `with: { ${key}: <${spec.type}> }` : `--set ${key}=<${spec.type}>, or a --workload file`;

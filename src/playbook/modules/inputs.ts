@@ -4,7 +4,7 @@ import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
 import { isCollection, type Keys, mapLeaves, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import {
   isJsonObject,
   isKnown,
@@ -176,7 +176,8 @@ function conformMembers(value: Rendered, { items, properties }: InputSpec, keys:
     return items ? value.map((item, index) => conform(item, items, [...keys, String(index)], check)) : value;
   if (!isCollection(value) || properties === undefined) return value;
   const names = Object.keys(properties);
-  for (const key of Object.keys(value).filter((one) => !names.includes(one)))
+  const unknown = Object.keys(value).filter((one) => !names.includes(one));
+  for (const key of unknown)
     check.report(
       [...keys, key],
       'UNKNOWN_KEY',
@@ -186,7 +187,8 @@ function conformMembers(value: Rendered, { items, properties }: InputSpec, keys:
   const members = Object.entries(properties).map(([key, spec]) => {
     const member = memberAt(value, [key]) ?? (spec.default as Json | undefined);
     if (member !== undefined) return [key, conform(member, spec, [...keys, key], check)];
-    check.report([...keys, key], 'MISSING_KEY', 'is required', null);
+    const isMisspelt = unknown.some((one) => nearest(one, names) === key);
+    if (!isMisspelt) check.report([...keys, key], 'MISSING_KEY', 'is required', null);
     return [key, null];
   });
   return Object.fromEntries(members);

@@ -1,8 +1,9 @@
 // One use of a module: its variables, defaults and steps, in a context of their own.
 
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { isCollection, memberAt } from '../../core/secrets/secret.ts';
 import { printAddress } from '../../core/steps/address.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import { Renderer } from '../render/render.ts';
 import { mentionsKey } from '../render/workload.ts';
 import { readFields, readLogicalId } from '../steps/fields.ts';
@@ -138,10 +139,9 @@ function readArguments(call: Call, fromCaller: Passing): Arguments | null {
   const node = filled(written.node, 'with');
   const about = { use: call.tool.use, node: written.node };
   if (node?.kind !== 'scalar') {
-    const names = knownNames(node?.kind === 'map' ? [...node.entries.keys()] : [], call);
     return {
       ...about,
-      names,
+      ...checkNames(node?.kind === 'map' ? [...node.entries.keys()] : [], call),
       read: (name, isTracing) => fromCaller.read(nodeAt(written.node, ['with', name]), isTracing),
     };
   }
@@ -151,21 +151,24 @@ function readArguments(call: Call, fromCaller: Passing): Arguments | null {
     return context.findings.invalid('`with` must give a mapping of inputs.', node);
   return {
     ...about,
-    names: knownNames(Object.keys(whole.value), call),
+    ...checkNames(Object.keys(whole.value), call),
     read: (name, isTracing) => ({ ...whole, value: memberAt(fromCaller.read(node, isTracing).value, [name]) }),
   };
 }
 
-/** Reports the others. A module without `inputs` takes any key of `workload` that it mentions. */
-function knownNames(names: readonly string[], { entry, tool, module: { written } }: Call): readonly string[] {
+/** Reports the unknown names. A module without `inputs` takes any key of `workload` that it mentions. */
+function checkNames(names: readonly string[], { entry, tool, module: { written } }: Call) {
   const isKnown = (name: string) => written.inputs?.has(name) ?? mentionsKey(written.root, name);
   const node = nodeAt(entry.written.node, ['with']);
+  const misspelt = new Map<string, Diagnostic>();
   for (const name of names.filter((one) => !isKnown(one))) {
     const known = [...((written.inputs ?? written.workload?.entries)?.keys() ?? [])];
     const hint = didYouMean(name, known) ?? `inputs: ${known.join(', ') || 'none'}`;
-    entry.context.findings.add('UNKNOWN_KEY', `${tool.use} has no input "${name}".`, entryOf(node, name) ?? node, {
-      hint,
-    });
+    const source = positionOf(entryOf(node, name) ?? node);
+    const error = diagnostic('UNKNOWN_KEY', `${tool.use} has no input "${name}".`, { source, hint });
+    entry.context.findings.push(error);
+    const meant = nearest(name, known);
+    if (meant !== null) misspelt.set(meant, error);
   }
-  return names.filter(isKnown);
+  return { names: names.filter(isKnown), misspelt };
 }

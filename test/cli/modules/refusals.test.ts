@@ -20,12 +20,21 @@ it.each([
   [{ type: 'boolean' }, 'yes', 'a boolean'],
   [RULES, [{}], '"size[0].port" of ./queue.yaml is required'],
   [RULES, [{ port: 1, hwo: 'udp' }], 'did you mean "how"'],
+  [RULES, [{ prot: 1 }], 'did you mean "port"'],
   [undefined, 1, 'has no input "size"'],
 ])("refuses for %j the value %j, once and at the caller's line", async (spec, size, message) => {
   const cloud = await openCaller([use('one', { id: 'one', size })], {}, { inputs: { ...QUEUE.inputs, size: spec } });
   const errors = await errorsIn(cloud);
   expect(errors).toMatch(/^playbook\.yaml:\d+:\d+ .*$/);
   expect(errors).toContain(message);
+});
+
+it('gives one error for a misspelt required input, and two if the names are not alike', async () => {
+  const inputs = { ...QUEUE.inputs, size: TEXT };
+  const misspelt = await errorsIn(await openCaller([use('one', { id: 'one', sise: 'big' })], {}, { inputs }));
+  expect(misspelt).toMatch(/^playbook\.yaml:\d+:\d+ .*has no input "sise".*did you mean "size".*$/);
+  const other = await errorsIn(await openCaller([use('one', { id: 'one', colour: 'red' })], {}, { inputs }));
+  expect(other.split('\n')).toHaveLength(2);
 });
 
 it('checks the inputs of a playbook that is run directly', async () => {
