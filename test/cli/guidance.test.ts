@@ -58,6 +58,22 @@ describe("an error's source line", () => {
     expect(line.slice(caret.indexOf('^'))).toMatch(/^lables/);
   });
 
+  test('is whole, and alone, for a misspelt input of a project that enables Secret Manager', async () => {
+    const { stderr } = await plan({
+      'p.yaml': `${HEAD}workflow:
+  - step: project
+    use: infra/project
+    with:
+      projcet: acme-shop
+      parent: organizations/123456789012
+      billing_account: 0A1B2C-3D4E5F-6A7B8C
+      services: [run, secretmanager]
+`,
+    });
+    expect(stderr).toContain('7 |       projcet: acme-shop\n');
+    expect(stderr.match(/ --> /g)).toHaveLength(1);
+  });
+
   const USES_DATA = `${HEAD}data: { db: data/db.yaml }\n${step(' { name: projects/acme-shop/topics/orders, labels: { a: "{{ data.db.v | secret }}" } }')}`;
   const inWorkload = (lines: string) => ({ 'p.yaml': `${HEAD}workload:\n  ${lines}\n${TOPIC}` });
 
@@ -66,6 +82,17 @@ describe("an error's source line", () => {
     ['in a pair', { 'p.yaml': HEAD + step(' { nme: x, env: [{ value: CANARY, name: DB_PASS }] }') }],
     ['in a URL', { 'p.yaml': HEAD + step(' { nme: x, url: "postgres://app:CANARY@db/shop" }') }],
     ['in a template', { 'p.yaml': HEAD + step(` { nme: "{{ 'CANARY' | secret }}" }`) }],
+    [
+      'under a misspelt key',
+      {
+        'p.yaml':
+          HEAD +
+          step(
+            '\n      name: projects/acme-shop/instances/db/users/app\n      pasword: CANARY',
+            'google.sqladmin.instances.users.ensure',
+          ),
+      },
+    ],
     ['in a comment', { 'p.yaml': HEAD + step(' { nme: x } # the token was: CANARY') }],
     ['in a token', { 'p.yaml': `${HEAD}defaults: { auth: { typ: x, token: CANARY } }\n${TOPIC}` }],
     ['with a colon', inWorkload('password: CANARY: x')],

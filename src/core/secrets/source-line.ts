@@ -1,9 +1,9 @@
-// A template can make a secret of any value, and a file with an error is not understood. So a quoted line keeps only
-// the parts that are known to be public.
-import { once } from '../values/value.ts';
+// A template can make a secret of any value, and a file with an error is not understood. So a quoted line that may hold
+// a secret keeps only the parts that are known to be public.
+import type { Diagnostic } from '../diagnostics.ts';
 import { isCredentialText } from './credential-texts.ts';
+import { mayHoldSecret, outerIndexes } from './line-scope.ts';
 import { isNamedLikeSecret } from './secret-places.ts';
-import { secretWords } from './secret-words.ts';
 
 /** A line, cut where its caret stands. Not escaped. */
 export interface SourceLine {
@@ -16,11 +16,7 @@ const HIDDEN = '…';
 const LONGEST_LINE = 4000;
 
 const ROOT_KEYS = [/^apiVersion:/m, /^workflow:/m];
-/** The value of `auth` says whether it has a secret. A module of the user's may declare any input secret. */
-const SIGN_OF_SECRETS = new RegExp(
-  String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
-  'i',
-);
+const SYNTAX_ERRORS: readonly Diagnostic['code'][] = ['YAML_INVALID', 'YAML_LIMIT'];
 /** A playbook shows the values of these keys in every plan. */
 const PUBLIC_KEYS = /^(apiVersion|step|kind|action|use|stack|reconcile)$/;
 
@@ -51,38 +47,36 @@ interface Piece {
   readonly shown: string;
 }
 
-/** `said` is the error's own text: a value that it quotes is public. Null if the line can't be shown. */
-export function sourceLine(text: string, at: { line: number; column: number }, said: string): SourceLine | null {
+/** A value that the error's detail quotes is public. Null if the line can't be shown. */
+export function sourceLine(
+  text: string,
+  at: { line: number; column: number },
+  { code, detail, hint }: Pick<Diagnostic, 'code' | 'detail' | 'hint'>,
+): SourceLine | null {
   const lines = text.split('\n', at.line);
   const line = lines[at.line - 1]?.trimEnd() ?? '';
   if (line === '' || line.length > LONGEST_LINE) return null;
   const isPlaybook = ROOT_KEYS.every((key) => key.test(text));
-  if (isPlaybook && !mayHaveSecrets(text)) return cutAt([kept(line)], at.column - 1);
+  const isWhole = isPlaybook && !meansSecret(hint) && !mayHoldSecret(text, at.line, !SYNTAX_ERRORS.includes(code));
+  if (isWhole) return cutAt([kept(line)], at.column - 1);
   if (isInsideText(lines)) return null;
   const outer = outerLines(lines).join('\n');
   const isStructure = ({ key, text: value, before }: WrittenValue) =>
     isPlaybook && PUBLIC_KEYS.test(key) && /^[\w./-]+$/.test(value) && !OPENS_DATA.test(`${outer}\n${before}`);
   const isPublic = (value: WrittenValue) =>
-    !isNamedLikeSecret(value.key) && !isCredentialText(value.text) && (isStructure(value) || quotes(said, value.text));
+    !isNamedLikeSecret(value.key) &&
+    !isCredentialText(value.text) &&
+    (isStructure(value) || quotes(detail, value.text));
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }
 
-/** All errors of a file share one search of its text. */
-const mayHaveSecrets = once((text: string) => {
-  const words = text.replace(/([a-z\d])([A-Z])/g, '$1 $2');
-  const hasSign = SIGN_OF_SECRETS.test(text) || SIGN_OF_SECRETS.test(words) || /auth[A-Z_]/.test(text);
-  return hasSign || [...new Set(text.split(/\s+/))].some(isCredentialText);
-});
+/** The line has `pasword`, and the hint quotes the key that was meant. */
+function meansSecret(hint: string | null): boolean {
+  return (hint?.match(/(?<=")[\w-]+(?=")/g) ?? []).some(isNamedLikeSecret);
+}
 
-/** The lines that the last one is indented under, innermost first. */
 function outerLines(lines: readonly string[]): readonly string[] {
-  let depth = (lines.at(-1) ?? '').search(/\S/);
-  return lines.toReversed().filter((line) => {
-    const indent = line.search(/\S/);
-    const isOuter = indent !== -1 && indent < depth && line[indent] !== '#';
-    if (isOuter) depth = indent;
-    return isOuter;
-  });
+  return outerIndexes(lines, lines.length - 1).map((index) => lines[index] ?? '');
 }
 
 /** There even a word before a colon may be part of a secret. */

@@ -9,14 +9,11 @@ import { paint, type Style } from './style.ts';
 const AFTER_CARET = 30;
 
 /** An error's line of its file, and a caret under its column. */
-export function excerptLines(
-  { severity, source, detail }: Diagnostic,
-  indent: string,
-  style: Style,
-): readonly string[] {
+export function excerptLines(found: Diagnostic, indent: string, style: Style): readonly string[] {
+  const { severity, source } = found;
   // The text of a `--set` is a bare value: no key tells whether it is secret.
   const text = severity === 'error' && source !== null && source.file !== '--set' ? textOf(source) : undefined;
-  const line = source === null || text === undefined ? null : sourceLine(text, source, detail);
+  const line = source === null || text === undefined ? null : sourceLine(text, source, found);
   if (source === null || line === null) return [];
   const number = String(source.line);
   const room = style.width - indent.length - number.length - ' | '.length;
