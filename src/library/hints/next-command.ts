@@ -35,10 +35,7 @@ function withRunFlags(run: HintContext, hint: Hint): string {
 }
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
-  const playbook = run.loaded && [
-    ...sourceWords(run.loaded.typedSource ?? run.loaded.source),
-    ...flagWords(run.flags, 'stack'),
-  ];
+  const playbook = run.loaded && [...typedWords(run.loaded), ...flagWords(run.flags, 'stack')];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
   const [first] = words;
@@ -92,36 +89,60 @@ export function completeEvent<T extends EngineEvent>(run: HintContext, event: T)
 }
 
 /** The flags of `verb` that select this run's cloud, log and configuration. */
-export function contextWords(run: HintContext, verb: string, hasOperand = true): readonly string[] {
-  const { host, loaded } = run;
-  const file = loaded?.config.file ?? null;
-  const flags = { ...run.flags, config: run.flags.config ?? (isFoundFrom(file, host.cwd) ? null : file) };
-  const typed = loaded == null || hasOperand ? null : (loaded.typedSource ?? loaded.source);
-  const playbook = typed === null ? [] : sourceWords(typed);
-  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) {
-    const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
-    const stack = typed === null ? [] : flagWords(flags, 'stack');
-    return [...playbook, ...stack, ...callerWords({ ...flags, allowEndpoints })];
-  }
+export function contextWords(given: HintContext, verb: string, hasOperand = true): readonly string[] {
+  const run = withConfigNamed(given);
+  const { flags } = run;
+  // A command that has its operand is not given the run's playbook too.
+  const unnamed = hasOperand ? null : (run.loaded ?? null);
+  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) return planningWords(flags, unnamed);
   if (verb === 'log copy') return flagWords(flags, 'impersonate');
   if (verb === 'unlock') return flagWords(flags, 'emulator', 'eventlog', 'config', 'impersonate');
-  const logs = flagWords(flags, 'emulator', 'eventlog', 'config', 'readEventlogs', 'skipInvalid');
-  if (['why', 'log show', 'log verify'].includes(verb)) return logs;
-  const step = flags.emulator ? undefined : loaded?.playbook.steps.find(({ endpoint }) => endpoint !== null);
-  const [declaredEndpoint = null] = originsOf(Object.values(step?.endpoint ?? {}));
-  if (['forget', 'log owned'].includes(verb))
-    return [...logs, ...flagWords({ ...flags, endpoint: flags.endpoint ?? declaredEndpoint }, 'endpoint')];
-  const stack = typed !== null && loaded?.config.selected ? flagWords(flags, 'stack') : [];
-  // `recover` does not take its playbooks from a stack.
-  const named =
-    verb === 'recover' && typed !== null && loaded && !loaded.playbook.isFromLog
-      ? sourceWords(loaded.source)
-      : [...playbook, ...stack];
+  if (['why', 'log show', 'log verify'].includes(verb)) return logWords(flags);
+  if (['forget', 'log owned'].includes(verb)) {
+    const endpoint = flags.endpoint ?? declaredEndpoint(run);
+    return [...logWords(flags), ...flagWords({ ...flags, endpoint }, 'endpoint')];
+  }
+  return cloudWords(run, verb, unnamed);
+}
+
+/** A command names infra.yaml unless it is found from the current folder. */
+function withConfigNamed(run: HintContext): HintContext {
+  const file = run.loaded?.config.file ?? null;
+  const config = run.flags.config ?? (isFoundFrom(file, run.host.cwd) ? null : file);
+  return { ...run, flags: { ...run.flags, config } };
+}
+
+function planningWords(flags: Flags, playbook: LoadedPlaybook | null): readonly string[] {
+  const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
+  const operands = playbook === null ? [] : [...typedWords(playbook), ...flagWords(flags, 'stack')];
+  return [...operands, ...callerWords({ ...flags, allowEndpoints })];
+}
+
+/** For the verbs that reach the cloud without a plan, such as `orphans`, `recover` and `doctor`. */
+function cloudWords(run: HintContext, verb: string, playbook: LoadedPlaybook | null): readonly string[] {
+  const { flags } = run;
   // `--endpoint` would send the caller's own token to a playbook's endpoint, so the playbook is named instead.
-  const operands = verb === 'orphans' || (declaredEndpoint !== null && verb !== 'doctor') ? named : [];
+  const needsPlaybook = verb === 'orphans' || (declaredEndpoint(run) !== null && verb !== 'doctor');
+  const operands = needsPlaybook && playbook !== null ? operandWords(flags, verb, playbook) : [];
   const access = flagWords(flags, 'endpoint', 'allowEndpoints', 'credential', 'impersonate', 'yc');
   const dataFolders = operands.length === 0 ? [] : flagWords(flags, 'allowPaths');
-  return [...operands, ...logs, ...access, ...dataFolders];
+  return [...operands, ...logWords(flags), ...access, ...dataFolders];
+}
+
+function operandWords(flags: Flags, verb: string, loaded: LoadedPlaybook): readonly string[] {
+  // `recover` does not take its playbooks from a stack.
+  if (verb === 'recover' && !loaded.playbook.isFromLog) return sourceWords(loaded.source);
+  return [...typedWords(loaded), ...(loaded.config.selected ? flagWords(flags, 'stack') : [])];
+}
+
+function logWords(flags: Flags): readonly string[] {
+  return flagWords(flags, 'emulator', 'eventlog', 'config', 'readEventlogs', 'skipInvalid');
+}
+
+/** The origin of the playbook's first `endpoint`. The emulator replaces it. */
+function declaredEndpoint({ flags, loaded }: HintContext): string | null {
+  const step = flags.emulator ? undefined : loaded?.playbook.steps.find(({ endpoint }) => endpoint !== null);
+  return originsOf(Object.values(step?.endpoint ?? {}))[0] ?? null;
 }
 
 function originsOf(urls: readonly unknown[]): readonly string[] {
@@ -154,7 +175,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'write',
     'baseline',
   );
-  return shellCommand(['infra', verb, ...sourceWords(loaded.typedSource ?? loaded.source), ...options, ...own]);
+  return shellCommand(['infra', verb, ...typedWords(loaded), ...options, ...own]);
 }
 
 /** Flags that a stored plan never keeps, because only the caller may set them. */
@@ -162,6 +183,11 @@ function callerWords(flags: Flags): readonly string[] {
   const logs = flagWords(flags, 'emulator', 'config', 'eventlog', 'readEventlogs', 'skipInvalid');
   const rules = flagWords(flags, 'guardOrg', 'policies', 'rulesFrom');
   return [...logs, ...rules, ...flagWords(flags, 'allowEndpoints', 'impersonate', 'yc', 'allowPaths')];
+}
+
+/** The playbooks as the user named them. */
+function typedWords({ typedSource, source }: Pick<LoadedPlaybook, 'source' | 'typedSource'>): readonly string[] {
+  return sourceWords(typedSource ?? source);
 }
 
 /** The playbooks and their workload. */
