@@ -73,6 +73,7 @@ test("each service's folder has the name of an API, and a main file of that name
 test.each([
   ['conventions.ts', 'tables/conventions.ts'],
   ['failures.ts', 'transport/service-failures.ts'],
+  ['late-effects.ts', 'writes/late-effects.ts'],
 ])("a service's %s does not load its own index", (name, index) => {
   const files = sourceFiles();
   const loads = new Map(

@@ -31,6 +31,7 @@ const FILES = Object.values(
       '!**/spellings.ts',
       '!**/policies.ts',
       '!**/failures.ts',
+      '!**/late-effects.ts',
       '!**/*-write.ts',
     ],
     {

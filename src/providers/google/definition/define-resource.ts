@@ -135,6 +135,8 @@ export interface Revisions {
     readonly pinsEarlier: (desired: JsonObject, live: Json | undefined, isOutdated: boolean) => boolean;
     /** The kinds that it may name in other projects too. */
     readonly mayNameElsewhere: RegExp;
+    /** Google's own accounts that it may run as. Their addresses show only a project's number. */
+    readonly googleAccounts: RegExp;
   };
 }
 

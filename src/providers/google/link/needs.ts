@@ -10,6 +10,7 @@ import {
 } from '../../../core/values/value.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { splitFullName } from '../iam/requests.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
 import { relativeName } from '../tables/names.ts';
 import { usageIndex } from './name-index.ts';
 
@@ -24,15 +25,16 @@ export interface Known extends LinkedStep {
   readonly live?: Json | undefined;
 }
 
-/** Live fields that name the resource itself, its users or its authors. */
-const NOT_NEEDS = ['name', 'parent', 'selfLink', 'users', 'usedBy', 'subnetworks', 'peerings', 'replicaNames'];
+/** Live fields that name the resource itself, or its users. */
+const NOT_NEEDS = ['name', 'parent', 'selfLink', ...CONVENTIONS.flatMap(({ userFields = [] }) => userFields)];
+const ADDRESS_FIELDS = ['address', ...CONVENTIONS.flatMap(({ addressFields = [] }) => addressFields), 'host', 'uri'];
 const IDENTITY_FIELD = /service_?account|identity/i;
 const ACCOUNT = /[\w.-]+@[\w.-]+\.gserviceaccount\.com/g;
 const SERVICE_AGENT = /^service-|@(cloudservices|gcp-sa-[\w.-]+)\./;
-/** The default account of a revision, and the agent that fetches its image and joins its subnet. */
-const REVISION_ACCOUNT = /-compute@developer\.|@serverless-robot-prod\./;
 const LOCATION = /^(projects|folders|organizations)\/[^/]+(\/global|\/(locations|regions|zones)\/[^/]+)?$/;
-const ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b|https:\/\/[\w.-]+\.run\.app/g;
+const IP_ADDRESS = /\b\d{1,3}(?:\.\d{1,3}){3}\b/;
+const ADDRESSES = [IP_ADDRESS, ...CONVENTIONS.flatMap(({ address }) => address ?? [])];
+const ADDRESS = new RegExp(ADDRESSES.map(({ source }) => source).join('|'), 'g');
 
 /** Indexes `candidates`. The result gives those that a resource needs in order to work. */
 export function needsIndex(candidates: readonly Known[]): (user: Known) => readonly Known[] {
@@ -56,9 +58,9 @@ export function needsIndex(candidates: readonly Known[]): (user: Known) => reado
 
 /** Whether Google is still carrying out a change that the resource's fields show already. */
 export function isRollingOut(live: Json): boolean {
-  const { reconciling, state, terminalCondition } = objectOf(live);
-  const condition = textAt(objectOf(terminalCondition), 'state');
-  return reconciling === true || state === 'DEPLOYING' || /^CONDITION_(PENDING|RECONCILING)$/.test(condition);
+  const fields = objectOf(live);
+  if (fields['reconciling'] === true || fields['state'] === 'DEPLOYING') return true;
+  return CONVENTIONS.some((api) => api.isRollingOut?.(fields));
 }
 
 /** A candidate is found by the account that it grants to, by the resource that it is inside, or by its address. */
@@ -72,8 +74,7 @@ function keysOf(candidate: Known): readonly string[] {
     return [`as ${email}`, ...(holder !== undefined && SERVICE_AGENT.test(email) ? [`in ${holder}`] : [])];
   }
   const containers = resource?.containers(urn, desired).filter((name) => !LOCATION.test(name)) ?? [];
-  const { address, IPAddress, ipAddresses, host, uri } = objectOf(live);
-  const addresses = addressesIn([address, IPAddress, ipAddresses, host, uri].map((value) => value ?? null));
+  const addresses = addressesIn(ADDRESS_FIELDS.map((key) => objectOf(live)[key] ?? null));
   return [...containers.map((name) => `in ${name}`), ...addresses.map((one) => `at ${one}`)];
 }
 
@@ -128,10 +129,11 @@ export function pinnedMayNeed(user: Known, other: Known): boolean {
   return isInProject || shared?.test(other.resource?.type ?? '') === true;
 }
 
-/** An earlier revision may have run as another account of the project. Google's own accounts show only a number. */
+/** An earlier revision may have run as another account of the project. */
 function mayActAs(user: Known, email: string): boolean {
   const isOfProject = email.endsWith(`@${projectOf(user)}.iam.gserviceaccount.com`);
-  return isOfProject || REVISION_ACCOUNT.test(email) || accountsOf(user).includes(email);
+  const isOfGoogle = user.resource?.order.revisions?.pinning?.googleAccounts.test(email) === true;
+  return isOfProject || isOfGoogle || accountsOf(user).includes(email);
 }
 
 /** Neither the fact nor the live fields need show what that revision names. */

@@ -33,6 +33,14 @@ export interface Conventions {
   readonly accountKind?: string;
   /** The labels and annotations that it puts on resources, also on those of other APIs. */
   readonly generatedLabels?: RegExp;
+  /** Live fields that name a resource's users, which it does not need. */
+  readonly userFields?: readonly string[];
+  /** Live fields that have a resource's address, besides `address`, `host` and `uri`. */
+  readonly addressFields?: readonly string[];
+  /** The addresses of its resources, where they are no IP addresses. */
+  readonly address?: RegExp;
+  /** Its own sign, besides `reconciling` and `state`, that a change is still being carried out. */
+  readonly isRollingOut?: (live: JsonObject) => boolean;
 }
 
 const FILES = import.meta.glob('../services/*/conventions.ts', { eager: true }) as Record<

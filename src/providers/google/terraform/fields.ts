@@ -25,20 +25,16 @@ import {
 import { folded, type Located, locate } from './locate.ts';
 import { respelled } from './spellings.ts';
 import { hasTrait, traitAt } from './traits.ts';
-import { TYPES, terraformRulesOf } from './types.ts';
+import { RESTRICTING, TYPES, terraformRulesOf } from './types.ts';
 import { declaredOfState } from './unasked.ts';
 
 /** Without one of these attributes, a resource would allow or match more than it does. */
-const RESTRICTING =
-  /^((source|target|destination)_(ranges|tags|secure_tags|service_accounts|resources)|allow|deny|match|attribute_condition|filter|spec|status|basic)$/;
+function isRestricting(attribute: string): boolean {
+  return attribute === 'filter' || RESTRICTING.some((pattern) => pattern.test(attribute));
+}
 
-/** Fields whose `false` or `0` may differ from Google's default, where traits.json does not say so. */
-const MEANT_WHEN_ZERO = [
-  /^enabled?$/,
-  /(^|\.)(priority|ttl|retentionDurationSeconds|flowSampling|maxRetries|retryCount|capacityScaler|useLegacySql)$/,
-  /(^|\.)(minNumReplicas|targetSize|max(Surge|Unavailable)(\.fixed)?|caOptions\.isCa)$/,
-  /(^|\.)cdnPolicy\.(default|client|max)Ttl$/,
-];
+/** Like a service's `meantWhenZero`, for the fields that several APIs have. */
+const MEANT_WHEN_ZERO = /^enabled?$|(^|\.)(priority|ttl|flowSampling|maxRetries|retryCount)$/;
 
 /** Zeros that say something to a reader. They stay where Google takes them for no value anyway. */
 const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
@@ -46,8 +42,8 @@ const TELLING_ZERO = /\.(enabled?|min(Node|Instance)Count)$/;
 /** A block that is there and is not enabled switches its feature off. */
 const SWITCH_OF_BLOCK = /\.enabled?$/;
 
-/** Like a service's `sameAsNoValue`, for the options of machines that several APIs have. */
-const SAME_AS_NO_VALUE = /\.(flexStart|enableNestedVirtualization|singleProcessOomKill|respectPdb\w+)=false$/;
+/** Like a service's `sameAsNoValue`, for an option of machines that several APIs have. */
+const SAME_AS_NO_VALUE = /\.enableNestedVirtualization=false$/;
 
 /** Translates a resource of any kind of the API tables. Throws Untranslatable. */
 export function genericStep(type: string, attributes: Attributes): TranslatedStep {
@@ -69,7 +65,7 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
     const isKey =
       api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
       (!('name' in input) && key === 'display_name');
-    if (why !== WHY.inferred && (isKey || RESTRICTING.test(key)))
+    if (why !== WHY.inferred && (isKey || isRestricting(key)))
       throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
   }
   return { action: `${api.name}.ensure`, input: { ...input, ...fields, ...Object.fromEntries(own) }, tool, createOnly };
@@ -150,12 +146,10 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     if (attributes.isConfigured(path) || hasTrait('meantWhenZero', type, path)) return true;
     if (isSentByProvider(block, field, path)) return true;
     if (field.hasPresence ? SWITCH_OF_BLOCK.test(field.path) : TELLING_ZERO.test(field.path)) return true;
-    if (field.path.endsWith('manualInstanceCount') && block['scaling_mode'] === 'MANUAL') return true;
+    if (terraformRulesOf(located.collection.service).meantWhenZero?.(field.path, block)) return true;
     const isReasonOfBlock = path.length > 1 && Object.keys(block).length === 1;
     const isRateOfLog = field.path.endsWith('sampleRate') && block['enable'] === true;
-    return (
-      isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.some((pattern) => pattern.test(field.path))
-    );
+    return isReasonOfBlock || isRateOfLog || keepsFalse(field) || MEANT_WHEN_ZERO.test(field.path);
   }
 
   /** Google can tell this zero from no value, and a state does not say which of the two was configured. */
@@ -177,7 +171,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function convert(value: Attribute, field: Field, path: Path): Json {
-    const takesVariable = ['text', 'bytes', 'any'].includes(field.type) && !RESTRICTING.test(path[0] ?? '');
+    const takesVariable = ['text', 'bytes', 'any'].includes(field.type) && !isRestricting(path[0] ?? '');
     if (isSensitive(value) || field.isSecret) return takesVariable ? REDACTED : omit(WHY.sensitive, path);
     if (value instanceof Withheld) return omit(value.why, path);
     if (field.type === 'list') return ofList(value, field, path);

@@ -10,8 +10,8 @@ import {
 } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
-import { type Attributes, blocksOf, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
-import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
+import { type Attributes, LATE, late, mapValues, type TranslatedStep } from './attributes.ts';
+import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
 // A step spells out its own name. Other resources' names, and the values that Google gave them, become references.
 
@@ -28,10 +28,11 @@ const TAKES_NAME =
 const TAKES_MEMBER = /(^|_)(members?|identities)$/;
 const NAMING = /^(|id|name|self_link|number|folder_id)$/;
 
-const ruleOf = ({ type }: Translated['instance']) => TYPES.get(type.replace(/^google_/, '')) ?? {};
+const ruleOf = ({ type }: Pick<Instance, 'type'>) => TYPES.get(type.replace(/^google_/, '')) ?? {};
+const writtenTypeOf = ({ type }: Instance) => WRITTEN_TYPES.get(type.replace(/^google_/, ''));
 
-function isAccount(instance: Translated['instance']): boolean {
-  return (WRITTEN_TYPES.get(instance.type.replace(/^google_/, '')) ?? ruleOf(instance)).isAccount === true;
+function isAccount(instance: Instance): boolean {
+  return (writtenTypeOf(instance) ?? ruleOf(instance)).isAccount === true;
 }
 
 /** Empty if Google gives the account's address. */
@@ -42,10 +43,10 @@ export function plannedValue(target: Translated, attribute: string, key: string,
   const { instance, position } = target;
   const [step] = target.steps;
   if (step === undefined || step.suffix !== undefined) return null;
-  const { beforeId = '' } = ruleOf(instance);
+  const { beforeId = '', memberIn } = ruleOf(instance);
   const name = textAt(step.input, 'name') || beforeId + late(position, 'name');
   if (TAKES_MEMBER.test(key) || /(service_accounts?|email)$/.test(key))
-    return ['', 'email', 'member', 'writer_identity'].includes(attribute)
+    return ['', 'email', 'member', memberIn?.attribute].includes(attribute)
       ? plannedAccount(target, step, TAKES_MEMBER.test(key))
       : null;
   if (key === 'project')
@@ -56,7 +57,7 @@ export function plannedValue(target: Translated, attribute: string, key: string,
 
 function plannedAccount({ instance, position }: Translated, step: TranslatedStep, isMember: boolean): string | null {
   const { memberIn } = ruleOf(instance);
-  if (memberIn !== undefined) return isMember ? late(position, memberIn) : null;
+  if (memberIn !== undefined) return isMember ? late(position, memberIn.field) : null;
   if (!isAccount(instance)) return null;
   const email = addressIn(step) || late(position, 'email');
   return isMember ? `serviceAccount:${email}` : email;
@@ -70,24 +71,28 @@ function plannedName(
   { key, type }: { key: string; type: string },
 ): string | null {
   const host = `${step.action.replace(/\..*/, '')}.googleapis.com/`;
-  if (key === 'destination') return 'name' in step.input ? host + name.replace(/^b\//, '') : null;
+  if (NAMED_WITH_HOST.includes(key)) return 'name' in step.input ? host + withoutPrefix(name) : null;
   // Outside of grants, an attribute such as `account_id` is the resource's own id.
   const isOwnId = key.endsWith('_id') && key !== 'folder_id' && !IAM_TYPE.test(type);
   if (isOwnId || !TAKES_NAME.test(key)) return null;
   // `bucket = "logs-${google_project.x.number}"` names no project.
-  const isContainer = 'project_id' in step.input || instance.type === 'google_folder';
+  const isContainer = 'project_id' in step.input || writtenTypeOf(instance)?.container !== undefined;
   if (isContainer && !/(^|_)(parent|folder|folder_id|projects?|resources|target)$/.test(key)) return null;
-  const prefix = key === 'parent' && type.endsWith('tag_binding') ? `//${host}` : '';
+  const prefix = key === ruleOf({ type }).takesFullName ? `//${host}` : '';
   if (!('project_id' in step.input)) return prefix + name;
   const needsNumber = prefix !== '' || key === 'projects' || key === 'resources';
   return `${prefix}projects/${needsNumber ? late(position, 'projectNumber') : step.input['project_id']}`;
 }
 
+function withoutPrefix(name: string): string {
+  const { prefix = '' } = NAME_PREFIXES.find((one) => name.startsWith(one.prefix)) ?? {};
+  return name.slice(prefix.length);
+}
+
 /** Inputs that must be known beforehand, and free text. */
 const LITERAL = /^(role|display_?name|description|title|labels|auditLogConfigs)$/i;
 const PROJECT_INPUT = /^(project|project_id|host_project)$/;
-const GIVEN_ID =
-  /\b(?:folders|tagKeys|tagValues|accessPolicies)\/\d+\b|(?<=firewallPolicies\/|projects\/|serviceAccount:(?:service-)?)\d+\b/g;
+const GIVEN_ID = new RegExp(GIVEN_IDS.map(({ source }) => source).join('|'), 'g');
 
 /** The inputs that say which resource a step is about. A plan needs them before anything exists. */
 const IDENTIFYING = /^(name|parent|resource|secret)$/;
@@ -113,23 +118,25 @@ export class References {
         const text = String(id).includes('/') ? String(id) : prefix + id;
         if (typeof id === 'string' && id !== '') this.#given.set(text, late(position, field));
       };
-      if (instance.type === 'google_project') {
+      const { beforeId, memberIn } = ruleOf(instance);
+      if (writtenTypeOf(instance)?.container === 'project') {
         this.#projects.set(textAt(step.input, 'project_id'), late(position, 'projectId'));
         add('number', 'projectNumber');
-      } else if (ruleOf(instance).beforeId !== undefined) add('name', 'name');
+      } else if (beforeId !== undefined) add('name', 'name');
       else if (isAccount(instance)) {
         if (addressIn(step) === '') add('email', 'email');
         else this.#given.set(addressIn(step), late(position, 'email'));
       } else if ('parent' in step.input)
         for (const key of ['id', 'name']) add(key, 'name', `${step.action.split('.').at(-2)}/`);
-      else add('writer_identity', 'writerIdentity');
+      else if (memberIn !== undefined) add(memberIn.attribute, memberIn.field);
       for (const [text, field] of resultsOf(step, attributes)) append(this.#named, text, { position, field });
     }
   }
 
   #byName(value: string, path: readonly string[], { action, input }: TranslatedStep, position: number): string | null {
     const key = path.at(-1) ?? '';
-    const [target, other] = this.#named.get(/bucket(Name)?$/i.test(key) ? `b/${value}` : value) ?? [];
+    const { prefix = '' } = NAME_PREFIXES.find(({ leftOutIn }) => leftOutIn.test(key)) ?? {};
+    const [target, other] = this.#named.get(prefix + value) ?? [];
     if (target === undefined || other !== undefined || IDENTIFYING.test(path[0] ?? '')) return null;
     const named = terraformRulesOf(this.#all.get(target.position)?.steps[0]?.action ?? '').nameResult;
     if (named?.isForOwnApi && named.field === target.field && named !== terraformRulesOf(action).nameResult)
@@ -184,9 +191,7 @@ export class References {
 function resultsOf({ action, input }: TranslatedStep, { values }: Attributes): (readonly [string, string])[] {
   const addresses = [
     ...GIVEN_ADDRESSES.map((key) => [String(key in input ? '' : values[key]), key] as const),
-    ...blocksOf(values['ip_address']).map(
-      (one, index) => [String(one['ip_address']), `ipAddresses.${index}.ipAddress`] as const,
-    ),
+    ...(terraformRulesOf(action).addresses?.(values) ?? []),
   ].filter(([text]) => IS_ADDRESS.test(text));
   const name = textAt(input, 'name');
   const { field, kinds } = terraformRulesOf(action).nameResult ?? {};

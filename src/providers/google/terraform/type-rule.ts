@@ -27,8 +27,10 @@ export interface TypeRule {
   readonly holdsSecret?: true;
   /** Google answers a bare id as its name. This goes before that id to make a relative name. */
   readonly beforeId?: string;
-  /** The field of its result that has its own identity, as the member of a grant. */
-  readonly memberIn?: string;
+  /** The attribute, and the field of its result, that have its own identity as the member of a grant. */
+  readonly memberIn?: { readonly attribute: string; readonly field: string };
+  /** This attribute takes a full name, in which a project has its number. */
+  readonly takesFullName?: string;
   /** It is an identity itself, and its result has its address as `email`. */
   readonly isAccount?: true;
 }
@@ -39,6 +41,8 @@ export interface WrittenType {
   /** It is nothing but its secret, so it can't come over without that. */
   readonly needsSecret?: true;
   readonly isAccount?: TypeRule['isAccount'];
+  /** It is a level of the hierarchy. */
+  readonly container?: 'folder' | 'project';
   /** For a live import: gives the attributes that replace the stored ones, as `terraform refresh` does. */
   readonly refresh?: (stored: Attributes, reads: Reads) => Promise<Block>;
 }
@@ -83,6 +87,10 @@ export interface TerraformRules {
    * The pattern matches `path=value`.
    */
   readonly sameAsNoValue?: RegExp | 'all';
+  /** The paths of fields whose `false` or `0` may differ from Google's default, where traits.json does not say so. */
+  readonly meantWhenZero?: (path: string, block: Block) => boolean;
+  /** Without one of these attributes, a resource would allow or match more than it does. They count in every API. */
+  readonly restricting?: RegExp;
   /** Its API table does not mark every field that has presence. */
   readonly hidesPresence?: true;
   /** The field of a result that has the resource's name in full: in all kinds, or in these. */
@@ -92,6 +100,14 @@ export interface TerraformRules {
     /** Other APIs don't all take it. */
     readonly isForOwnApi?: boolean;
   };
+  /** Matches the ids that Google gives its resources, inside any text. */
+  readonly givenIds?: RegExp;
+  /** The addresses in a resource's blocks, each with the path in its result that gives it. */
+  readonly addresses?: (resource: Block) => readonly (readonly [address: string, path: string])[];
+  /** Its names start with `prefix`. Fields of any API that match `leftOutIn` take them without it. */
+  readonly namePrefix?: { readonly prefix: string; readonly leftOutIn: RegExp };
+  /** Attributes that take the name of any API's resource behind that API's host. */
+  readonly namedWithHost?: readonly string[];
   /** By kind: the live fields without those of other resources, which Google shows inside this one. */
   readonly ownParts?: Readonly<
     Record<string, (fields: JsonObject, read: LiveRead) => JsonObject | Promise<JsonObject>>

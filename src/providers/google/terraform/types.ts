@@ -37,3 +37,11 @@ export const LINKS = ALL.flatMap(({ links }) => links ?? []).map((one) => ({
 }));
 
 export const SHORT_NAMES = ALL.flatMap(({ shortNames = [] }) => shortNames);
+
+export const RESTRICTING = ALL.flatMap(({ restricting }) => restricting ?? []);
+
+export const GIVEN_IDS = ALL.flatMap(({ givenIds }) => givenIds ?? []);
+
+export const NAME_PREFIXES = ALL.flatMap(({ namePrefix }) => namePrefix ?? []);
+
+export const NAMED_WITH_HOST = ALL.flatMap(({ namedWithHost = [] }) => namedWithHost);

@@ -3,7 +3,8 @@ import { displayObject } from '../../../core/values/value.ts';
 import type { WaitingStep } from '../../lifecycle-provider.ts';
 import type { Patience, Writing } from '../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest, GoogleClient } from '../transport/client.ts';
-import { isAwaitedByExec, lateChange, type Refused } from './late-effects.ts';
+import { isAwaitedByExec, lateChange } from './late-effects.ts';
+import type { Refused } from './refusals.ts';
 
 /** Google's bound for a grant to spread ("Access change propagation"). APIs, accounts and agents are faster. */
 const PATIENCE_MS = 7 * 60_000;

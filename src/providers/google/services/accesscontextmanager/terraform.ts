@@ -14,4 +14,6 @@ export const terraform: TerraformRules = {
       },
     ),
   },
+  restricting: /^(spec|status|basic)$/,
+  givenIds: /\baccessPolicies\/\d+\b/,
 };

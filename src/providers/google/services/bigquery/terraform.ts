@@ -16,6 +16,7 @@ export const terraform: TerraformRules = {
   },
   unasked: { bigquery: { defaults: { maxTimeTravelHours: '168' } } },
   sameAsNoValue: 'all',
+  meantWhenZero: (path) => /(^|\.)useLegacySql$/.test(path),
 };
 
 function asFields(list: Attribute = null): Attribute {

@@ -9,6 +9,7 @@ import { billingAccount } from '../cloudbilling/terraform.ts';
 
 const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {
   computed: ['location'],
+  takesFullName: 'parent',
   reshape: {
     '': ({ tag_value: value = null, ...rest }) => ({
       ...rest,
@@ -28,6 +29,7 @@ export const terraform: TerraformRules = {
   },
   writtenTypes: {
     folder: {
+      container: 'folder',
       steps: plainSteps({
         action: 'cloudresourcemanager.folders.ensure',
         input: { parent: '{parent}', display_name: '{display_name}' },
@@ -41,6 +43,7 @@ export const terraform: TerraformRules = {
       },
     },
     project: {
+      container: 'project',
       steps: projectSteps,
       refresh: async (stored, reads) => {
         const id = stored.need('project_id', 'id').replace(/^projects\//, '');
@@ -58,6 +61,7 @@ export const terraform: TerraformRules = {
       },
     },
   },
+  givenIds: /\b(?:folders|tagKeys|tagValues)\/\d+\b|(?<=projects\/)\d+\b/,
 };
 
 function projectSteps(attributes: Attributes): TranslatedStep[] {

@@ -1,3 +1,7 @@
 import type { Conventions } from '../../tables/conventions.ts';
 
-export const conventions: Conventions = { selfLink: /^https:\/\/\w+\.googleapis\.com\/compute\/\w+\// };
+export const conventions: Conventions = {
+  selfLink: /^https:\/\/\w+\.googleapis\.com\/compute\/\w+\//,
+  userFields: ['users', 'usedBy', 'subnetworks', 'peerings'],
+  addressFields: ['IPAddress'],
+};

@@ -50,6 +50,9 @@ const MACHINE_DEFAULTS = {
   deviceName: /^persistent-disk-\d+$/,
 };
 
+const MEANT_WHEN_ZERO =
+  /(^|\.)(capacityScaler|minNumReplicas|targetSize|max(Surge|Unavailable)(\.fixed)?|cdnPolicy\.(default|client|max)Ttl)$/;
+
 export const terraform: TerraformRules = {
   // Cloud DNS takes only the URL of a network.
   links: { root: 'https://www.googleapis.com/compute/', version: 'v1', neededIn: 'networkUrl' },
@@ -164,6 +167,9 @@ export const terraform: TerraformRules = {
     'compute.sslCertificates': (fields) => (fields['type'] === 'MANAGED' ? omit(fields, ['certificate']) : fields),
   },
   writtenTypes: PROJECT_TYPES,
+  meantWhenZero: (path) => MEANT_WHEN_ZERO.test(path),
+  restricting: /^((source|target|destination)_(ranges|tags|secure_tags|service_accounts|resources)|allow|deny|match)$/,
+  givenIds: /(?<=firewallPolicies\/)\d+\b/,
 };
 
 function withRegionalTwins(rules: Readonly<Record<string, TypeRule>>): Record<string, TypeRule> {

@@ -51,7 +51,8 @@ export const terraform: TerraformRules = {
     },
   },
   ownParts: { 'container.clusters': ownCluster },
-  sameAsNoValue: /=0$/,
+  sameAsNoValue: /=0$|\.(flexStart|singleProcessOomKill|respectPdb\w+)=false$/,
+  meantWhenZero: (path) => /(^|\.)max(Surge|Unavailable)$/.test(path),
 };
 
 /** A cluster shows the node pools that other resources of the state, or Google, have made. */

@@ -20,4 +20,7 @@ export const terraform: TerraformRules = {
     ),
     service_account_key: { holdsSecret: true },
   },
+  restricting: /^attribute_condition$/,
+  // The addresses of Google's own accounts start with a project's number.
+  givenIds: /(?<=serviceAccount:(?:service-)?)\d+\b/,
 };

@@ -15,6 +15,8 @@ export const PINNABLE_REVISIONS: Revisions = {
   pinning: {
     pinsEarlier,
     mayNameElsewhere: /^(artifactregistry\.|cloudkms\.|compute\.(sub)?networks|secretmanager\.|vpcaccess\.)/,
+    // The default account of a revision, and the agent that fetches its image and joins its subnet.
+    googleAccounts: /-compute@developer\.|@serverless-robot-prod\./,
   },
 };
 

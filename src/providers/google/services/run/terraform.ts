@@ -28,4 +28,5 @@ export const terraform: TerraformRules = {
   },
   nameResult: { field: 'name' },
   sameAsNoValue: /(gpuZonalRedundancyDisabled|useDefault|manualInstanceCount)=/,
+  meantWhenZero: (path, block) => path.endsWith('manualInstanceCount') && block['scaling_mode'] === 'MANUAL',
 };

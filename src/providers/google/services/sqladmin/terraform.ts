@@ -42,4 +42,6 @@ export const terraform: TerraformRules = {
   },
   hidesPresence: true,
   sameAsNoValue: 'all',
+  addresses: (instance) =>
+    blocksOf(instance['ip_address']).map((one, index) => [String(one['ip_address']), `ipAddresses.${index}.ipAddress`]),
 };

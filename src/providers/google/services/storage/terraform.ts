@@ -44,6 +44,8 @@ export const terraform: TerraformRules = {
   hidesPresence: true,
   nameResult: { field: 'name', kinds: /^storage\.buckets$/ },
   sameAsNoValue: 'all',
+  meantWhenZero: (path) => /(^|\.)retentionDurationSeconds$/.test(path),
+  namePrefix: { prefix: 'b/', leftOutIn: /bucket(Name)?$/i },
 };
 
 function lifecycleCondition({ with_state: state = null, no_age: _, ...rest }: Block): Block {

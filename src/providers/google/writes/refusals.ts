@@ -1,0 +1,111 @@
+import { objectOf, textAt } from '../../../core/values/value.ts';
+import type { RecentChange } from '../../lifecycle-provider.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
+import { relativeName } from '../tables/names.ts';
+import type { ApiFailure } from '../transport/client.ts';
+import { speaksOfAccess } from '../transport/failure-details.ts';
+
+// Reads a refusal and a recent change, for the rules that match the two.
+
+/** A refusal, with the request and the step that got it. */
+export interface Refused {
+  readonly failure: ApiFailure;
+  /** The API that answered, as a host or a short name. */
+  readonly service: string;
+  readonly path: string;
+  readonly isRead: boolean;
+  /** The id of the step's project; '' if it has none. */
+  readonly project: string;
+  /** The step's desired value, as text. */
+  readonly declared: string;
+  readonly quotaProject: string | null;
+  /** A service's rule `agent`. */
+  readonly agentOf: (service: string) => RegExp | undefined;
+}
+
+/** Returns the words for the change if it explains the refusal. `all` has every recent change. */
+export type LateEffect = (change: RecentChange, refused: Refused, all: readonly RecentChange[]) => string | false;
+
+/** By the resource type of the change. `services/<service>/late-effects.ts` exports these as `lateEffects`. */
+export type LateEffects = Readonly<Record<string, LateEffectsOfKind>>;
+
+interface LateEffectsOfKind {
+  /** Default: the new resource is not visible yet. */
+  readonly afterWrite?: readonly LateEffect[];
+  /** Besides counting as a user of others. */
+  readonly afterDeletion?: readonly LateEffect[];
+  /** `exec` waits for no other change. */
+  readonly isAwaitedByExec?: true;
+}
+
+export function field({ lastDesired }: RecentChange, key: string): string {
+  return textAt(objectOf(lastDesired), key);
+}
+
+export function nameOf(change: RecentChange): string {
+  return relativeName(change.resourceId ?? field(change, 'name'));
+}
+
+export function deletionWords(change: RecentChange): string {
+  return `the deletion of ${nameOf(change) || change.urn}`;
+}
+
+export function emailOf(change: RecentChange): string | null {
+  const isIdentity = CONVENTIONS.some(({ accountKind }) => accountKind === change.resourceType);
+  return isIdentity ? field(change, 'name').replace(/.*\//, '') : null;
+}
+
+export function isCallerDenied({ diagnostic: { code } }: ApiFailure): boolean {
+  return code === 'PERMISSION_DENIED' || code === 'NOT_VISIBLE' || code === 'QUOTA_PROJECT';
+}
+
+/** The caller's own refusal is a 403 before any operation. Any other is of some account that the resource acts as. */
+export function deniesUnnamed(failure: ApiFailure): boolean {
+  const isOfOther =
+    failure.isOfOperation === true || failure.status === 400 || failure.diagnostic.code === 'AGENT_DENIED';
+  return isOfOther && speaksOfAccess(failure) && emailsIn(failure).length === 0;
+}
+
+export function isMissing({ status, message }: ApiFailure): boolean {
+  return status === 404 || /not (be )?found|(does not|doesn't) exist|unknown service account|not_found/i.test(message);
+}
+
+export function isAccount(email: string): boolean {
+  return email.endsWith('.gserviceaccount.com');
+}
+
+export function textOf({ message, violations, metadata }: ApiFailure): string {
+  const ofViolations = violations.flatMap(({ subject, description }) => [subject, description]);
+  return [message, metadata['resource'] ?? '', ...ofViolations].join(' ');
+}
+
+export function emailsIn(failure: ApiFailure): readonly string[] {
+  return (
+    textOf(failure)
+      .toLowerCase()
+      .match(/[\w.+-]+@[a-z\d-]+(\.[a-z\d-]+)+/g) ?? []
+  );
+}
+
+/** The relative names in a refusal: `projects/p/topics/t`. */
+export function namesIn(failure: ApiFailure): readonly string[] {
+  return textOf(failure).match(/\b(projects|folders|organizations|tagKeys|tagValues)\/[\w.@~%+/-]*[\w]/g) ?? [];
+}
+
+const NUMBER_OR_ANY = /^(\d+|-)$/;
+
+/** Google often answers a project's number, which can't be told from the id here. */
+export function isSameProject(one: string, other: string): boolean {
+  return one === other || NUMBER_OR_ANY.test(one) !== NUMBER_OR_ANY.test(other);
+}
+
+export function isSameName(one: string, other: string): boolean {
+  const [[word, id = '', ...rest], [otherWord, otherId = '', ...otherRest]] = [one.split('/'), other.split('/')];
+  const isSameOwner = word === otherWord && (word === 'projects' ? isSameProject(id, otherId) : id === otherId);
+  return isSameOwner && rest.join('/') === otherRest.join('/');
+}
+
+/** Whether the step is in the project, names it, or counts its calls against it. */
+export function concerns({ project, quotaProject, declared }: Refused, other: string): boolean {
+  return isSameProject(project, other) || quotaProject === other || project === '' || declared.includes(other);
+}
