@@ -165,27 +165,39 @@ function declaredLabels(live: Live): JsonObject {
 }
 
 /** Links a resource to the steps of its dependencies, or says why one of them has no step. */
-function linkDependencies({ addresses, liveIds, drafted }: Drafting, live: Live) {
+function linkDependencies(drafting: Drafting, live: Live) {
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
-  for (const { kind, field, input, required, takesId } of kindOf(live.kind).dependencies) {
-    const id = kind.isUsedByIp ? addressIdOf(live, addresses) : textAt(live.fields, field);
-    if (id === '' && !required) continue;
-    if (id === '') return `it has no ${kind.noun}.`;
-    if (id.includes(',') && takesId && !required) continue;
-    if (id.includes(',')) return `it has more than one ${kind.noun} (${id.replaceAll(',', ', ')}).`;
-    const logicalId = drafted.get(id);
-    if (logicalId === undefined && takesId) {
-      ids[field] = id;
-      continue;
+  for (const dependency of kindOf(live.kind).dependencies) {
+    const { kind, field, input } = dependency;
+    const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
+    if (needsNoInput(dependency, id)) continue;
+    const obstacle = whyNotNameable(drafting, dependency, id);
+    if (obstacle !== null) return obstacle;
+    const logicalId = drafting.drafted.get(id);
+    if (logicalId === undefined) ids[field] = id;
+    else {
+      logicalIds[field] = logicalId;
+      within[input] = { key: keyOf(kind, id), by: 'step' };
     }
-    if (logicalId === undefined)
-      return `its ${kind.noun} ${id} is ${liveIds.has(id) ? 'left out' : 'not in this folder'}.`;
-    logicalIds[field] = logicalId;
-    within[input] = { key: keyOf(kind, id), by: 'step' };
   }
   return { within, logicalIds, ids };
+}
+
+type Dependency = KindDefinition['dependencies'][number];
+
+/** An optional dependency that is not set, or that has several ids, which a list input takes. */
+function needsNoInput({ required, takesId }: Dependency, id: string): boolean {
+  return !required && (id === '' || (takesId && id.includes(',')));
+}
+
+/** Null if a step can name the dependency, by its step or by its id. */
+function whyNotNameable({ drafted, liveIds }: Drafting, { kind, takesId }: Dependency, id: string): string | null {
+  if (id === '') return `it has no ${kind.noun}.`;
+  if (id.includes(',')) return `it has more than one ${kind.noun} (${id.replaceAll(',', ', ')}).`;
+  if (takesId || drafted.has(id)) return null;
+  return `its ${kind.noun} ${id} is ${liveIds.has(id) ? 'left out' : 'not in this folder'}.`;
 }
 
 /** Names peers by their steps. A peer without an earlier step, as in a circle, keeps its id. */

@@ -19,24 +19,34 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
   const addresses = new Set(steps.map(({ address }) => address));
   const diagnostics: Diagnostic[] = [];
   const ensures = drafts.filter(isEnsure);
-  for (const draft of ensures) {
+  for (const draft of ensures)
     for (const named of namedSteps(draft)) {
-      const { module, playbook } = draft.step;
-      // A module sees only its own steps.
-      const address = module ? `${module.address}/${named.address}` : named.address;
-      const target = byAddress.get(`${playbook}/${address}`) ?? byAddress.get(address);
-      const wrong =
-        target === undefined ? unknownStep({ ...named, address }, addresses) : mismatch(draft, named, target);
+      const wrong = bind(draft, named, byAddress, addresses);
       if (wrong !== null) diagnostics.push(stepDiagnostic(draft.step, wrong));
-      if (wrong !== null || target === undefined || !isEnsure(target)) continue;
-      if (named.field === null) draft.peers.set(named.address, target);
-      else draft.needs.set(named.field, target);
     }
-  }
   const ofKinds = ALL_KINDS.flatMap(
     (kind) => kind.checkLinks?.(ensures.filter((draft) => draft.definition === kind)) ?? [],
   );
   return [...diagnostics, ...ofKinds];
+}
+
+/** Binds the draft to one step that it names, or says what is wrong with that name. */
+function bind(
+  draft: ResourceDraft,
+  named: NamedStep,
+  drafts: ReadonlyMap<string, Draft>,
+  addresses: ReadonlySet<string>,
+): InputProblem | null {
+  const { module, playbook } = draft.step;
+  // A module sees only its own steps.
+  const address = module ? `${module.address}/${named.address}` : named.address;
+  const target = drafts.get(`${playbook}/${address}`) ?? drafts.get(address);
+  if (target === undefined) return unknownStep({ ...named, address }, addresses);
+  const wrong = mismatch(draft, named, target);
+  if (wrong !== null || !isEnsure(target)) return wrong;
+  if (named.field === null) draft.peers.set(named.address, target);
+  else draft.needs.set(named.field, target);
+  return null;
 }
 
 function isEnsure(draft: Draft): draft is ResourceDraft {
