@@ -208,9 +208,15 @@ export class StepRun {
       forDelete: this.kind === 'delete',
       recorded: owned?.lastDesired,
       history: this.history,
+      checksUndeclared: this.makesBaseline,
       grants: this.grants,
       deletedId: this.deletedId,
     };
+  }
+
+  /** Its fact may accept the live values of undeclared fields. Any other fact passes the earlier ones on. */
+  get makesBaseline(): boolean {
+    return this.kind === 'ensure' && (this.item.reconcile === 'adopt' || this.owned?.memory?.baseline === undefined);
   }
 
   /** `desired` with the results that are known by now, checked by the provider. Throws DiagnosticError. */

@@ -62,6 +62,8 @@ export interface Target {
   /** The last desired state, if the log owns the resource. */
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
+  /** Drift, an adoption or a first baseline needs the undeclared fields, even where they take a read of their own. */
+  readonly checksUndeclared?: boolean | undefined;
   /** An open intent was to stop the resource and start it again. */
   readonly wasRestarting?: boolean | undefined;
   /** The operation of a create that an earlier run left pending. Until it is done, the resource counts as absent. */

@@ -1,7 +1,9 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
+import type { FoundGrants } from '../core/documents/reports.ts';
 import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
+import type { Owned } from '../core/log/fold.ts';
 import type { Identified } from '../core/steps/resource.ts';
 
 /** The thing whose changes are asked for. */
@@ -30,13 +32,23 @@ export interface UnmanagedSearch extends Omit<UnmanagedReport, 'resources'> {
 /** Where to search: in a named scope, or in the projects or folders that hold these resources. */
 export type SearchPlace = { readonly scope: string } | { readonly around: readonly Identified[] };
 
-/** The reads of `--who` and `--unmanaged`. A cloud's failure is a result, not an exception. */
+export interface GrantsQuery {
+  /** These resources are checked, and so are the resources of the grants among them. */
+  readonly mine: readonly Owned[];
+  /** Of all stacks: a grant that any of them owns is covered. */
+  readonly all: readonly Owned[];
+  readonly isLeftOut: (member: string) => boolean;
+}
+
+/** The reads of `--who`, `--unmanaged` and `--grants`. A cloud's failure is a result, not an exception. */
 export interface Watcher {
   /** The role that lets a caller see who changed a resource. */
   readonly historyRole: string;
   /** Answers in the order of the questions. */
   findAuthors(questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]>;
   findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
+  /** For a cloud whose providers are opened on one folder each. */
+  findGrants?(query: GrantsQuery): Promise<FoundGrants>;
 }
 
 export const IGNORED = 'resources that infra.yaml ignores';

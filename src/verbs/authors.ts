@@ -103,10 +103,15 @@ function aboutOwned(request: ReportRequest, ownership: Ownership, urn: string): 
 }
 
 function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]): Inquiries {
-  return inquiries(grants, ({ urn, stack, holder, resource, role, member }) => {
+  return inquiries(grants, ({ urn, stack, holder, resource, role, member, settings: scope }) => {
     const provider = urn.slice(0, urn.indexOf(':'));
     const { auth, endpoint, settings = null } = request.authOf(stack, provider);
-    const reader = request.readers.open({ provider, auth, endpoint, settings });
+    const reader = request.readers.open({
+      provider,
+      auth,
+      endpoint,
+      settings: scope ? { ...settings, ...scope } : settings,
+    });
     return { finding: { about: 'grant', resource, role, member }, since: lastFactOf(request, holder), reader };
   });
 }

@@ -171,7 +171,7 @@ function ownedSubject(
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
     const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
-    const seen = await readTarget(opened, { ...target, peers }, sessions);
+    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
     const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };
@@ -219,7 +219,13 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
 }
 
 /** The warnings of a read that are about the resource, and not about a write. */
-const REMARKS: ReadonlySet<string> = new Set<Code>(['FIELD_DROPPED', 'FAILED_STATE', 'FIELD_MOVED', 'ADDRESS_LOST']);
+const REMARKS: ReadonlySet<string> = new Set<Code>([
+  'FIELD_DROPPED',
+  'FAILED_STATE',
+  'FIELD_MOVED',
+  'ADDRESS_LOST',
+  'METADATA_UNCHECKED',
+]);
 
 function remarksOn({ urn, step }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
   const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];

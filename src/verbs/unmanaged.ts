@@ -5,15 +5,17 @@ import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants } from '../core/documents/reports.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
-import { forStack, type OwnershipModel } from '../core/log/fold.ts';
+import { forStack, type Owned, type OwnershipModel } from '../core/log/fold.ts';
+import { matchesPattern } from '../core/text/pattern.ts';
 import type { JsonObject } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
-import { type OpenedReader, providerRequest } from '../ownership/readers.ts';
+import { type CloudAccess, type OpenedReader, providerRequest } from '../ownership/readers.ts';
 import { failedSearch, joinSearches, type SearchPlace } from '../providers/watcher.ts';
 import type { Inquiry } from './authors.ts';
 import { type DriftRequest, ignoredOf } from './drift.ts';
 import type { ReportRequest } from './owned.ts';
 
+type CloudRequest = CloudAccess & Pick<ReportRequest, 'state'>;
 type Ignores = Pick<DriftRequest, 'ignores' | 'now'>;
 
 export interface UnmanagedRequest extends ReportRequest, Ignores {
@@ -60,15 +62,23 @@ export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnm
 
 /** One for each cloud, or for each folder where a provider is opened on one. */
 function searchesOf(request: UnmanagedRequest): readonly Search[] {
-  const { stack, from, state, catalogues, readers } = request;
+  const { stack, from, state, readers } = request;
   if (from !== null) {
     const { provider, scope } = from;
     const { settings = null, ...authority } = request.authOf(stack, provider);
     const own = Object.keys(from.settings).length === 0 ? settings : { ...settings, ...from.settings };
     return [{ provider, place: { scope }, reader: readers.open({ provider, ...authority, settings: own }) }];
   }
+  return byReader(request, stack, [...forStack(state.model, stack).owned.values()]).map(
+    ({ provider, owned, reader }) => ({ provider, place: { around: owned }, reader }),
+  );
+}
+
+/** The resources, grouped by the provider that reads them. */
+function byReader(request: CloudRequest, stack: string, resources: readonly Owned[]) {
+  const { state, catalogues, readers } = request;
   const ownership = new Ownership(catalogues, state.model);
-  const placed = [...forStack(state.model, stack).owned.values()].flatMap((owned) => {
+  const placed = resources.flatMap((owned) => {
     const declaration = ownership.declarationOf(owned);
     return declaration === null
       ? []
@@ -77,25 +87,65 @@ function searchesOf(request: UnmanagedRequest): readonly Search[] {
   return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
     group.slice(0, 1).map(({ asked }) => ({
       provider: asked.provider,
-      place: { around: group.map(({ owned }) => owned) },
+      owned: group.map(({ owned }) => owned),
       reader: readers.open(asked),
     })),
   );
+}
+
+interface GrantsSearch {
+  readonly stack: string;
+  readonly mine: OwnershipModel;
+  readonly all: OwnershipModel;
+  /** Patterns of members. */
+  readonly leaveOut: readonly string[] | null;
+}
+
+/** The search of a cloud whose watcher has none. */
+interface OwnSearch {
+  readonly provider: string;
+  search(): Promise<FoundGrants>;
+}
+
+/** `--grants`, on every cloud. */
+export async function findGrants(
+  request: CloudRequest,
+  { stack, mine, all, leaveOut }: GrantsSearch,
+  own: OwnSearch,
+): Promise<FoundGrants> {
+  const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
+  const others = [...mine.owned.values()].filter(({ provider }) => provider !== own.provider);
+  const groups = byReader(request, stack, others);
+  const searches = groups.map(async ({ owned, reader }): Promise<FoundGrants> => {
+    const opened = await reader;
+    if (opened.kind === 'unusable') return { grants: [], diagnostics: [{ ...opened.why, severity: 'error' }] };
+    const found = await opened.provider.watcher?.findGrants?.({ mine: owned, all: [...all.owned.values()], isLeftOut });
+    return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
+  });
+  const found = await Promise.all([...(others.length < mine.owned.size ? [own.search()] : []), ...searches]);
+  const ofUnknownKinds = others.length - groups.flatMap(({ owned }) => owned).length;
+  return {
+    grants: found.flatMap(({ grants }) => grants),
+    diagnostics: found.flatMap(({ diagnostics }) => diagnostics),
+    unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
+  };
+}
+
+export function unreadGrants(error: unknown): FoundGrants {
+  return { grants: [], diagnostics: diagnosticsOf(error) };
 }
 
 /** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
 export async function withGrants(
   request: Pick<ReportRequest, 'state'> & Ignores,
   report: DriftReport,
-  findGrants: (stack: string, mine: OwnershipModel) => Promise<FoundGrants>,
+  search: (stack: string, mine: OwnershipModel) => Promise<FoundGrants>,
 ): Promise<DriftReport> {
   const { model } = request.state;
   const checked = report.resources.flatMap(({ urn }) => model.owned.get(urn) ?? []);
   const found = await Promise.all(
     [...groupBy(checked, ({ stack }) => stack)].map(([stack, owned]) =>
-      findGrants(stack, { ...model, owned: new Map(owned.map((one) => [one.urn, one])) }).catch(
-        (error: unknown): FoundGrants => ({ grants: [], diagnostics: diagnosticsOf(error) }),
-      ),
+      search(stack, { ...model, owned: new Map(owned.map((one) => [one.urn, one])) }).catch(unreadGrants),
     ),
   );
   const grants = new Map(found.flatMap((one) => one.grants).map((grant) => [grant.urn, grant]));

@@ -40,7 +40,11 @@ export const PROVIDERS = {
   ),
   GRANTS_UNCHECKED: warn(
     "A resource's grants are unchecked",
-    "`--grants` can't read the resource's IAM policy. `roles/iam.securityReviewer` reads every policy.",
+    "`--grants` can't read the resource's IAM policy. `roles/iam.securityReviewer` reads every policy on Google, and `auditor` on Yandex.",
+  ),
+  METADATA_UNCHECKED: warn(
+    "A machine's metadata is unchecked",
+    '`yc compute instance get --full` failed, so `infra` would not see a further SSH key or an open serial console.',
   ),
   SCOPE_MISMATCH: entry(
     'provider',

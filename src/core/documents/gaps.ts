@@ -8,6 +8,7 @@ export const GAP_REASONS = [
   'secrets',
   'no_baseline',
   'unread',
+  'unread_metadata',
   'unread_policies',
   'unsearched_grants',
   'unread_assets',

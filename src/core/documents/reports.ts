@@ -1,7 +1,7 @@
 import type { Hinted } from '../advice.ts';
 import type { FieldDetails, FieldDiff, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
-import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
+import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
 import type { WriteChange } from '../steps/resource.ts';
@@ -80,18 +80,20 @@ export interface UncoveredGrant extends Authored {
   readonly role: string;
   readonly member: string;
   readonly condition: JsonObject | null;
-  /** The URN that a step would give it. Like the next three, it is not part of the JSON. */
+  /** The URN that a step would give it. Like the next four, it is not part of the JSON. */
   readonly urn: string;
   readonly stack: string;
   /** The member stands for everybody. */
   readonly isPublic: boolean;
   /** The URN of its resource, if the stack owns that. */
   readonly holder: string | null;
+  /** The settings that open a provider on its resource. */
+  readonly settings?: JsonObject;
 }
 
 /** The diagnostics name the policies that could not be read. */
 export interface FoundGrants {
-  /** The number of owned resources on a cloud whose grants are not searched. */
+  /** The number of owned resources whose grants are not searched. */
   readonly unsearched?: number;
   readonly grants: readonly UncoveredGrant[];
   readonly diagnostics: readonly Diagnostic[];
@@ -115,8 +117,9 @@ export interface OrphansReport {
 }
 
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
-  const unread_policies = diagnostics.filter(({ code }) => code === 'GRANTS_UNCHECKED').length;
-  return [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, unread_policies })];
+  const countOf = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted).length;
+  const failed = { unread_metadata: countOf('METADATA_UNCHECKED'), unread_policies: countOf('GRANTS_UNCHECKED') };
+  return [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, ...failed })];
 }
 
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {

@@ -5,7 +5,7 @@ import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withDriftAuthors } from '../../verbs/authors.ts';
 import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
-import { withGrants } from '../../verbs/unmanaged.ts';
+import { findGrants, unreadGrants, withGrants } from '../../verbs/unmanaged.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { driftView } from '../../views/model/drift.ts';
 import { withOwned } from '../../views/model/resources.ts';
@@ -97,7 +97,15 @@ async function checkDrift({ flags }: Call, readers: Readers, request: DriftReque
   const asked = { all: request.state.model, leaveOut: flags.leaveOut.length === 0 ? null : flags.leaveOut };
   const report = flags.grants
     ? await withGrants(request, compared, (stack, mine) =>
-        readers.google.findGrants(request.authOf(stack, 'google'), { ...asked, mine }),
+        findGrants(
+          request,
+          { ...asked, stack, mine },
+          {
+            provider: 'google',
+            search: () =>
+              readers.google.findGrants(request.authOf(stack, 'google'), { ...asked, mine }).catch(unreadGrants),
+          },
+        ),
       )
     : compared;
   return flags.who ? withDriftAuthors(request, report) : report;

@@ -8,7 +8,7 @@ import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withOrphanAuthors } from '../../verbs/authors.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
-import { findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
+import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/orphans.ts';
 import { withOwned } from '../../views/model/resources.ts';
@@ -76,7 +76,15 @@ async function listOrphans(call: Call): Promise<ExitCode> {
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
         grants: flags.grants
-          ? (mine, all) => readers.google.findGrants(authority.authOf(stack), { mine, all, leaveOut })
+          ? (mine, all) =>
+              findGrants(
+                { ...authority, state, catalogues, readers },
+                { stack, mine, all, leaveOut },
+                {
+                  provider: 'google',
+                  search: () => readers.google.findGrants(authority.authOf(stack), { mine, all, leaveOut }),
+                },
+              )
           : null,
       }),
     );

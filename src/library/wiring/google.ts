@@ -77,12 +77,10 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       return checkSetup(opened.client, opened.about.quotaProject, scope);
     },
     findGrants: async (authority, request) => {
-      const unsearched = [...request.mine.owned.values()].filter(({ provider }) => provider !== 'google').length;
-      if (unsearched === request.mine.owned.size) return { grants: [], diagnostics: [], unsearched };
       const opened = await connect(authority);
       if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
       const { findUncoveredGrants } = await import('../../providers/google/live/uncovered-grants.ts');
-      return { ...(await findUncoveredGrants(opened.client, request)), unsearched };
+      return findUncoveredGrants(opened.client, request);
     },
     close: async () => {
       for (const result of await Promise.allSettled(connections.values()))

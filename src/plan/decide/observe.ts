@@ -234,6 +234,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
     pending: new Set(pending.map(({ address }) => address)),
     recorded: owned?.lastDesired,
     history: owned ? historyOf(context, run, owned) : undefined,
+    checksUndeclared: run.makesBaseline,
     wasRestarting: intent?.restarts,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,

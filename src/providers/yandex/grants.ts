@@ -3,6 +3,10 @@ import { type JsonObject, textAt } from '../../core/values/value.ts';
 
 const EVERYBODY = ['system:allUsers', 'system:allAuthenticatedUsers'];
 
+export function isEverybody(subject: string): boolean {
+  return EVERYBODY.includes(subject);
+}
+
 export function subjectOf(fields: JsonObject): string {
   return textAt(fields, 'subject') || `serviceAccount:${fields['service_account_id']}`;
 }
@@ -12,5 +16,5 @@ export function grantsOf(fields: JsonObject): readonly FieldGrant[] {
   const [role, member] = [textAt(fields, 'role'), subjectOf(fields)];
   const parent = Object.keys(fields).find((key) => key.endsWith('_id') && key !== 'service_account_id');
   const resource = parent === undefined ? null : textAt(fields, parent);
-  return role === '' ? [] : [{ member, role, resource, condition: null, isPublic: EVERYBODY.includes(member) }];
+  return role === '' ? [] : [{ member, role, resource, condition: null, isPublic: isEverybody(member) }];
 }

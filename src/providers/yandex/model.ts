@@ -29,6 +29,8 @@ export interface Live {
   readonly publicAddresses: readonly string[];
   /** The live values of the kind's fields. */
   readonly fields: JsonObject;
+  /** The outline that `metadata.ts` makes. It enters only the baseline. */
+  readonly metadata?: JsonObject | undefined;
   /** Ids of the resources that this one depends on. */
   readonly uses: readonly string[];
   readonly rules: readonly LiveRule[];
@@ -212,6 +214,8 @@ export interface KindTraits {
   readonly dangers?: DangerRules;
   /** Its dependants refer to it by its IP address, not by its id. */
   readonly isUsedByIp?: true;
+  /** Only `get --full` shows its metadata. */
+  readonly hasMetadata?: true;
   /** `yc` has no `list-operations` for it. */
   readonly lacksOperations?: true;
   /** `yc` has no `add-labels` for it, so the whole map is sent. */
@@ -359,13 +363,13 @@ export interface ChildTraits {
   /** Desired keys that `defaults` adds, and that no input sets. */
   readonly derived?: readonly string[];
   /** Adjusts the live values that the step is compared with. */
-  readonly inspect?: (
-    context: Inspection,
-  ) => Promise<Pick<Item, 'fields' | 'outputs'>> | Pick<Item, 'fields' | 'outputs'>;
+  readonly inspect?: (context: Inspection) => Promise<Inspected> | Inspected;
   /** Why the parent can't have this child, or null. */
   readonly misfit?: (parentFields: JsonObject, desired: JsonObject) => string | null;
   /** Its field `owner` names a child of this kind in the same parent, which the cloud then refuses to delete. */
   readonly ownerKind?: string;
+  /** The field in which other children of its `ownerKind` list it. Its deletion takes it out of their lists. */
+  readonly listedIn?: string;
   /** The remedy for a field that `yc` may leave as it was, by its key. */
   readonly ifKept?: Readonly<Record<string, string>>;
   readonly create: (change: ChildChange) => ChildCommands;
@@ -373,11 +377,18 @@ export interface ChildTraits {
   readonly remove: (change: ChildChange) => ChildCommands;
 }
 
-interface Inspection {
+export interface Inspected extends Pick<Item, 'fields' | 'outputs'> {
+  /** Values for the baseline, where those in `fields` leave something out. It takes the desired value of a step or a fact. */
+  readonly watched?: (desired: JsonObject) => JsonObject;
+}
+
+export interface Inspection {
   readonly item: Item;
   readonly desired: JsonObject;
   /** The values that were last applied. */
   readonly applied: JsonObject;
+  /** The declared values of its dependencies of that kind that this plan creates or replaces. */
+  readonly pendingOf: (kind: KindDefinition) => readonly ValueObject[];
   /** The items of another child kind in the parent of this id. */
   readonly itemsOf: (kind: KindDefinition, parentId: string) => Promise<readonly Item[]>;
 }

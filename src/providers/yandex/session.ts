@@ -14,6 +14,7 @@ import { observeChild } from './children/observe.ts';
 import { addressIdOf, deletionBlockers } from './deletion.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
+import { withMetadata } from './metadata.ts';
 import type { Live } from './model.ts';
 import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
@@ -70,7 +71,8 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   }
   if (found.status === 'DELETING' && !forDelete && !found.isDeleted)
     throw failure('CONFLICT', `The ${noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
-  const live = await withAddressId(await reads.whole(definition, found), desired, reads);
+  const whole = await withAddressId(await reads.whole(definition, found), desired, reads);
+  const live = definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : whole;
   const owner = ownerOf(declaration);
   const seen: PresentObservation = {
     kind: 'present',

@@ -112,8 +112,11 @@ export function compare(
   };
 }
 
-/** For the baseline: the fields that a step can set, and other people's labels. */
-export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fields' | 'labels'>): FindUndeclared {
+/** For the baseline: the fields that a step can set, other people's labels, and a machine's metadata. */
+export function undeclaredOf(
+  { kind, fields, labels, metadata }: Pick<Live, 'kind' | 'fields' | 'labels' | 'metadata'>,
+  watched?: (desired: JsonObject) => JsonObject,
+): FindUndeclared {
   return (desired) => {
     const all = kindOf(kind).fields;
     // A list of ids shows the same as the field of one id, so only one of them is watched.
@@ -132,7 +135,8 @@ export function undeclaredOf({ kind, fields, labels }: Pick<Live, 'kind' | 'fiel
     const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
     const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
     const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
-    return undeclaredAmong({ ...Object.fromEntries(values), labels: foreign }, choices, keyed)(desired);
+    const others = { labels: foreign, ...(metadata && { metadata }), ...watched?.(objectOf(desired)) };
+    return undeclaredAmong({ ...Object.fromEntries(values), ...others }, choices, keyed)(desired);
   };
 }
 

@@ -8,6 +8,7 @@ import { discovery } from '../kit/reading.ts';
 import {
   type AuthorAnswer,
   type AuthorQuestion,
+  type Finding,
   failedSearch,
   IGNORED,
   type UnmanagedSearch,
@@ -20,6 +21,7 @@ import { surveyReadable } from './import/lives.ts';
 import { isId, nameRule } from './inputs/formats.ts';
 import type { KindDefinition, Live, OperationMetadata } from './model.ts';
 import { urnOfLive } from './ownership.ts';
+import { findUncoveredGrants, grantKind } from './uncovered-grants.ts';
 import { operationsWords } from './yc/commands.ts';
 import { openReads, readDocument, type Yc } from './yc/reads.ts';
 
@@ -33,6 +35,7 @@ export function yandexWatcher(yc: Yc): Watcher {
     findAuthors: (questions) => findAuthors(yc, questions),
     // The provider is opened on one folder, whichever way the place is given.
     findUnmanaged: (_place, query) => findUnmanaged(yc, query),
+    findGrants: (query) => findUncoveredGrants(yc, query),
   };
 }
 
@@ -66,11 +69,7 @@ async function authorsOf(
   { finding, since }: AuthorQuestion,
   nameOf: (id: string) => Promise<string>,
 ): Promise<AuthorAnswer> {
-  if (finding.about === 'grant') return { kind: 'read', authors: [] };
-  const [type, id, place] =
-    finding.about === 'resource'
-      ? [finding.resourceType, finding.resourceId ?? textAt(objectOf(finding.lastDesired), 'name'), finding.urn]
-      : [finding.type, finding.id, finding.id];
+  const [type, id, place] = identityOf(finding);
   const history = historyOf(findKind(type), id);
   if (typeof history === 'string')
     return { kind: 'unread', place, why: diagnostic('UNSUPPORTED', history), hasNoHistory: true };
@@ -95,6 +94,13 @@ async function authorsOf(
   } catch (error) {
     return { kind: 'unread', place, why: causeOf(error) };
   }
+}
+
+function identityOf(finding: Finding): readonly [type: string, id: string, place: string] {
+  if (finding.about === 'unmanaged') return [finding.type, finding.id, finding.id];
+  if (finding.about === 'grant')
+    return [grantKind().kind, `${finding.resource}/${finding.role}/${finding.member}`, finding.resource];
+  return [finding.resourceType, finding.resourceId ?? textAt(objectOf(finding.lastDesired), 'name'), finding.urn];
 }
 
 /** The resource whose operations are read, and those of them that count. */

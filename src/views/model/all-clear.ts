@@ -9,8 +9,9 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: string) => strin
   no_baseline: (number) =>
     `the undeclared fields of ${count(number, 'resource')} without a baseline (adopt --baseline records one)`,
   unread: (number) => `${count(number, 'resource')} that could not be read`,
+  unread_metadata: (number) => `the metadata of ${count(number, 'machine')}, which could not be read`,
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
-  unsearched_grants: (number) => `the grants on ${count(number, 'resource')} outside Google Cloud`,
+  unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
   not_searched: (_, names) => `what was not searched: ${names}`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',

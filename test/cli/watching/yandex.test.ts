@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { cloudWith, EVERYTHING, edited, only } from '../yandex/services/support.ts';
+import { changes, cloudWith, EVERYTHING, edited, MACHINE, only } from '../yandex/services/support.ts';
 import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
@@ -92,12 +93,18 @@ test('adopt --write edits a label, and lists the rules that it leaves alone with
   ]);
   const { stdout } = await adopt('--confirm', digest);
   expect(stdout).toMatch(/Left alone[\s\S]*0\.0\.0\.0\/0[\s\S]*1 value left alone: edit by hand/);
+  expect(stdout).not.toContain('may still update the label');
   expect(cloud.readText('playbook.yaml')).toBe(before.replace('"web"', '"data"'));
 });
 
-test.each(['drift', 'orphans'])("%s --grants says that it has not searched Yandex's grants", async (verb) => {
-  const { code, stdout } = await (await converged([NET])).run([verb, 'playbook.yaml', '--grants']);
-  expect([code, stdout]).toEqual([0, expect.stringContaining('Not checked: the grants on 1 resource outside Google')]);
+test('adopt --write says that the next plan updates the digest of a grown disk', async () => {
+  const cloud = await cloudWith(only(MACHINE, 'logs'));
+  await cloud.yc(...'compute disk update --name logs --size 30'.split(' '));
+  const adopt = (...flags: string[]) => cloud.run(['adopt', 'playbook.yaml', '--write', ...flags]);
+  const done = await adopt('--confirm', JSON.parse((await adopt('--format', 'json')).stdout).digest);
+  expectExit(done, 0);
+  expect(done.stdout).toContain('update the label infra-spec of logs');
+  expect(await changes(cloud)).toEqual({ logs: 'update' });
 });
 
 test('drift watches the settings of a cluster beside the declared ones', async () => {

@@ -1,14 +1,22 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, shortList } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
-import { displayObject, isKnown, type JsonObject, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import {
+  displayObject,
+  isKnown,
+  type JsonObject,
+  listAt,
+  mapAt,
+  objectOf,
+  textAt,
+} from '../../../core/values/value.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
-import type { Item, KindDefinition, Live, Parent } from '../model.ts';
+import type { Inspected, Item, KindDefinition, Live, Parent } from '../model.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { undeclaredOf } from '../spec.ts';
 import { nullIfGone, type Reads } from '../yc/reads.ts';
@@ -17,8 +25,9 @@ import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId
 
 export type ChildTarget = Pick<
   Target,
-  'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState'
->;
+  'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState' | 'peers'
+> &
+  Partial<Pick<Target, 'pending'>>;
 
 export interface Child {
   readonly parent: Parent;
@@ -54,7 +63,7 @@ function isBeingReplaced(
 }
 
 /** The read also proves that the parent is in the step's folder. Null if it is gone. */
-async function readParent({ kind, id }: Parent, reads: Reads): Promise<Pick<Live, 'labels' | 'fields'> | null> {
+export async function readParent({ kind, id }: Parent, reads: Reads): Promise<Pick<Live, 'labels' | 'fields'> | null> {
   if (kind.scope === 'cloud' && id === reads.yc.settings.folderId) return { labels: {}, fields: {} };
   // Listing a cloud's folders takes more rights than a step in one of them has.
   const listed = kind.scope === 'cloud' ? undefined : (await reads.list(kind)).found.find((live) => live.id === id);
@@ -80,7 +89,21 @@ export async function observeChild(definition: ChildKind, target: Target, reads:
   const found = await findChild(definition, target, reads);
   if (found === null) return { kind: 'absent' };
   const seen = await describeChild(definition, target, reads, found);
-  return target.forDelete ? { ...seen, blockers: await possessionsOf(definition, found, reads) } : seen;
+  if (!target.forDelete) return seen;
+  const lost = target.declaration.replacedBy === undefined ? [] : await lostPermissions(definition, found, reads);
+  return { ...seen, blockers: [...(await possessionsOf(definition, found, reads)), ...lost] };
+}
+
+/** A warning that names the users, other than its owner, whose permission goes with a replaced database. */
+async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Child, reads: Reads) {
+  const [users, { listedIn }] = [CHILD_KINDS.find(({ kind }) => kind === child.ownerKind), child];
+  if (users === undefined || listedIn === undefined) return [];
+  const names = (await reads.items(users, parent))
+    .filter(({ key, fields }) => key !== item.fields['owner'] && listAt(fields, listedIn).includes(item.key))
+    .map(({ key }) => key);
+  const detail = `These users lose their permission on the ${noun} ${item.key}: ${shortList(names)}.`;
+  const hint = `A step of this plan that has ${item.key} in its ${listedIn} gives it again. Apply the others afterwards.`;
+  return names.length === 0 ? [] : [diagnostic('GRANTS_LOST', detail, { hint })];
 }
 
 /** The children that it owns. The engine drops those that the plan deletes first. */
@@ -106,7 +129,12 @@ export async function describeChild(
   const { keyOf, inspect } = definition.child;
   const applied = appliedValues(definition, target, item);
   const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
-  const own = (await inspect?.({ item, desired: displayObject(target.desired), applied, itemsOf })) ?? item;
+  const pendingOf = ({ kind }: KindDefinition) =>
+    (target.pending?.size ? (target.peers ?? []) : [])
+      .filter(({ address, action }) => action.resourceType === kind && target.pending?.has(address))
+      .map(({ desired }) => desired);
+  const inspection = { item, desired: displayObject(target.desired), applied, itemsOf, pendingOf };
+  const own: Inspected = (await inspect?.(inspection)) ?? item;
   const unreadable = unreadFieldsOf(definition);
   const actual = {
     ...Object.fromEntries(Object.entries(applied).filter(([key]) => unreadable.includes(key))),
@@ -129,7 +157,9 @@ export async function describeChild(
     state: null,
     purgeTime: null,
     resource,
-    undeclared: isSettable ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }) : undefined,
+    undeclared: isSettable
+      ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }, own.watched)
+      : undefined,
     warnings: [],
     blockers: [],
   };

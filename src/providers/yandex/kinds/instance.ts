@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
-import { externalAddress, restricts } from '../../kit/dangers.ts';
+import { type DangerRule, externalAddress, opensWith, restricts } from '../../kit/dangers.ts';
 import { booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { itemNaming, objectsAt, repeated, setField, sorted, switchField, without } from '../inputs/fields.ts';
@@ -58,6 +58,14 @@ const ADDRESS_LOST = diagnostic(
   },
 );
 
+/** The value is the number of keys. A machine without a baseline may have the one that its step sent. */
+const gainsSshKey: DangerRule = {
+  kind: 'public-access',
+  needsBothSides: true,
+  find: (_, [before], [after]) =>
+    Number(after?.value ?? 0) > Number(before?.value ?? 1) ? ['the machine has a further SSH key'] : [],
+};
+
 const attached = z.object({ disk_id: id, auto_delete: bool, device_name: z._default(word, '') });
 const nic = z.object({
   subnet_id: id,
@@ -84,7 +92,14 @@ export const instance = defineKind({
   kind: 'instance',
   service: 'compute',
   noun: 'machine',
-  dangers: { nat: externalAddress, address_id: externalAddress, security_group_id: restricts() },
+  dangers: {
+    nat: externalAddress,
+    address_id: externalAddress,
+    security_group_id: restricts(),
+    'metadata.ssh-keys': gainsSshKey,
+    'metadata.serial-port-enable': opensWith(true),
+  },
+  hasMetadata: true,
   losesData: true,
   plural: 'machines',
   order: { inventory: 1, import: 6, delete: 1 },

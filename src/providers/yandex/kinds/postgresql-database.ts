@@ -59,6 +59,7 @@ export const postgresqlDatabase = defineChild(
     isWrittenBy: (metadata, key) => metadata['database_name'] === key,
     inDeletedParent: 'warning',
     ownerKind: 'postgresql_user',
+    listedIn: 'permissions',
     create: (change) => command('create', change),
     update: (change) => (Object.keys(change.changed).length === 0 ? [] : command('update', change)),
     remove: ({ parent, key }) => [[...COMMAND, 'delete', key, '--cluster-id', parent.id]],

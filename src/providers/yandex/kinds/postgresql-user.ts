@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
-import { listAt, omit, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, omit, textAt } from '../../../core/values/value.ts';
 import { booleanField, numberField, textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
 import { REVISION, setField, sorted, without } from '../inputs/fields.ts';
 import { postgresNameRule } from '../inputs/formats.ts';
 import { isSameReference, reference } from '../kind.ts';
-import type { ChildChange, ChildCommands } from '../model.ts';
+import type { ChildChange, ChildCommands, Inspected, Inspection } from '../model.ts';
 import { int, listOf } from '../yc/answers.ts';
 import { postgresqlCluster } from './postgresql-cluster.ts';
 import { postgresqlDatabase } from './postgresql-database.ts';
@@ -64,23 +64,33 @@ export const postgresqlUser = defineChild(
     keyOf: (fields) => String(fields['name']),
     apiName: 'User',
     isWrittenBy: (metadata, key) => metadata['user_name'] === key,
-    // The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
-    // If it declares none, drift watches those on other people's databases.
-    inspect: async ({ item, desired, applied, itemsOf }) => {
-      const live = listAt(item.fields, 'permissions').map(String);
-      const declared = [...listAt(desired, 'permissions'), ...listAt(applied, 'permissions')];
-      const having = (permissions: readonly string[]) => ({ ...item, fields: { ...item.fields, permissions } });
-      if (live.length === 0 || declared.length > 0 || 'permissions' in desired)
-        return having(live.filter((one) => declared.includes(one)));
-      const databases = await itemsOf(postgresqlDatabase, textAt(desired, 'cluster_id'));
-      const owned = databases.filter(({ fields }) => fields['owner'] === item.key).map(({ key }) => key);
-      return having(live.filter((one) => !owned.includes(one)));
-    },
+    inspect: inspectPermissions,
     create: (change) => command('create', change),
     update: (change) => command('update', change),
     remove: ({ parent, key }) => [[...COMMAND, 'delete', key, '--cluster-id', parent.id]],
   },
 );
+
+/**
+ * The server adds the databases that a user owns, so only the permissions that the step has declared are compared.
+ * Drift watches the other ones on other people's databases.
+ */
+async function inspectPermissions({ item, desired, applied, itemsOf, pendingOf }: Inspection): Promise<Inspected> {
+  const live = listAt(item.fields, 'permissions').map(String);
+  const databases = live.length === 0 ? [] : await itemsOf(postgresqlDatabase, textAt(desired, 'cluster_id'));
+  const owned = databases.filter(({ fields }) => fields['owner'] === item.key).map(({ key }) => key);
+  const given = live.filter((one) => !owned.includes(one));
+  const watched = (values: JsonObject): JsonObject =>
+    'permissions' in values
+      ? { undeclared_permissions: without(given, listAt(values, 'permissions')) }
+      : { permissions: given };
+  const declared = [...listAt(desired, 'permissions'), ...listAt(applied, 'permissions')];
+  // A database that is replaced takes its permissions along.
+  const replaced = pendingOf(postgresqlDatabase).map((database) => database['name']);
+  const compared = live.filter((one) => declared.includes(one) && !replaced.includes(one));
+  const permissions = declared.length > 0 || 'permissions' in desired ? compared : given;
+  return { ...item, fields: { ...item.fields, permissions }, watched };
+}
 
 /** It is not known whether `yc` drops a final line break, so a password has none. */
 function passwordProblem(password: string): string | null {

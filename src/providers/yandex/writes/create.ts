@@ -2,7 +2,8 @@ import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { sendsUserData } from '../kind.ts';
-import type { Live, Words } from '../model.ts';
+import { sentMetadata } from '../metadata.ts';
+import type { KindDefinition, Live, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';
 import { isInOtherZone, Search } from '../search.ts';
 import { resourceOf, specOf, undeclaredOf } from '../spec.ts';
@@ -17,7 +18,7 @@ const COPY_REMAINS = 'The private copy of the user data could not be removed.';
 /** Re-reads the dependencies and the name, then sends at most one create command. */
 export async function create(write: Write, place: UserDataPlace): Promise<WriteResult> {
   const { declaration, desired } = write.operation;
-  if (!sendsUserData(desired)) return done(await complete(write, await createOnce(write, null)), []);
+  if (!sendsUserData(desired)) return done(write, await complete(write, await createOnce(write, null)), []);
 
   const { content } = await userDataOf({ ...declaration, desired }, place);
   const copy = await privateCopy(content, place);
@@ -29,11 +30,12 @@ export async function create(write: Write, place: UserDataPlace): Promise<WriteR
     // The copy may hold secrets, so a removal that fails is tried once more.
     isRemoved = (await copy.remove()) || (await copy.remove());
   }
-  return done(live, isRemoved ? [] : [diagnostic('UNSAFE_PATH', COPY_REMAINS, { severity: 'warning' })]);
+  return done(write, live, isRemoved ? [] : [diagnostic('UNSAFE_PATH', COPY_REMAINS, { severity: 'warning' })]);
 }
 
-function done(live: Live, warnings: readonly Diagnostic[]): WriteResult {
-  return { kind: 'done', id: live.id, resource: resourceOf(live), warnings, undeclared: undeclaredOf(live) };
+function done({ definition, operation }: Write, live: Live, warnings: readonly Diagnostic[]): WriteResult {
+  const undeclared = undeclaredOf({ ...live, metadata: definition.hasMetadata && sentMetadata(operation.desired) });
+  return { kind: 'done', id: live.id, resource: resourceOf(live), warnings, undeclared };
 }
 
 async function createOnce(write: Write, userDataPath: string | null): Promise<Live> {
@@ -69,35 +71,46 @@ async function sendAndRead(write: Write, words: Words, find: () => Promise<Live 
 }
 
 /** Each dependency that a step makes must be ours, in the same folder and zone, and ready. Returns the reserved IP address, if any. */
-export async function checkDependencies({ yc, definition, owner, operation }: Write): Promise<string> {
-  const { declaration, desired } = operation;
+export async function checkDependencies(write: Write): Promise<string> {
+  const { declaration, desired } = write.operation;
   let publicAddress = '';
-  for (const { kind, field, required, takesId } of definition.dependencies) {
+  for (const { kind, field, required, takesId } of write.definition.dependencies) {
     const id = textAt(desired, field);
     const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
-    if ((id === '' && !required) || (takesId && logicalId === '')) continue;
-    const subject = `The ${kind.noun} ${id} that it needs`;
-    const live = await readOne(yc, kind, id, { subject });
-    if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
-      throw failure(
-        'NOT_OURS',
-        `${subject} lacks the labels of ${logicalId}.`,
-        'Apply its own step under enforce first.',
-      );
-    if (isInOtherZone(live, desired))
-      throw failure('CONFLICT', `${subject} is in ${live.zoneId}, not in ${desired['zone_id']}.`);
-    if (kind.readyStatus !== undefined && live.status !== kind.readyStatus) {
-      const hint =
-        live.status === 'ERROR'
-          ? 'This status is final. Delete the resource, then apply again.'
-          : 'Apply again when it is ready.';
-      throw failure('BLOCKED', `${subject} is not ready: its status is ${live.status}.`, hint);
-    }
-    if (!kind.isUsedByIp) continue;
-    const [ip, ...more] = live.publicAddresses;
-    if (ip === undefined || more.length > 0)
-      throw failure('CONFLICT', `The address ${id} does not have exactly one public IPv4 address.`);
-    publicAddress = ip;
+    const isLeftOut = id === '' && !required;
+    const isGivenById = takesId && logicalId === '';
+    if (isLeftOut || isGivenById) continue;
+    const live = await readUsable(write, kind, { id, logicalId });
+    if (kind.isUsedByIp) publicAddress = onlyAddressOf(live);
   }
   return publicAddress;
+}
+
+async function readUsable(
+  { yc, owner, operation: { desired } }: Write,
+  kind: KindDefinition,
+  { id, logicalId }: { readonly id: string; readonly logicalId: string },
+): Promise<Live> {
+  const subject = `The ${kind.noun} ${id} that it needs`;
+  const live = await readOne(yc, kind, id, { subject });
+  if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
+    throw failure(
+      'NOT_OURS',
+      `${subject} lacks the labels of ${logicalId}.`,
+      'Apply its own step under enforce first.',
+    );
+  if (isInOtherZone(live, desired))
+    throw failure('CONFLICT', `${subject} is in ${live.zoneId}, not in ${desired['zone_id']}.`);
+  if (kind.readyStatus === undefined || live.status === kind.readyStatus) return live;
+  const hint =
+    live.status === 'ERROR'
+      ? 'This status is final. Delete the resource, then apply again.'
+      : 'Apply again when it is ready.';
+  throw failure('BLOCKED', `${subject} is not ready: its status is ${live.status}.`, hint);
+}
+
+function onlyAddressOf({ id, publicAddresses: [ip, ...more] }: Live): string {
+  if (ip === undefined || more.length > 0)
+    throw failure('CONFLICT', `The address ${id} does not have exactly one public IPv4 address.`);
+  return ip;
 }

@@ -1,5 +1,5 @@
 import { failure } from '../../../core/diagnostics.ts';
-import { displayObject, jsonEquals } from '../../../core/values/value.ts';
+import { displayObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live, Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
@@ -35,7 +35,15 @@ export async function update(write: Write): Promise<WriteResult> {
   const after = definition.isBasic ? await write.confirm(read(), UNREADABLE) : answered;
   const unchanged = Object.keys(changeOf(after).diff);
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
-  return { kind: 'done', id, resource: resourceOf(after), warnings: [], undeclared: undeclaredOf(after) };
+  // No update changes the metadata.
+  const metadata = definition.hasMetadata && objectOf(planned?.undeclared?.({}).live['metadata']);
+  return {
+    kind: 'done',
+    id,
+    resource: resourceOf(after),
+    warnings: [],
+    undeclared: undeclaredOf({ ...after, metadata }),
+  };
 }
 
 /** Sets the fields of a new resource that `create` has no flags for, such as a container's revision. */

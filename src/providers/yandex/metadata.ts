@@ -1,0 +1,60 @@
+// A machine's metadata, for its baseline. No value leaves this file.
+import * as z from 'zod/mini';
+import { PRESENT } from '../../core/changes/baseline.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import type { Baseline } from '../../core/log/facts.ts';
+import { REDACTED } from '../../core/secrets/redaction.ts';
+import type { JsonObject, ValueObject } from '../../core/values/value.ts';
+import { discovery } from '../kit/reading.ts';
+import type { Target } from '../lifecycle-provider.ts';
+import { kindOf } from './actions.ts';
+import { sendsUserData } from './kind.ts';
+import type { Live } from './model.ts';
+import { getWords } from './yc/commands.ts';
+import { readDocument, type Yc } from './yc/reads.ts';
+
+const SSH_KEYS = 'ssh-keys';
+const SERIAL_PORT = 'serial-port-enable';
+const PREFIX = 'metadata.';
+
+const fullView = z.object({ id: z.string(), metadata: z._default(z.record(z.string(), z.string()), {}) });
+
+/** The names of the items, the number of SSH keys, and whether the serial console is on. */
+function outlineOf(metadata: Readonly<Record<string, string>>): JsonObject {
+  return {
+    ...Object.fromEntries(Object.keys(metadata).map((name) => [name, REDACTED])),
+    [SSH_KEYS]: (metadata[SSH_KEYS] ?? '').split('\n').filter((line) => line.trim() !== '').length,
+    [SERIAL_PORT]: /^\s*(1|true)\s*$/i.test(metadata[SERIAL_PORT] ?? ''),
+  };
+}
+
+/** The outline of a machine that this step has created. */
+export function sentMetadata(desired: ValueObject): JsonObject {
+  const hasKey = 'ssh_public_key' in desired || 'ssh_public_keys' in desired;
+  return outlineOf({ ...(hasKey && { [SSH_KEYS]: 'key' }), ...(sendsUserData(desired) && { 'user-data': '' }) });
+}
+
+function rememberedMetadata(baseline: Baseline): JsonObject {
+  const marks = Object.entries(baseline).filter(([path]) => path.startsWith(PREFIX));
+  return Object.fromEntries(
+    marks.map(([path, mark]) => [path.slice(PREFIX.length), mark === PRESENT ? REDACTED : mark]),
+  );
+}
+
+/**
+ * No list has the metadata, so each machine takes a read of its own. Without that read the metadata counts as unchanged,
+ * and a new fact passes the earlier marks on.
+ */
+export async function withMetadata(live: Live, { desired, history, checksUndeclared }: Target, yc: Yc): Promise<Live> {
+  const [definition, { id }] = [kindOf(live.kind), live];
+  const baseline = history?.memory?.baseline;
+  const presumed = baseline === undefined ? sentMetadata(desired) : rememberedMetadata(baseline);
+  // A recording has no values, and may be older than this read.
+  if (!checksUndeclared || yc.tape?.isReplay) return { ...live, metadata: presumed };
+  const subject = `The metadata of the ${definition.noun} ${id}`;
+  const read = await discovery(() => readDocument(yc, [...getWords(definition, id), '--full'], subject));
+  const found = read.kind === 'failed' ? undefined : fullView.safeParse(read.found).data;
+  if (found?.id === id) return { ...live, metadata: outlineOf(found.metadata) };
+  const detail = read.kind === 'failed' ? read.why.detail : `${subject}: the answer has an unknown shape.`;
+  return { ...live, metadata: presumed, warnings: [...live.warnings, diagnostic('METADATA_UNCHECKED', detail)] };
+}

@@ -1,0 +1,92 @@
+// `--grants`: the access bindings that no stack owns.
+import { hintOf } from '../../core/advice.ts';
+import { diagnostic } from '../../core/diagnostics.ts';
+import type { FoundGrants, UncoveredGrant } from '../../core/documents/reports.ts';
+import { compareText } from '../../core/graph.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { textAt } from '../../core/values/value.ts';
+import { discovery } from '../kit/reading.ts';
+import type { GrantsQuery } from '../watcher.ts';
+import { CHILD_KINDS, findKind } from './actions.ts';
+import type { ChildKind } from './children/child.ts';
+import { childId, parentsOf, parseChildId } from './children/identity.ts';
+import { readParent } from './children/observe.ts';
+import { isEverybody } from './grants.ts';
+import { isId } from './inputs/formats.ts';
+import type { Parent } from './model.ts';
+import { openReads, type Reads, type Yc } from './yc/reads.ts';
+
+interface Policy {
+  readonly parent: Parent;
+  readonly stack: string;
+  /** The URN of the resource, if the stack owns it. */
+  readonly holder: string | null;
+  /** The stack grants there, so a failed read is an error. Elsewhere the caller may well lack the permission. */
+  readonly isRequired: boolean;
+}
+
+export function grantKind(): ChildKind {
+  const found = CHILD_KINDS.find(({ isGrant }) => isGrant);
+  if (found === undefined) throw new TypeError('there is no kind for grants');
+  return found;
+}
+
+/** An unreadable policy is reported, and the others are still checked. */
+export async function findUncoveredGrants(yc: Yc, { mine, all, isLeftOut }: GrantsQuery): Promise<FoundGrants> {
+  const reads = openReads(yc);
+  const covered = new Set(all.map(({ resourceId }) => resourceId));
+  const results = await Promise.all(policiesOf(mine).map((policy) => liveGrants(policy, reads, covered)));
+  const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
+  return {
+    grants: results.flatMap(({ grants }) => grants).filter(({ member }) => !isLeftOut(member)),
+    diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
+    unsearched: mine.filter(isUnsearched).length,
+  };
+}
+
+/** Null unless a grant step can name the resource. The id comes from a log, so it is checked. */
+function asParent({ resourceType, resourceId }: Owned): Parent | null {
+  const place = parentsOf(grantKind()).find(({ kind }) => kind.kind === resourceType);
+  return place === undefined || resourceId === null || !isId(resourceId) ? null : { ...place, id: resourceId };
+}
+
+function nameOf({ kind, id }: Parent): string {
+  return `${kind.kind}/${id}`;
+}
+
+/** Those of the owned resources, and of the resources that the stack grants on. */
+function policiesOf(mine: readonly Owned[]): readonly Policy[] {
+  const policies = new Map<string, Policy>();
+  for (const owned of mine) {
+    const isGrant = findKind(owned.resourceType)?.isGrant === true;
+    const parent = isGrant ? parseChildId(grantKind(), owned.resourceId)?.parent : asParent(owned);
+    if (!parent) continue;
+    const known = policies.get(nameOf(parent)) ?? { parent, stack: owned.stack, holder: null, isRequired: false };
+    policies.set(nameOf(parent), isGrant ? { ...known, isRequired: true } : { ...known, holder: owned.urn });
+  }
+  return [...policies].sort(([a], [b]) => compareText(a, b)).map(([, policy]) => policy);
+}
+
+async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<string | null>): Promise<FoundGrants> {
+  const { parent, stack, holder, isRequired } = policy;
+  const resource = nameOf(parent);
+  // `drift` reports a resource that is gone.
+  const read = await discovery(async () =>
+    (await readParent(parent, reads)) === null ? [] : await reads.items(grantKind(), parent),
+  );
+  if (read.kind === 'failed') {
+    const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
+    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(read.why) });
+    return { grants: [], diagnostics: [isRequired ? { ...read.why, severity: 'error', detail } : warning] };
+  }
+  const grants = read.found
+    .filter(({ key }) => !covered.has(childId(parent, key)))
+    .sort((a, b) => compareText(a.key, b.key))
+    .map(({ key, fields }): UncoveredGrant => {
+      const [role, member] = [textAt(fields, 'role'), textAt(fields, 'subject')];
+      const urn = `yandex:iam:grant:${childId(parent, key)}`;
+      const settings = { folder_id: reads.yc.settings.folderId };
+      return { resource, role, member, condition: null, urn, stack, holder, settings, isPublic: isEverybody(member) };
+    });
+  return { grants, diagnostics: [] };
+}
