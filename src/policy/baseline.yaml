@@ -22,7 +22,16 @@ description: No bucket is open to everybody.
 ---
 name: no-public-bucket
 resourceTypes: [yandex.storage.bucket]
-condition: resource.public_read || resource.public_list
+condition: |-
+  resource.public_read || resource.public_list || resource.policy.allowsEverybody() ||
+  resource.acl in ['public-read', 'public-read-write', 'authenticated-read', 'custom-public']
+actionType: DENY
+description: No bucket is open to everybody.
+---
+# A role on a folder holds for all its buckets.
+name: no-public-bucket
+resourceTypes: [yandex.iam.grant]
+condition: resource.role.startsWith('storage.') && resource.subject in ['system:allUsers', 'system:allAuthenticatedUsers']
 actionType: DENY
 description: No bucket is open to everybody.
 ---
@@ -96,7 +105,9 @@ description: No SQL instance is open to everybody.
 ---
 name: no-public-sql
 resourceTypes: [yandex.postgresql.cluster]
-condition: resource.hosts.exists(host, host.assign_public_ip) && !has(resource.security_group_id)
+condition: |-
+  resource.hosts.exists(host, host.assign_public_ip) &&
+  !has(resource.security_group_id) && !has(resource.security_group_ids)
 actionType: DENY
 description: No SQL instance is open to everybody. A public host needs a security group.
 ---

@@ -97,6 +97,20 @@ it("finds them in Yandex's kinds", async () => {
       network_dependency: 'net',
       rules: [{ direction: 'ingress', cidr: '0.0.0.0/0', ...rule }],
     });
+  const withPolicy = (name: string, Effect: string, Principal: unknown) =>
+    step(name, 'storage.bucket', { name, policy: { Statement: [{ Effect, Principal, Action: 's3:GetObject' }] } });
+  const toAll = (name: string, role: string) =>
+    step(name, 'iam.grant', { role, subject: 'system:allUsers', folder_id: YANDEX.settings.folder_id });
+  const publicHost = (name: string, input: object) =>
+    step(name, 'postgresql.cluster', {
+      name,
+      network_dependency: 'net',
+      version: 16,
+      resource_preset_id: 's2.micro',
+      disk_size_gib: 10,
+      hosts: [{ zone_id: 'ru-central1-a', subnet_id: 'e9b0000000000000000a', assign_public_ip: true }],
+      ...input,
+    });
   const { plan } = await planned(
     [
       step('net', 'vpc.network', { name: 'net' }),
@@ -105,6 +119,15 @@ it("finds them in Yandex's kinds", async () => {
       group('web', { protocol: 'tcp', port: 443 }),
       step('open', 'storage.bucket', { name: 'open', public_read: true }),
       step('closed', 'storage.bucket', { name: 'closed' }),
+      step('acl', 'storage.bucket', { name: 'acl', acl: 'authenticated-read' }),
+      step('private', 'storage.bucket', { name: 'private', acl: 'private' }),
+      withPolicy('allowed', 'Allow', { CanonicalUser: ['*'] }),
+      withPolicy('denied', 'Deny', '*'),
+      withPolicy('named', 'Allow', { CanonicalUser: 'aje0000000000000000a' }),
+      toAll('readers', 'storage.viewer'),
+      toAll('invokers', 'functions.functionInvoker'),
+      publicHost('bare', {}),
+      publicHost('guarded', { security_group_ids: ['enp0000000000000000b'] }),
       step('robot', 'iam.service_account', { name: 'robot' }),
       step('secret', 'lockbox.secret', { name: 'secret' }),
       step('admin', 'iam.grant', { role: 'admin', service_account_dependency: 'robot', lockbox_dependency: 'secret' }),
@@ -113,10 +136,14 @@ it("finds them in Yandex's kinds", async () => {
     YANDEX,
   );
   expect(findings(plan).map((line) => line.replace(' VIOLATED', ''))).toEqual([
+    'acl no-public-bucket',
     'admin no-basic-role',
+    'allowed no-public-bucket',
     'any no-open-ports',
+    'bare no-public-sql',
     'key no-service-account-key',
     'open no-public-bucket',
+    'readers no-public-bucket',
     'ssh no-open-ports',
   ]);
 });

@@ -161,6 +161,10 @@ export const SETTING_DANGERS: DangerRules = {
   },
 };
 
+export function allowsEverybody(policy: Json = null): boolean {
+  return [objectOf(policy)['Statement'] ?? []].flat().some((statement) => openedBy(statement).length > 0);
+}
+
 function openedBy(statement: Json): readonly string[] {
   const { Effect: effect, Principal: principal = null, Action: action = null } = objectOf(statement);
   const isForAll = effect === 'Allow' && canonicalJson(principal).includes('"*"');
