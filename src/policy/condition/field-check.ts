@@ -27,6 +27,7 @@ const LITERALS: Partial<Record<FieldShape['type'], typeof TEXT>> = {
   int64: NUMBER,
   number: NUMBER,
   boolean: { types: ['boolean'], words: 'true or false, without quotes' },
+  list: { types: [], words: 'a list; search it with "in"' },
   duration: { types: [], words: "a duration, such as duration('60s')" },
   time: { types: [], words: "a time, such as timestamp('2031-06-30T00:00:00Z')" },
 };
@@ -35,36 +36,49 @@ const LITERALS: Partial<Record<FieldShape['type'], typeof TEXT>> = {
 type Path = readonly string[];
 const ELEMENT = '[]';
 
-/** A field that a condition reads, with the literals that it compares the field to. */
-export interface Read {
-  readonly path: Path;
+interface Comparison {
+  /** The literals that a field is compared to. */
   readonly literals: readonly Scalar[];
+  /** The literals that are looked for among its elements or keys. */
+  readonly sought: readonly Scalar[];
+}
+
+const NO_COMPARISON: Comparison = { literals: [], sought: [] };
+
+/** A field that a condition reads. */
+export interface Read extends Comparison {
+  readonly path: Path;
 }
 
 /** A loop's variable is null if it is no field. */
 type Scope = ReadonlyMap<string, Path | null>;
 
-const COMPARISONS = ['_==_', '_!=_', '@in'];
-
 export function readsOf(root: Expression): readonly Read[] {
-  return readsIn(root, new Map(), []);
+  return readsIn(root, new Map());
 }
 
-/** `compared`: the literals that the node is compared with. */
-function readsIn(node: Expression, scope: Scope, compared: readonly Scalar[]): readonly Read[] {
+function readsIn(node: Expression, scope: Scope, comparison = NO_COMPARISON): readonly Read[] {
   const path = pathOf(node, scope);
   const isTest = node.kind === 'field' && node.isTest;
-  const own = path === null ? [] : [{ path, literals: isTest ? [] : compared }];
+  const own = path === null ? [] : [{ path, ...(isTest ? NO_COMPARISON : comparison) }];
   // The path of `a.b.c` covers that of `a.b`.
   const coversChild = path !== null && node.kind === 'field' && node.of.kind === 'field';
   return coversChild ? own : [...own, ...readsOfChildren(node, scope)];
 }
 
 function readsOfChildren(node: Expression, scope: Scope): readonly Read[] {
-  if (node.kind === 'loop') return [...readsIn(node.over, scope, []), ...readsIn(node.step, scopeIn(node, scope), [])];
-  const isComparison = node.kind === 'call' && COMPARISONS.includes(node.name);
-  const compared = isComparison ? node.args.flatMap(literalsIn) : [];
-  return childrenOf(node).flatMap((child) => readsIn(child, scope, compared));
+  if (node.kind === 'loop') return [...readsIn(node.over, scope), ...readsIn(node.step, scopeIn(node, scope))];
+  return childrenOf(node).flatMap((child, at) => readsIn(child, scope, comparisonOf(node, at)));
+}
+
+/** For the operand at this position. */
+function comparisonOf(node: Expression, at: number): Comparison {
+  if (node.kind !== 'call' || !['_==_', '_!=_', '@in'].includes(node.name)) return NO_COMPARISON;
+  const found = node.args.flatMap(literalsIn);
+  const isList = ({ kind }: Expression) => kind === 'list';
+  const isListOfLists = (one: Expression) => isList(one) && childrenOf(one).some(isList);
+  const isAboutContents = node.name === '@in' ? at === 1 || node.args.some(isListOfLists) : node.args.some(isList);
+  return isAboutContents ? { literals: [], sought: found } : { literals: found, sought: [] };
 }
 
 /** The members of `resource` that decide a condition. Null if it also reads the whole resource, the old one or the step. */
@@ -80,8 +94,14 @@ export function decidingKeys(root: Expression): readonly string[] | null {
 }
 
 function scopeIn(loop: Loop, outer: Scope): Scope {
-  const list = pathOf(loop.over, outer);
+  const list = pathOfList(loop.over, outer);
   return new Map([...outer, [loop.name, list && [...list, ELEMENT]], [RESULT, null]]);
+}
+
+/** The lists of `a + b` count as lists of one type. */
+function pathOfList(node: Expression, scope: Scope): Path | null {
+  if (node.kind !== 'call' || node.name !== '_+_') return pathOf(node, scope);
+  return node.args.map((part) => pathOfList(part, scope)).find((path) => path !== null) ?? null;
 }
 
 function pathOf(node: Expression, scope: Scope): Path | null {
@@ -91,7 +111,7 @@ function pathOf(node: Expression, scope: Scope): Path | null {
     return outer && [...outer, key];
   };
   if (node.kind === 'field') return within(node.of, node.key);
-  if (node.kind === 'loop') return isFilter(node.step, node.name) ? pathOf(node.over, scope) : null;
+  if (node.kind === 'loop') return isFilter(node.step, node.name) ? pathOfList(node.over, scope) : null;
   if (node.kind !== 'call' || node.name !== '_[_]') return null;
   const [of, key] = node.args;
   return within(of, key?.kind === 'literal' && typeof key.value === 'string' ? key.value : ELEMENT);
@@ -125,7 +145,7 @@ export function wrongRead(reads: readonly Read[], shapes: () => Iterable<FieldSh
 /** Like `wrongRead`, but only for literals that are compared with a field of this shape. */
 export function wrongLiteral(reads: readonly Read[], shape: FieldShape): string | null {
   return wrongRead(
-    reads.filter(({ path }) => problemIn({ path, literals: [] }, shape) === null),
+    reads.filter((read) => problemIn({ ...read, literals: [] }, shape) === null),
     () => [shape],
   );
 }
@@ -140,7 +160,7 @@ function problemInAll(read: Read, shapes: Iterable<FieldShape>): string | null {
   return first?.() ?? null;
 }
 
-function problemIn({ path, literals }: Read, root: FieldShape): (() => string) | null {
+function problemIn({ path, literals, sought }: Read, root: FieldShape): (() => string) | null {
   let shape = root;
   const shown = (length: number) => path.slice(0, length).join('.').replaceAll(`.${ELEMENT}`, ELEMENT);
   for (const [at, key] of path.entries()) {
@@ -151,8 +171,15 @@ function problemIn({ path, literals }: Read, root: FieldShape): (() => string) |
       return () => `${shown(at)} has no field "${key}"${suggestion(key, keys)}`;
     shape = key === ELEMENT ? shape.item : shape.at(key);
   }
+  if (sought.length > 0) return problemIn(readOfContents(path, shape, sought), root);
   const never = whyNeverEqual(shape, literals);
   return never === null ? null : () => `${shown(path.length)} is never ${never}`;
+}
+
+/** `'a' in object` reads the member, and `'a' in list` compares the elements. */
+function readOfContents(path: Path, { type }: FieldShape, sought: readonly Scalar[]): Read {
+  if (type === 'object') return { path: [...path, String(sought[0])], ...NO_COMPARISON };
+  return { path: type === 'list' ? [...path, ELEMENT] : path, literals: sought, sought: [] };
 }
 
 /** CEL calls values of two types unequal, so a `DENY` with a wrong literal would always pass. */
