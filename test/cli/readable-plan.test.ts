@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCli } from '../../src/cli/program.ts';
-import { fakeHost, infraInside } from '../support/cli-host.ts';
+import { fakeHost, infraInside, runInfra } from '../support/cli-host.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const SERVICE = readFileSync(new URL('../../fixtures/playbooks/small-service/playbook.yaml', import.meta.url), 'utf8');
@@ -127,6 +127,24 @@ test("a project's destroy warns once that its workloads stop, in every format", 
   for (const format of ['human', 'markdown', 'html', 'github', 'sarif', 'junit'])
     expectOnce(await destroy('--format', format));
   expectOnce(await destroy('--confirm', /^Digest: (.*)/m.exec(await destroy())?.[1] ?? ''));
+});
+
+test('an apply that asks does not repeat the warning of the plan above it, nor the row of its step', async () => {
+  const { cwd } = shop(`apiVersion: infra/v1
+metadata: { name: shop }
+defaults: { stack: shop, reconcile: enforce, auth: { type: gcp_adc } }
+workflow:
+  - { step: orders, action: google.pubsub.topics.ensure, input: { name: projects/acme-shop/topics/orders } }
+`);
+  const policy = { name: 'no-topics', resourceTypes: ['*'], condition: 'true', actionType: 'DENY' };
+  writeFileSync(join(cwd, 'policy.yaml'), JSON.stringify({ ...policy, severity: 'warning' }));
+  const argv = ['apply', 'shop.yaml', '--emulator', '--policy', 'policy.yaml', '--out', 'human=report.txt'];
+  const terminal = { cwd, home: cwd, env: { NO_COLOR: '1' }, tty: true, answers: ['yes'] };
+  const { code, stdout, stderr } = await runInfra(argv, terminal);
+  expect(code, stderr).toBe(0);
+  expect((stdout + stderr).match(/POLICY_VIOLATED/g)).toHaveLength(1);
+  expect((stdout + stderr).match(/orders +created/g)).toHaveLength(1);
+  expect(readFileSync(join(cwd, 'report.txt'), 'utf8')).toContain('POLICY_VIOLATED');
 });
 
 test("an apply's report leaves out the normal notes of a held step", async () => {

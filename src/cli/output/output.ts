@@ -70,6 +70,8 @@ export class Output implements Reporter {
   readonly #lines: string[] | null;
   /** They were printed before the result, which has them only in the formats that are read without stderr. */
   readonly #earlyWarnings: Diagnostic[];
+  /** The plan that was shown before the prompt. */
+  #previewed: View | null = null;
 
   constructor(settings: OutputSettings, progress: Progress) {
     this.progress = progress;
@@ -108,7 +110,8 @@ export class Output implements Reporter {
     const { host, format } = this.#settings;
     const stream = format === 'human' ? host.stdout : host.stderr;
     const options = this.#optionsFor(stream);
-    stream.write(renderText(view(options), options));
+    this.#previewed = view(options);
+    stream.write(renderText(this.#previewed, options));
   }
 
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
@@ -167,7 +170,7 @@ export class Output implements Reporter {
     const options = this.#optionsFor(format === 'human' ? stream : FILE);
     if (format === 'human') {
       if ('human' in result) return result.human(options);
-      return renderText(stream.isTTY ? this.progress.unseen(result.view(options)) : result.view(options), options);
+      return renderText(stream.isTTY ? await this.#unseen(result.view(options)) : result.view(options), options);
     }
     const detail = { ...options, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
@@ -175,6 +178,13 @@ export class Output implements Reporter {
     const diagnostics = [...result.diagnostics, ...this.#earlyWarnings];
     const { renderForPipeline } = await import('./pipeline-formats.ts');
     return renderForPipeline(format, { ...view, diagnostics }, this.#settings);
+  }
+
+  /** The part of a report that the terminal does not show yet. */
+  async #unseen(report: View): Promise<View> {
+    if (this.#previewed === null) return this.progress.unseen(report);
+    const { withoutWarningsOf } = await import('../../views/model/apply.ts');
+    return this.progress.unseen(withoutWarningsOf(this.#previewed, report));
   }
 
   #optionsFor(stream: StreamTraits): HumanOptions {

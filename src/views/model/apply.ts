@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { AppliedStep, ApplyReport, Outcome } from '../../core/documents/plan.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../text.ts';
@@ -82,6 +83,21 @@ export function withoutSteps(report: View, names: ReadonlySet<string>): View {
   });
   const dangers = report.dangers.filter(({ name, quotes }) => quotes?.length || !told.has(name));
   return view({ ...report, sections, dangers });
+}
+
+/** The report without the warnings of the plan above it. A step that was not done keeps all of its own. */
+export function withoutWarningsOf(plan: View, report: View): View {
+  const keyOf = (name: string, { code, detail }: Diagnostic) => JSON.stringify([name, code, detail]);
+  const owners = [{ name: '', ...plan }, ...plan.sections.flatMap<Entry>(({ entries }) => entries)];
+  const told = new Set(owners.flatMap(({ name, diagnostics }) => diagnostics.map((item) => keyOf(name, item))));
+  const untold = (name: string, diagnostics: readonly Diagnostic[]) =>
+    diagnostics.filter((item) => item.severity !== 'warning' || !told.has(keyOf(name, item)));
+  const sections = report.sections.map((section) => {
+    if (section.layout !== 'outcomes' || section.title !== DONE) return section;
+    const entries = section.entries.map((one) => ({ ...one, diagnostics: untold(one.name, one.diagnostics) }));
+    return { ...section, entries };
+  });
+  return { ...report, sections, diagnostics: untold('', report.diagnostics) };
 }
 
 /** A replacement that failed may have deleted the old resource. */
