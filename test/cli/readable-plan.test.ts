@@ -124,8 +124,9 @@ test("a project's destroy warns once that its workloads stop, in every format", 
     expect(text.match(/stops\s+(all|running)|can\s+stop/g)).toHaveLength(1);
     expect(text.match(/STOPS.{1,6}WORKLOADS/g)).toHaveLength(1);
   };
-  for (const format of ['human', 'markdown', 'html', 'github', 'sarif', 'junit'])
-    expectOnce(await destroy('--format', format));
+  for (const format of ['human', 'markdown', 'html', 'github', 'junit']) expectOnce(await destroy('--format', format));
+  // Scripts find a warning in SARIF by its code.
+  expect(await destroy('--format', 'sarif')).toContain('"ruleId": "STOPS_WORKLOADS"');
   expectOnce(await destroy('--confirm', /^Digest: (.*)/m.exec(await destroy())?.[1] ?? ''));
 });
 

@@ -49,6 +49,13 @@ export function findingsOf({ dangers, diagnostics, sections }: View): readonly F
     .sort((a, b) => ORDER.indexOf(a.severity) - ORDER.indexOf(b.severity));
 }
 
+/** The warnings that dangers quote, under their own codes. */
+export function quotedFindings({ dangers }: View): readonly Finding[] {
+  return dangers.flatMap(({ name, source, quotes = [] }) =>
+    quotes.map((item) => ({ ...diagnosticFinding(item, { name, source }), source: source && inRepository(source) })),
+  );
+}
+
 /** A shipped module (`infra/network`) or an installed one is no file that a forge could show. */
 const ELSEWHERE = /^infra\/[\w-]+$|(^|\/)node_modules\//;
 
@@ -67,7 +74,7 @@ function entryFindings(item: Entry, section: Section): readonly Finding[] {
   return [{ rule, title, severity, name, lines, source }, ...diagnosed];
 }
 
-export function diagnosticFinding(item: Diagnostic, owner?: Entry): Finding {
+export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' | 'source'>): Finding {
   const { code, summary, severity, operation, hint } = item;
   const subject = item.address ?? item.urn ?? owner?.name ?? null;
   const lines = [

@@ -2,12 +2,13 @@ import { digestOf } from '../../core/values/value.ts';
 import { renderJson } from '../json/render.ts';
 import type { View } from '../model/view.ts';
 import { escapeText } from '../text.ts';
-import { type Finding, findingsOf, listingsOf, type RunContext, summaryTexts } from './findings.ts';
+import { type Finding, findingsOf, listingsOf, quotedFindings, type RunContext, summaryTexts } from './findings.ts';
 
 const SCHEMA = 'https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json';
 
 export function renderSarif(view: View, context: RunContext): string {
-  const findings = findingsOf(view);
+  // Scripts filter by rule, so a warning keeps its own result beside the danger's.
+  const findings = [...findingsOf(view), ...quotedFindings(view)];
   const titles = new Map(findings.map(({ rule, title }) => [rule, title]));
   const rules = [...titles].map(([id, text]) => ({ id, shortDescription: { text } }));
   const fingerprints = fingerprintsOf(findings);
