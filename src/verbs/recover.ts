@@ -205,9 +205,11 @@ function lastSeen(
   return { verdict: 'unreadable', resource_id: known };
 }
 
-function settledHint({ open, verdict }: Settlement, { rollback }: RecoverRequest): Hint | null {
+function settledHint({ open, verdict, facts }: Settlement, { rollback }: RecoverRequest): Hint | null {
   const { operation } = open.intent;
   const kept = advice`It is kept, and the stack owns it. The next apply uses it, and ${infra('destroy')} removes it.`;
+  if (operation === 'create' && facts[0]?.origin === 'found')
+    return 'It exists, but nothing proves that the run made it. It is recorded as found.';
   if (verdict === 'done') return operation === 'create' && !rollback ? kept : null;
   if (operation === 'delete') return 'It is still there. You can delete it again.';
   if (operation === 'create') return 'It was not created. You can apply again.';

@@ -16,6 +16,7 @@ import type { ObservedStep, StepRun } from '../step-run.ts';
 import {
   blockOnOtherOperation,
   type IntentEvidence,
+  isMadeAgain,
   noteOpenIntent,
   settleIntent,
   unsettledIntent,
@@ -42,6 +43,7 @@ export function decideStep(context: PlanContext, run: StepRun, evidence: IntentE
   if (takeOver !== null && run.kind === 'ensure')
     run.takenClaims = otherClaims(run).filter(({ stack }) => stack === takeOver);
   if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
+  else if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveSuccessor(run);
   else if (run.kind === 'delete') decideDelete(prepared, run, seen);
   else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
   else decideEnsure(run, seen);
@@ -152,6 +154,12 @@ function decideEnsure(run: StepRun, seen: ComparedObservation): void {
   if (namesake !== null) run.note(namesake);
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
   if (other !== undefined) run.note(twoOwnersWarning(other.stack));
+}
+
+function leaveSuccessor(run: StepRun): void {
+  const detail = 'an earlier run has deleted it; its name now belongs to a new resource, which is left alone.';
+  run.present = false;
+  run.decide('none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
 }
 
 function decideDelete({ verb, options }: Prepared, run: StepRun, seen: ComparedObservation): void {

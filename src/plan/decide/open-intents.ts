@@ -92,8 +92,10 @@ function verdictOn(author: Author, open: OpenIntent, sight: IntentEvidence): Set
   const { seen, finding, operationState = null } = sight;
   if (finding !== null) return verdictOnCreate(finding, operationState);
   if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
-  const isDone =
-    open.intent.operation === 'delete' ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
+  const isDelete = open.intent.operation === 'delete';
+  // A resource that has the name by now is another one.
+  if (isDelete && operationState === 'succeeded' && isGone(seen) === false) return 'done';
+  const isDone = isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
   if (isDone) return 'done';
   if (operationState === 'running' && seen.kind === 'present') return 'pending';
   if (isDone === null) return 'unresolved';
@@ -111,6 +113,11 @@ function verdictOnCreate(finding: OperationFinding, state: OperationState | null
 /** Whether the settlement closes its intent. */
 export function isCertain({ verdict }: Settlement): boolean {
   return verdict === 'done' || verdict === 'not_applied';
+}
+
+/** Whether an earlier run's delete has succeeded, although a read shows a resource. */
+export function isMadeAgain({ settlement }: StepRun, seen: ComparedObservation): boolean {
+  return settlement?.verdict === 'done' && settlement.open.intent.operation === 'delete' && isGone(seen) === false;
 }
 
 /** Null: the read does not tell. */

@@ -188,7 +188,7 @@ function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): J
   return isFromFact ? displayObject(desired) : objectOf(recorded);
 }
 
-/** Without a marker, only its operation proves that this run made a user or a database. A grant is all in its key. */
+/** Without a marker, only its operation proves that this run made a user or a database. A grant counts unless disproved. */
 export async function findCreatedChild(
   definition: ChildKind,
   target: ChildTarget,
@@ -203,7 +203,8 @@ export async function findCreatedChild(
   const { resource } = await describeChild(definition, target, reads, found);
   const finding = { kind: 'found', id: childId(found.parent, found.item.key), resource } as const;
   const isOurOperation = target.operationState === 'succeeded' || target.operationState === 'running';
-  if (isMarked || isIdempotent || isOurOperation) return finding;
+  const isOurGrant = isIdempotent && target.operationState !== 'failed';
+  if (isMarked || isOurGrant || isOurOperation) return finding;
   return { ...finding, unproven: { unreadFields: unreadFieldsOf(definition) } };
 }
 

@@ -1,0 +1,57 @@
+// A write loses its answer, and a colleague then makes something of the same name.
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { copyOf, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { census, cloudWith, declare, EVERYTHING, only, theOne, writesOf } from './support.ts';
+
+const CLUSTER = {
+  ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'),
+  owner: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }],
+} as const;
+let withDatabase: Promise<YcCloud> | undefined;
+
+async function asColleague(cloud: YcCloud, ...words: readonly string[]): Promise<void> {
+  cloud.fake.clearFaults();
+  await cloud.yc(...words, '--async');
+  cloud.fake.change(({ operations }) => {
+    Object.assign(Object.values(operations).at(-1) ?? {}, { createdBy: 'ajesomebodyelse00001' });
+  });
+  cloud.fake.clearCommands();
+}
+
+test.each([
+  ['its answer', 'managed-postgresql database delete'],
+  ['the end of its operation', 'operation get'],
+])("a delete that missed %s is not sent again for a colleague's new database", async (_, match) => {
+  withDatabase ??= cloudWith({ ...CLUSTER, ...only(EVERYTHING, 'db') }, { operationPolls: 0 });
+  const cloud = copyOf(await withDatabase);
+  declare(cloud, CLUSTER);
+  const { digest } = (await cloud.plan('--prune')).plan;
+  const prune = () => cloud.run(['apply', 'playbook.yaml', '--prune', '--confirm', digest ?? '']);
+  cloud.fake.addFaults({ match, action: { kind: 'exit', when: 'after' } });
+  expectExit(await prune(), 7);
+  const { id } = theOne(cloud, 'managed-postgresql cluster');
+  await asColleague(cloud, 'managed-postgresql', 'database', 'create', 'shop', '--cluster-id', id, '--owner', 'app');
+
+  expect((await cloud.plan('--prune')).stdout).toContain('NAMESAKE');
+  expectExit(await prune(), 0);
+  expect(writesOf(cloud)).toEqual([]);
+  expect((await cloud.run(['log', 'owned'])).stdout).not.toContain('postgresql_database');
+});
+
+test.each([
+  ['before', 1],
+  ['after', 0],
+] as const)('a grant whose write failed %s it arrived leaves %d after a rollback', async (when, left) => {
+  const secret = only(EVERYTHING, 'kms', 'secret');
+  const cloud = await cloudWith(secret);
+  const [role, subject] = ['viewer', 'userAccount:ajeann00000000000001'];
+  declare(cloud, { ...secret, viewer: ['iam.grant', { role, subject, lockbox_dependency: 'secret' }] });
+  cloud.fake.addFaults({ match: 'lockbox secret add-access-binding', action: { kind: 'exit', when } });
+  expectExit(await cloud.converge(), 7);
+  const { id } = theOne(cloud, 'lockbox secret');
+  await asColleague(cloud, 'lockbox', 'secret', 'add-access-binding', '--id', id, '--role', role, '--subject', subject);
+
+  expectExit(await cloud.recover('--credential', 'sandbox', '--rollback'), 0);
+  expect(census(cloud)['grants'] ?? 0).toBe(left);
+});
