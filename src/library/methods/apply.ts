@@ -1,11 +1,11 @@
-import { advice, infra } from '../../core/advice.ts';
+import { type Advice, advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { planView } from '../../views/model/plan.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
-import { PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
-import { applyCommandFor, asPlanned, completeReport } from '../hints/next-command.ts';
+import { flagWords, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
+import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';
 import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { changedPlaybookWarning, reviewedPlan } from '../playbooks/stored-plan.ts';
@@ -19,13 +19,20 @@ export const method: Method = {
   run: async (call) => apply(call.flags.confirm !== null && call.flags.stack === null ? call : await inStack(call)),
 };
 
+/** The playbook is not loaded yet, so nothing tells whether a value of `--set` is secret. */
+function planCommand({ operands, hasStackPlaybooks, flags }: Call): Advice {
+  const playbooks = hasStackPlaybooks ? [] : operands.map(pathWord);
+  const sets = flags.sets.flatMap((set) => ['--set', { placeholder: `${set.split('=', 1)[0]}=<value>` }]);
+  return infra('plan', ...playbooks, ...flagWords(flags, 'stack', 'workloads'), ...sets);
+}
+
 async function apply(call: Call): Promise<ExitCode> {
   const { host, operands } = call;
   const { confirm, offline, maxAgeMs } = call.flags;
   const hasPlaybook = operands.length > 0;
   if (confirm === null && !(hasPlaybook && call.canAsk())) {
     const hint = hasPlaybook
-      ? advice`run ${infra('plan')}, review it, and confirm its digest`
+      ? advice`run ${planCommand(call)}, review it, and confirm its digest`
       : infra('apply', '--confirm', { placeholder: '<digest>' });
     throw failure('CONFIRM_REQUIRED', 'Without --confirm, apply needs a playbook and a terminal to ask on.', hint);
   }

@@ -141,3 +141,14 @@ test('the library needs only the stack', async () => {
   expect((await infra.drift({ stack })).resources.map(({ drift }) => drift)).toEqual(Array(4).fill('not_managed'));
   await infra.close();
 });
+
+test.each(['--stack prod', 'app.yaml --stack prod --set a=hunter2'])(
+  'apply %s without a terminal names the plan of the same stack',
+  async (words) => {
+    const stacks = await openStacks();
+    stacks.write([topic('events')]);
+    const { diagnostics } = await stacks.json(`apply ${words}`);
+    const hint = expect.stringContaining(`plan ${words.replace('hunter2', '<value>')}`);
+    expect(diagnostics).toMatchObject([{ code: 'CONFIRM_REQUIRED', hint }]);
+  },
+);
