@@ -54,7 +54,7 @@ export async function appendRows(
 async function setTornAside(handle: FileHandle, torn: Line, name: string): Promise<NoteBody> {
   const bytes = bytesOf(torn);
   let aside = name;
-  for (let attempt = 1; !(await writeNewFile(aside, bytes, true)); attempt += 1) aside = `${name}.${attempt}`;
+  for (let attempt = 1; !writeNewFile(aside, bytes, true); attempt += 1) aside = `${name}.${attempt}`;
   await syncFolder(dirname(aside));
   await truncate(handle, torn.offset);
   const detail = { file: basename(aside), bytes: bytes.length };

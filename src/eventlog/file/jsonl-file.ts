@@ -72,7 +72,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     const { infraFolder } = this.options;
     const isFirst = !this.#isPrepared;
     if (infraFolder !== null && isFirst) await prepareInfraFolder(infraFolder);
-    await makeFolder(this.folder);
+    makeFolder(this.folder);
     if (isFirst) await this.withFile(undefined, (file) => this.#refuseDocument(file));
     this.#isPrepared = true;
   }

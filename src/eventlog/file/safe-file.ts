@@ -1,11 +1,12 @@
-import { constants } from 'node:fs';
-import { type FileHandle, mkdir, open, unlink } from 'node:fs/promises';
+import { closeSync, constants, fstatSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { reason, systemCode } from '../problems.ts';
 
 // Non-blocking, so that a pipe in the log's place is refused instead of waited for.
 const GUARDED = constants.O_NOFOLLOW | constants.O_NONBLOCK;
+const NEW = GUARDED | constants.O_CREAT | constants.O_EXCL;
 const NOT_A_FILE = new Set(['ELOOP', 'EMLINK', 'EISDIR', 'ENXIO', 'ENODEV']);
 
 /** Opens a regular file for reading, never through a symlink; null where there is none. */
@@ -20,31 +21,38 @@ export async function openForAppending(
   const flags = constants.O_RDWR | constants.O_APPEND;
   const existing = await openGuarded(path, flags);
   if (existing !== null) return { handle: existing, created: false };
-  const made = await createGuarded(path, flags);
-  return made === null ? openForAppending(path) : { handle: made, created: true };
+  const made = await open(path, flags | NEW, 0o600).catch((error: unknown) => throwUnlessExists(error, path));
+  return made === undefined ? openForAppending(path) : { handle: made, created: true };
 }
 
 /** Creates a file (0600); false if it exists. On failure it removes the file and throws DiagnosticError (LOG_WRITE). */
-export async function writeNewFile(path: string, bytes: Uint8Array, sync: boolean): Promise<boolean> {
-  const handle = await createGuarded(path, constants.O_WRONLY);
-  if (handle === null) return false;
+export function writeNewFile(path: string, bytes: Uint8Array, sync: boolean): boolean {
+  let descriptor: number;
   try {
-    await handle.writeFile(bytes);
-    if (sync) await handle.sync();
+    descriptor = openSync(path, constants.O_WRONLY | NEW, 0o600);
+  } catch (error) {
+    throwUnlessExists(error, path);
+    return false;
+  }
+  try {
+    writeFileSync(descriptor, bytes);
+    if (sync) fsyncSync(descriptor);
     return true;
   } catch (error) {
-    await unlink(path).catch(() => undefined);
+    rmSync(path, { force: true });
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);
   } finally {
-    await handle.close();
+    closeSync(descriptor);
   }
 }
 
 /** Creates a folder (0700) if it is missing. */
-export async function makeFolder(path: string): Promise<void> {
-  await mkdir(path, { recursive: true, mode: 0o700 }).catch((error: unknown) => {
+export function makeFolder(path: string): void {
+  try {
+    mkdirSync(path, { recursive: true, mode: 0o700 });
+  } catch (error) {
     throw failure('LOG_WRITE', `The folder ${path} can't be made: ${reason(error)}.`);
-  });
+  }
 }
 
 /** Makes a folder's entries durable. */
@@ -53,13 +61,9 @@ export async function syncFolder(path: string): Promise<void> {
   await handle.sync().finally(() => handle.close());
 }
 
-async function createGuarded(path: string, flags: number): Promise<FileHandle | null> {
-  try {
-    return await open(path, flags | GUARDED | constants.O_CREAT | constants.O_EXCL, 0o600);
-  } catch (error) {
-    if (systemCode(error) === 'EEXIST') return null;
+function throwUnlessExists(error: unknown, path: string): void {
+  if (systemCode(error) !== 'EEXIST')
     throw failure('LOG_WRITE', `${path} can't be made in ${dirname(path)}: ${reason(error)}.`);
-  }
 }
 
 async function openGuarded(path: string, flags: number): Promise<FileHandle | null> {
@@ -70,7 +74,7 @@ async function openGuarded(path: string, flags: number): Promise<FileHandle | nu
     const isRead = flags === constants.O_RDONLY;
     throw failure(isRead ? 'LOG_INVALID' : 'LOG_WRITE', `${path} can't be opened: ${reason(error)}.`);
   });
-  if (handle === null || (await handle.stat()).isFile()) return handle;
+  if (handle === null || fstatSync(handle.fd).isFile()) return handle;
   await handle.close();
   throw unsafe(path);
 }

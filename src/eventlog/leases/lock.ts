@@ -1,4 +1,5 @@
-import { lstat, readdir } from 'node:fs/promises';
+import { lstatSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { advice, hintText, infra } from '../../core/advice.ts';
@@ -58,25 +59,20 @@ async function takeLock(
   deadline: number,
 ): Promise<HeldLocks> {
   const locks = locksFolder(folder);
-  await makeFolder(locks);
-  if ((await lstat(locks)).isSymbolicLink())
+  makeFolder(locks);
+  if (lstatSync(locks).isSymbolicLink())
     throw failure('UNSAFE_PATH', `${locks} is a symbolic link; infra doesn't follow it.`);
   const path = join(locks, `${kind}-${sha256Hex(name).slice(0, 32)}.lock`);
   const me = thisProcess(`${kind} ${name}`, actor);
-  for (let holder = await takeLockFile(path, me); holder !== null; holder = await takeLockFile(path, me)) {
+  for (let holder = takeLockFile(path, me); holder !== null; holder = takeLockFile(path, me)) {
     const isDead = livenessOf(holder, me.host) === 'dead';
     const left = deadline - performance.now();
     if (isDead && kind === 'stack') throw staleError(holder);
-    if (isDead && (await breakLockFile(path, holder, me.host))) continue;
+    if (isDead && breakLockFile(path, holder, me.host)) continue;
     if (left <= 0) throw heldError(holder, me.host);
     await pause(kind === 'stack' ? Math.min(left, STACK_POLL_MS) : APPEND_POLL_MS * (0.5 + Math.random()));
   }
-  let dropped: Promise<boolean> | undefined;
-  const release = async (): Promise<void> => {
-    dropped ??= dropLockFile(path, me.id);
-    await dropped;
-  };
-  return { release };
+  return { release: async () => void dropLockFile(path, me.id) };
 }
 
 /** Every lock in a log's folder. */
@@ -98,7 +94,7 @@ export async function removeLock(folder: string, id: string, host: string, force
       advice`make sure on ${found.holder.host} that it has ended, then: ${infra('unlock', '--force', found.holder.id)}`,
     );
   }
-  return (await breakLockFile(found.path, found.holder, host)) ? found.holder : null;
+  return breakLockFile(found.path, found.holder, host) ? found.holder : null;
 }
 
 async function lockFiles(folder: string): Promise<readonly { readonly path: string; readonly holder: LockHolder }[]> {
@@ -107,7 +103,7 @@ async function lockFiles(folder: string): Promise<readonly { readonly path: stri
     throw failure('UNSAFE_PATH', `The folder ${locksFolder(folder)} can't be read: ${reason(error)}.`);
   });
   const paths = names.filter((name) => name.endsWith('.lock')).map((name) => join(locksFolder(folder), name));
-  const holders = await Promise.all(paths.map(async (path) => ({ path, holder: await readLockFile(path) })));
+  const holders = paths.map((path) => ({ path, holder: readLockFile(path) }));
   return holders.flatMap(({ path, holder }) => (holder === null ? [] : [{ path, holder }]));
 }
 

@@ -27,7 +27,7 @@ export async function savePlan(folder: string, stored: StoredPlan): Promise<void
   const temporary = `${path}.${randomUUID()}.tmp`;
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    await writeNewFile(temporary, Buffer.from(JSON.stringify(encode(stored))), false);
+    writeNewFile(temporary, Buffer.from(JSON.stringify(encode(stored))), false);
     await rename(temporary, path);
   } catch (error) {
     if (error instanceof DiagnosticError || !(error instanceof Error)) throw error;

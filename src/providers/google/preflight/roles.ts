@@ -24,9 +24,16 @@ export function knownPermission(name: string): string | undefined {
   return KNOWN.get(keyOf(name))?.permission;
 }
 
+/** The preflight asks once for each pair of a grant and a permission. */
+const ROLES_WITH = new Map<string, readonly string[]>();
+
 function rolesWith(permission: string): readonly string[] {
+  const known = ROLES_WITH.get(permission);
+  if (known !== undefined) return known;
   const listed = KNOWN.get(keyOf(permission))?.roles.split(' ') ?? [];
-  return [usualRole(permission) ?? [], listed.map((name) => `roles/${name}`)].flat();
+  const roles = [usualRole(permission) ?? [], listed.map((name) => `roles/${name}`)].flat();
+  ROLES_WITH.set(permission, roles);
+  return roles;
 }
 
 export function smallestRole(permission: string): string | null {
