@@ -1,7 +1,12 @@
 import { defineConfig } from 'vitest/config';
+import { compiledSource } from './test/support/compiled-source.ts';
 import { SlowFirst } from './test/support/slow-first.ts';
 
+/** Watching and coverage follow the files of `src`. */
+const needsSource = !process.argv.includes('run') || process.argv.includes('--coverage');
+
 export default defineConfig({
+  plugins: needsSource ? [] : [compiledSource],
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/servers/**'],

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -29,7 +30,7 @@ it('the demo plans, applies and finds nothing left to do, and leaves nothing beh
 });
 
 it('the demo shows what the README says, and is quiet where that is asked for', async () => {
-  const { code, stdout, stderr } = await infra(['demo', '-q']);
+  const { code, stdout, stderr } = await infraInside(['demo', '-q']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const block =
     /<!-- demo:begin -->\n```text\n([\s\S]*?)```/.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? '';

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { VERBS } from '../../src/cli/program.ts';
+import { infraInside } from '../support/cli-host.ts';
 import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
 
 beforeAll(ensureBuilt);
@@ -28,6 +29,6 @@ describe('infra', () => {
     const { code, stdout, stderr } = await infra([name, '--help']);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(new RegExp(`Examples?:\n  \\$ infra ${name}`));
-    expect((await infra(['help', name])).stdout).toBe(stdout);
+    expect((await infraInside(['help', name])).stdout).toBe(stdout);
   });
 });

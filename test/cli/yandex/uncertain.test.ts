@@ -12,7 +12,6 @@ import {
   urnOf,
   type YcCloud,
 } from '../../support/e2e/yandex.ts';
-import { casesOf } from '../../support/soak.ts';
 
 /** Each create, with the steps that do not depend on it and can be applied first. */
 const CREATES = [
@@ -110,15 +109,8 @@ function sent(cloud: YcCloud, { match }: Create): number {
   return cloud.writes.filter((words) => words === match).length;
 }
 
-/** The creates take the faults in turn. A soak gives each of them all. */
-function faultsFor(create: Create, faults: Readonly<Record<string, FakeYcFaultAction>>) {
-  const all = Object.entries(faults);
-  const first = CREATES.indexOf(create) % all.length;
-  return [...all.slice(first), ...all.slice(0, first)].slice(0, casesOf(all.length));
-}
-
 describe.each(CREATES)('$address', (create) => {
-  it.each(faultsFor(create, MADE))(
+  it.each(Object.entries(MADE))(
     '%s: found by its nonce, recorded, and not made twice',
     async (_what, action) => {
       const { cloud, digest } = await cut(create, action);
@@ -136,7 +128,7 @@ describe.each(CREATES)('$address', (create) => {
     60_000,
   );
 
-  it.each(faultsFor(create, NOT_MADE))(
+  it.each(Object.entries(NOT_MADE))(
     '%s: uncertain until it is abandoned, then made once',
     async (_what, action) => {
       const { cloud, digest } = await cut(create, action);

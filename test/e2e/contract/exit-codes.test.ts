@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { codesOf, expectExit, ORG, openCloud, stepAt } from '../../support/e2e/cloud.ts';
+import { codesOf, expectExit, ORG, openCloud, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
 
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
@@ -41,13 +41,13 @@ it.concurrent('0 and 2: with --detailed-exitcode a plan with changes is 2, witho
 });
 
 it.concurrent('2: an apply that left a held ensure behind', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED, folder('held', { parent: ORG, display_name: '01-held' }, { dry_run: true })] });
   expectExit(await cloud.converge(), 2);
 });
 
 it.concurrent('2: an apply that left a held delete behind, and not one that left a held read', async () => {
-  const cloud = await openCloud({ seed: { folders: [{ id: '9', displayName: 'old one', parent: ORG }] } });
+  const cloud = await openCloudInside({ seed: { folders: [{ id: '9', displayName: 'old one', parent: ORG }] } });
   const gone = google(
     'gone',
     'cloudresourcemanager.folders.delete',
@@ -63,7 +63,7 @@ it.concurrent('2: an apply that left a held delete behind, and not one that left
 });
 
 it.concurrent('3: usage, playbook, config', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   cloud.writeText('infra.yaml', 'statefile: x\n');
   expect((await cloud.run(['plan', 'playbook.yaml'])).code).toBe(3);
@@ -80,7 +80,7 @@ it.concurrent('3: usage, playbook, config', async () => {
 });
 
 it.concurrent('3: a read-only log, before any request', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const ended = await cloud.run(['apply', 'playbook.yaml', '--confirm', 'a'.repeat(64), '--eventlog', '-']);
   expectExit(ended, 3);
@@ -88,7 +88,7 @@ it.concurrent('3: a read-only log, before any request', async () => {
 });
 
 it.concurrent('4: the cloud refuses the identity', async () => {
-  const cloud = await openCloud({ tokens: { other: { name: 'user:a@example.com', permissions: '*' } } });
+  const cloud = await openCloudInside({ tokens: { other: { name: 'user:a@example.com', permissions: '*' } } });
   cloud.write({ steps: [SHARED] });
   const planned = await cloud.plan();
   expectExit(planned, 4);
@@ -105,7 +105,7 @@ it.concurrent('4: the cloud refuses the identity', async () => {
 });
 
 it.concurrent('4: a permission is missing for the write; nothing was done', async () => {
-  const cloud = await openCloud({
+  const cloud = await openCloudInside({
     tokens: {
       'token-of-the-test-and-of-nothing-else': {
         name: 'user:viewer@example.com',
@@ -120,7 +120,7 @@ it.concurrent('4: a permission is missing for the write; nothing was done', asyn
 });
 
 it.concurrent('5: without a terminal and without --confirm', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const { code, failure } = await cloud.fail(['apply', 'playbook.yaml']);
   expect([code, codesOf(failure.diagnostics)]).toEqual([5, ['CONFIRM_REQUIRED']]);
@@ -143,7 +143,7 @@ it.concurrent('5: a live process holds the lock', async () => {
 });
 
 it.concurrent('5: an ambiguous folder name', async () => {
-  const cloud = await openCloud({
+  const cloud = await openCloudInside({
     seed: {
       folders: [
         { id: '1', displayName: 'twin', parent: ORG },
@@ -164,7 +164,7 @@ it.concurrent('5: an ambiguous folder name', async () => {
 });
 
 it.concurrent('5: a broken chain of the log; nothing is sent', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   expectExit(await cloud.converge(), 0);
   cloud.writeText('.infra/eventlog.jsonl', cloud.readText('.infra/eventlog.jsonl').replace('"changed"', '"noop"'));
@@ -177,7 +177,7 @@ it.concurrent('5: a broken chain of the log; nothing is sent', async () => {
 });
 
 it.concurrent('5: .infra behind a symlink is not followed', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   mkdirSync(join(cloud.folder, 'elsewhere'));
   const { symlinkSync } = await import('node:fs');
@@ -187,7 +187,7 @@ it.concurrent('5: .infra behind a symlink is not followed', async () => {
 });
 
 it.concurrent('6: the provider fails definitely, nothing was done', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   cloud.emulator.addFault({
     method: 'POST',
@@ -204,7 +204,7 @@ it.concurrent('6: the provider fails definitely, nothing was done', async () => 
 });
 
 it.concurrent('6: the log is unwritable, so no intent is recorded and nothing is sent', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.plan();
   mkdirSync(join(cloud.folder, 'logs/log.jsonl'), { recursive: true });
@@ -283,7 +283,7 @@ it.concurrent('130: interrupted, after requests in flight finished and were logg
 });
 
 it.concurrent('precedence: an uncertain write outranks a refused grant', async () => {
-  const cloud = await openCloud({
+  const cloud = await openCloudInside({
     seed: {
       folders: [
         { id: '9', displayName: 'full one', parent: ORG },
