@@ -11,7 +11,8 @@ import { rawImports } from '../../scripts/raw-imports.mjs';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SOURCE = join(ROOT, 'src');
 const COMPILED = join(ROOT, '.compiled');
-const PACKAGE_NAME = /^[@\w][\w@/:.-]*$/;
+/** The compiler's own helpers are no installed package. */
+const PACKAGE_NAME = /^(?!@oxc-project)[@\w][\w@/:.-]*$/;
 
 /** The source finds its data files beside itself. */
 const originalUrls: Plugin = {
