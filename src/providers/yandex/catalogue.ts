@@ -24,9 +24,9 @@ import {
 import { fieldDangers } from '../kit/dangers.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind } from './actions.ts';
-import { emptyingWords } from './bucket-emptying.ts';
 import { isChild, wordsOf } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
+import { emptyingWords } from './emptying.ts';
 import { grantsOf } from './grants.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { checkValues, peerIds, sendsUserData } from './kind.ts';

@@ -3,8 +3,8 @@ import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diag
 import type { Declaration } from '../../core/steps/resource.ts';
 import { listAt } from '../../core/values/value.ts';
 import { kindOf, LISTED_KINDS } from './actions.ts';
-import { emptyingWarnings } from './bucket-emptying.ts';
 import { childrenOfDeleted } from './children/observe.ts';
+import { emptyingWarnings } from './emptying.ts';
 import { canUse } from './kind.ts';
 import type { Live } from './model.ts';
 import { ownerOf, standingOf, urnOfLive } from './ownership.ts';

@@ -210,6 +210,7 @@ export interface KindTraits {
   readonly isContainer?: true;
   /** Deleting it destroys data. */
   readonly losesData?: boolean;
+  readonly emptying?: Emptying;
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
   /** Its dependants refer to it by its IP address, not by its id. */
@@ -333,6 +334,14 @@ export interface SecretCommand {
 }
 
 export type ChildCommands = readonly (Words | SecretCommand)[];
+
+/** How a disposable resource loses its contents before its delete. */
+export interface Emptying {
+  readonly words: (id: string) => Words;
+  readonly effect: string;
+  /** The remedy for contents that the command leaves. */
+  readonly obstacle: (live: Live) => string | null;
+}
 
 /** An operation's `metadata`: its `@type`, and the ids and names of its subject. */
 export type OperationMetadata = Readonly<Record<string, unknown>>;

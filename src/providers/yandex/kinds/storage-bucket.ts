@@ -61,6 +61,14 @@ export const storageBucket = defineKind({
   },
   plural: 'buckets',
   holdsData: true,
+  emptying: {
+    words: (name) => ['storage', 's3', 'rm', `s3://${name}`, '--recursive', '--only-show-errors'],
+    effect: 'the bucket is emptied first: every object is deleted',
+    obstacle: ({ fields }) =>
+      fields['versioning'] === 'disabled'
+        ? null
+        : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
+  },
   nameAsId: bucketNameRule,
   labelsFlag: '--tags',
   replacesLabels: true,

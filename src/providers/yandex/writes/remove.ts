@@ -1,7 +1,7 @@
 import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
-import { emptyingWords } from '../bucket-emptying.ts';
 import { folderContents, usersOf } from '../deletion.ts';
+import { emptyingWords } from '../emptying.ts';
 import type { Live } from '../model.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
 import { kindsAndIds } from '../search.ts';
