@@ -23,8 +23,8 @@ export default defineConfig({
     isolate: false,
     // Transforming the source takes longer than running a few test files.
     experimental: { fsModuleCache: true },
-    // By default one core is left to the terminal; on two cores that would be half of the machine.
-    maxWorkers: 2,
+    // Workers often wait for a process or a timer, so two cores need a third one.
+    maxWorkers: 3,
     coverage: {
       provider: 'v8',
       include: ['src/**/*.ts'],

@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 const SLOW_FOLDERS = /\/test\/(e2e|safety|cli\/realistic|cli\/shipped)\//;
 
-/** Shuffles the files by the run's seed, but starts with the slow folders, so that both workers finish together. */
+/** Shuffles the files by the run's seed, but starts with the slow folders, so that the workers finish together. */
 export class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const { root, sequence } = this.ctx.config;
