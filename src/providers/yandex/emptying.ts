@@ -2,9 +2,9 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { kindOf } from './actions.ts';
-import type { Emptying, Live, Words } from './model.ts';
+import type { KindTraits, Live, Words } from './model.ts';
 
-function emptyingOf({ action, isDisposable }: Declaration): Emptying | undefined {
+function emptyingOf({ action, isDisposable }: Declaration): KindTraits['emptying'] {
   return isDisposable === true ? kindOf(action.resourceType).emptying : undefined;
 }
 

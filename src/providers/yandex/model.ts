@@ -210,7 +210,12 @@ export interface KindTraits {
   readonly isContainer?: true;
   /** Deleting it destroys data. */
   readonly losesData?: boolean;
-  readonly emptying?: Emptying;
+  /** How a disposable one loses its contents before its delete. `obstacle` is the remedy for contents that stay. */
+  readonly emptying?: {
+    readonly words: (id: string) => Words;
+    readonly effect: string;
+    readonly obstacle: (live: Live) => string | null;
+  };
   /** Its dangerous values and changes, by field. */
   readonly dangers?: DangerRules;
   /** Its dependants refer to it by its IP address, not by its id. */
@@ -334,14 +339,6 @@ export interface SecretCommand {
 }
 
 export type ChildCommands = readonly (Words | SecretCommand)[];
-
-/** How a disposable resource loses its contents before its delete. */
-export interface Emptying {
-  readonly words: (id: string) => Words;
-  readonly effect: string;
-  /** The remedy for contents that the command leaves. */
-  readonly obstacle: (live: Live) => string | null;
-}
 
 /** An operation's `metadata`: its `@type`, and the ids and names of its subject. */
 export type OperationMetadata = Readonly<Record<string, unknown>>;
