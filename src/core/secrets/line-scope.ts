@@ -1,5 +1,4 @@
 // Says whether a line of a playbook may hold a secret. It reads the text alone, because the file has an error.
-import { once } from '../values/value.ts';
 import { isCredentialText } from './credential-texts.ts';
 import { secretWords } from './secret-words.ts';
 
@@ -20,8 +19,13 @@ function hasSign(text: string): boolean {
   return [...new Set(text.split(/\s+/))].some(isCredentialText);
 }
 
-/** All errors of a file share one search of its text. */
-const fileHasSign = once(hasSign);
+let lastSearch = { text: '', hasSign: false };
+
+/** The errors of a file share one search of its text. A program that uses the library keeps no earlier texts. */
+function fileHasSign(text: string): boolean {
+  if (text !== lastSearch.text) lastSearch = { text, hasSign: hasSign(text) };
+  return lastSearch.hasSign;
+}
 
 /** No template reads a value of these root keys. It can make a secret of any other, such as a variable of `workload`. */
 const UNREAD_BY_TEMPLATES = /^(apiVersion|kind|metadata|defaults|workflow):/;
@@ -36,8 +40,11 @@ const STARTS_WITH_KEY = /^[\s-]*[\w$@][\w./$@-]*:(\s|$)/;
 
 /** `isParsed`: the text is valid YAML, so its indentation tells which value a line belongs to. */
 export function mayHoldSecret(text: string, line: number, isParsed: boolean): boolean {
-  if (!fileHasSign(text)) return false;
-  const lines = text.split('\n');
+  return isNearSecret(text.split('\n'), line, isParsed) && fileHasSign(text);
+}
+
+/** Whether the line's own scope has a sign of a secret, or reaches parts of the file that may have one. */
+function isNearSecret(lines: readonly string[], line: number, isParsed: boolean): boolean {
   const path = [...outerIndexes(lines, line - 1), line - 1];
   const [root = 0, child = root] = path;
   if (!UNREAD_BY_TEMPLATES.test(lines[root] ?? '')) return true;
