@@ -31,7 +31,8 @@ interface Rule {
   readonly targets: Targets;
   compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
   /** The resource that it judged last, and its answer. */
-  last: { readonly resource: Fields; readonly answer: Answer | null } | null;
+  lastResource: Fields | null;
+  lastAnswer: Answer | null;
 }
 
 type Answer = Pick<PolicyFinding, 'verdict' | 'why'>;
@@ -53,7 +54,8 @@ export class Judge implements Policies {
         evaluate: new Compiler(this.#budget, this.#functions).compile(policy.expression),
         keys: decidingKeys(policy.expression),
       })),
-      last: null,
+      lastResource: null,
+      lastAnswer: null,
     }),
   );
   readonly #ofStack = once((stack: string) => {
@@ -113,14 +115,13 @@ export class Judge implements Policies {
 
   /** The resources of a loop mostly agree in the fields that a policy reads. They then share its answer. */
   #answerOnce(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
-    const { last, policy } = rule;
+    const { lastResource, policy } = rule;
     const { keys } = rule.compiled();
-    const isRepeat = last !== null && keys !== null && values.agreesWith(last.resource, keys);
+    const isRepeat = lastResource !== null && keys !== null && values.agreesWith(lastResource, keys);
     this.#budget.spendOfRun(1 + (keys?.length ?? 0));
-    const answer =
-      isRepeat && !this.#budget.isUsedUp ? last.answer : this.#answer(rule, view, values.variables(policy));
-    rule.last = { resource: values.resource, answer };
-    return answer;
+    if (!isRepeat || this.#budget.isUsedUp) rule.lastAnswer = this.#answer(rule, view, values.variables(policy));
+    rule.lastResource = values.resource;
+    return rule.lastAnswer;
   }
 
   /** Null if the policy passes. */

@@ -1,5 +1,4 @@
-import type { Stats } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { type Dirent, readdirSync, type Stats } from 'node:fs';
 import { isAbsolute, join, relative, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 
@@ -38,7 +37,7 @@ async function expand(folder: string, at: string, segments: readonly string[], w
   if (walk.seen.size > MOST_FOLDERS)
     throw failure('CONFIG_INVALID', `The patterns lead through more than ${MOST_FOLDERS} folders.`);
   if (segment === '**') await expand(folder, at, rest, walk);
-  for (const entry of await entriesOf(join(folder, at), walk)) {
+  for (const entry of entriesOf(join(folder, at), walk)) {
     if (!fitsSegment(segment, entry.name)) continue;
     const path = at === '' ? entry.name : `${at}/${entry.name}`;
     const target = entry.isSymbolicLink() && walk.followLink ? await walk.followLink(path) : entry;
@@ -47,12 +46,16 @@ async function expand(folder: string, at: string, segments: readonly string[], w
   }
 }
 
-function entriesOf(folder: string, walk: Walk) {
-  return readdir(folder, { withFileTypes: true }).catch(({ code }: NodeJS.ErrnoException) => {
+/** Synchronous, because a trip through the thread pool takes longer than listing a folder. */
+function entriesOf(folder: string, walk: Walk): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR' || walk.followLink === undefined) return [];
     // Leaving data files out would leave their resources undeclared.
     throw failure('FILE_UNREADABLE', `${folder} can't be listed (${code}).`);
-  });
+  }
 }
 
 function fitsSegment(segment: string, name: string): boolean {

@@ -86,8 +86,9 @@ export class Fields {
     if (other.#shape !== this.#shape || !this.isKnown || !other.isKnown) return false;
     const own = this.#own(key);
     if (!isSameJson(own, other.#own(key))) return false;
+    if (own !== undefined) return true;
     const member = this.#shape.at(key);
-    return own !== undefined || isSameJson(this.#defaultOf(member), other.#defaultOf(member));
+    return isSameJson(this.#defaultOf(member), other.#defaultOf(member));
   }
 
   /** As in Google's APIs, an empty text or list is no value. */

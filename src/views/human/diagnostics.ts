@@ -83,7 +83,7 @@ function placesOf(items: readonly Diagnostic[], first: SourcePosition | null): s
 
 /** Equal for diagnostics that differ only in their position. */
 export function diagnosticKey(item: Diagnostic): string {
-  return JSON.stringify([item.code, item.severity, detailWithUses(item), item.hint, item.operation]);
+  return [item.code, item.severity, detailWithUses(item), item.hint, item.operation].join('\0');
 }
 
 /** Most severe first, then a line of counts. Empty if there are no diagnostics. */

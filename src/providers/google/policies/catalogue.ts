@@ -31,14 +31,16 @@ export const googlePolicies: PolicyCatalogue = {
   kindsNear: (type) => [...WRITTEN.keys(), ...kindsOfService(nearest(type.split('.')[1] ?? '', serviceNames()) ?? '')],
   shapesOf,
   viewOf,
-  holderOf: ({ declaration }) => {
-    const { part } = RULE_BOOK.ofKind(declaration.action.resourceType).naming;
-    const [shape] = part === undefined ? [] : shapesOf(PREFIX + part.of);
-    if (part === undefined || shape === undefined) return null;
-    return { kind: PREFIX + part.of, list: part.list, shape, defaults: SERVICE_POLICIES.defaults[part.of] ?? {} };
-  },
+  holderOf: ({ declaration }) => holderOfType(declaration.action.resourceType),
   functions: SERVICE_POLICIES.functions,
 };
+
+const holderOfType = once((resourceType: string) => {
+  const { part } = RULE_BOOK.ofKind(resourceType).naming;
+  const [shape] = part === undefined ? [] : shapesOf(PREFIX + part.of);
+  if (part === undefined || shape === undefined) return null;
+  return { kind: PREFIX + part.of, list: part.list, shape, defaults: SERVICE_POLICIES.defaults[part.of] ?? {} };
+});
 
 /** A step may reach a kind under another name, and two actions can make the same grant. */
 function kindsOf({ action, urn }: Declaration): readonly [string, ...string[]] {
@@ -83,7 +85,8 @@ const typesOfService = once((service: string): ReadonlyMap<string, readonly stri
   const types = new Map<string, string[]>();
   const add = (name: string, kind: string) => {
     const key = name.toLowerCase();
-    types.set(key, [...new Set([...(types.get(key) ?? []), kind])]);
+    const kinds = types.get(key) ?? [];
+    if (!kinds.includes(kind)) types.set(key, [...kinds, kind]);
   };
   const versions = versionsOf(service);
   for (const version of versions.some(isStable) ? versions.filter(isStable) : versions)
