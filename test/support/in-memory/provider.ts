@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject } from '../../../src/core/values/value.ts';
 import type {
@@ -235,6 +236,7 @@ function stillRunning(operation: string): WriteResult {
 async function unlessAborted(signal: AbortSignal, waiting: Promise<void>): Promise<void> {
   if (signal.aborted) return;
   const given = newSignal();
+  setMaxListeners(0, signal);
   signal.addEventListener('abort', given.fire, { once: true });
   await Promise.race([waiting, given.reached]);
   signal.removeEventListener('abort', given.fire);
