@@ -166,3 +166,16 @@ test('DOT has a cluster for each project', async () => {
   const sizes = clusters.map(([, name, nodes = '']) => [name, nodes.match(/^ {4}n_/gm)?.length]);
   expect(Object.fromEntries(sizes)).toEqual({ 'project acme-shop': 20, 'project acme-events': 2 });
 });
+
+test("an apply that asks does not repeat the warning that one of its plan's dangers quotes", async () => {
+  const project = SERVICE.replace(/ {2}- \{ step: network.*/s, '');
+  const { cwd, apply, write } = shop(project.replace('use: infra/project', '$&\n    protect: false'));
+  await apply();
+  const deletion =
+    '{ step: gone, action: google.cloudresourcemanager.projects.delete, input: { project_id: acme-shop } }';
+  write(project.replace(/^workflow:.*/ms, `workflow: [${deletion}]\n`));
+  const asked = { cwd, home: cwd, tty: true, answers: ['yes'] };
+  const { code, stdout, stderr } = await runInfra(['apply', 'shop.yaml', '--emulator'], asked);
+  expect(code, stdout + stderr).toBe(0);
+  expect((stdout + stderr).match(/STOPS_WORKLOADS/g)).toHaveLength(1);
+});

@@ -97,7 +97,9 @@ export function withoutWarningsOf(plan: View, report: View): View {
     const entries = section.entries.map((one) => ({ ...one, diagnostics: untold(one.name, one.diagnostics) }));
     return { ...section, entries };
   });
-  return { ...report, sections, diagnostics: untold('', report.diagnostics) };
+  const quoting = new Set(plan.dangers.flatMap(({ name, text, quotes }) => (quotes?.length ? `${name} ${text}` : [])));
+  const dangers = report.dangers.filter(({ name, text }) => !quoting.has(`${name} ${text}`));
+  return { ...report, sections, dangers, diagnostics: untold('', report.diagnostics) };
 }
 
 /** A replacement that failed may have deleted the old resource. */
