@@ -17,7 +17,7 @@ import { type OpenedLogs, withLogs } from '../../library/wiring/logs.ts';
 import { authorityOf } from '../../library/workspace/authority.ts';
 import { localLogWarning, openWorkspace, type Workspace } from '../../library/workspace/workspace.ts';
 import { doctorDocument } from '../../views/json/reports.ts';
-import { doctorView } from '../../views/model/doctor.ts';
+import { doctorView } from '../../views/model/verbs/doctor.ts';
 import { count } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';

@@ -8,7 +8,7 @@ import { logPorts } from '../../library/wiring/providers.ts';
 import { localLogWarning, openWorkspace } from '../../library/workspace/workspace.ts';
 import { forget } from '../../verbs/forget.ts';
 import { forgetDocument } from '../../views/json/reports.ts';
-import { forgetView } from '../../views/model/forget.ts';
+import { forgetView } from '../../views/model/verbs/forget.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';

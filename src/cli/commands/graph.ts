@@ -5,7 +5,7 @@ import { openPlaybook } from '../../library/playbooks/open.ts';
 import type { Call } from '../../library/run/call.ts';
 import { graphOfPlaybook } from '../../verbs/graph.ts';
 import { graphDocument } from '../../views/json/reports.ts';
-import { graphView } from '../../views/model/graph.ts';
+import { graphView } from '../../views/model/verbs/graph.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 

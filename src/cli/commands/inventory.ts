@@ -4,7 +4,7 @@ import type { Call } from '../../library/run/call.ts';
 import { streamCounts } from '../../library/run/reporter.ts';
 import { runInventory } from '../../verbs/inventory.ts';
 import { inventoryDocument } from '../../views/json/reports.ts';
-import { inventoryView } from '../../views/model/inventory.ts';
+import { inventoryView } from '../../views/model/verbs/inventory.ts';
 import type { CommandSpec } from '../command.ts';
 import { SCOPE_FLAGS, withScope } from '../run/cloud-scope.ts';
 import { withOutput } from '../run/with-output.ts';

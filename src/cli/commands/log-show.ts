@@ -11,7 +11,7 @@ import { withLogs } from '../../library/wiring/logs.ts';
 import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { Environment } from '../../playbook/render/environment.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
-import { historyView } from '../../views/model/log.ts';
+import { historyView } from '../../views/model/verbs/log.ts';
 
 /** `infra log show`: the rows of all targets, in stored order. */
 export async function showRows(call: Call): Promise<ExitCode> {

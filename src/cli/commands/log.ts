@@ -11,7 +11,7 @@ import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { readTime } from '../../playbook/syntax/scalars.ts';
 import { listOwned } from '../../verbs/owned.ts';
 import { ownedDocument, verifyDocument } from '../../views/json/reports.ts';
-import { ownedView, type VerifyReport, verificationView } from '../../views/model/log.ts';
+import { ownedView, type VerifyReport, verificationView } from '../../views/model/verbs/log.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 import { showRows } from './log-show.ts';

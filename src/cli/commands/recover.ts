@@ -14,7 +14,7 @@ import { isEphemeralIn } from '../../library/workspace/configuration.ts';
 import { localLogWarning, openWorkspace } from '../../library/workspace/workspace.ts';
 import { recover } from '../../verbs/recover.ts';
 import { recoverDocument } from '../../views/json/reports.ts';
-import { recoveryView } from '../../views/model/recover.ts';
+import { recoveryView } from '../../views/model/verbs/recover.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 

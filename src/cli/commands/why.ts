@@ -10,7 +10,7 @@ import { targetOf } from '../../library/workspace/authority.ts';
 import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { whyDocument } from '../../views/json/reports.ts';
-import { historyView } from '../../views/model/log.ts';
+import { historyView } from '../../views/model/verbs/log.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 import { historyEntries } from './log-show.ts';

@@ -183,7 +183,7 @@ export class Output implements Reporter {
   /** The part of a report that the terminal does not show yet. */
   async #unseen(report: View): Promise<View> {
     if (this.#previewed === null) return this.progress.unseen(report);
-    const { withoutWarningsOf } = await import('../../views/model/apply.ts');
+    const { withoutWarningsOf } = await import('../../views/model/verbs/apply.ts');
     return this.progress.unseen(withoutWarningsOf(this.#previewed, report));
   }
 

@@ -1,7 +1,7 @@
 import { failure } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import { acceptedLines } from '../../verbs/adopt.ts';
-import { acceptedTexts } from '../../views/model/adopt.ts';
+import { acceptedTexts } from '../../views/model/verbs/adopt.ts';
 import { withClosing } from '../../views/model/view.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { type Flags, PLAYBOOK_FLAGS, reworded } from '../flags.ts';

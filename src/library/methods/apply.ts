@@ -2,7 +2,7 @@ import { type Advice, advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
-import { planView } from '../../views/model/plan.ts';
+import { planView } from '../../views/model/verbs/plan.ts';
 import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
 import { flagWords, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';

@@ -4,7 +4,7 @@ import type { JsonObject } from '../../core/values/value.ts';
 import { type StepText, writePlaybook } from '../../playbook/syntax/write-playbook.ts';
 import { type CleanUp, type CleanUpStep, planCleanUp } from '../../verbs/clean-up.ts';
 import type { FoundOrphans } from '../../verbs/orphans.ts';
-import type { WrittenRemoval } from '../../views/model/orphans.ts';
+import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { contextWords, type HintContext, pathWord } from '../hints/next-command.ts';
 import type { Call } from '../run/call.ts';

@@ -5,7 +5,7 @@ import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { applyDocument } from '../../views/json/plan.ts';
-import { applyView } from '../../views/model/apply.ts';
+import { applyView } from '../../views/model/verbs/apply.ts';
 import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';

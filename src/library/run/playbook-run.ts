@@ -6,7 +6,7 @@ import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { planDocument } from '../../views/json/plan.ts';
-import { planView } from '../../views/model/plan.ts';
+import { planView } from '../../views/model/verbs/plan.ts';
 import type { View } from '../../views/model/view.ts';
 import { EXIT, type ExitCode, exitOfPlan, type SignalName, strongest } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';

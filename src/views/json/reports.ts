@@ -17,8 +17,8 @@ import {
   type UncoveredGrant,
 } from '../../core/documents/reports.ts';
 import type { Authored, UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
-import type { Forgotten } from '../model/forget.ts';
-import type { VerifyReport } from '../model/log.ts';
+import type { Forgotten } from '../model/verbs/forget.ts';
+import type { VerifyReport } from '../model/verbs/log.ts';
 import { envelope } from './diagnostic.ts';
 import { fieldDetails, notChecked } from './plan.ts';
 

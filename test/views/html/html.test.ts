@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { applyView } from '../../../src/views/model/apply.ts';
-import { driftView } from '../../../src/views/model/drift.ts';
 import { failureView } from '../../../src/views/model/failure.ts';
-import { historyView } from '../../../src/views/model/log.ts';
-import { orphansView } from '../../../src/views/model/orphans.ts';
 import { verbatimView } from '../../../src/views/model/verbatim.ts';
+import { applyView } from '../../../src/views/model/verbs/apply.ts';
+import { driftView } from '../../../src/views/model/verbs/drift.ts';
+import { historyView } from '../../../src/views/model/verbs/log.ts';
+import { orphansView } from '../../../src/views/model/verbs/orphans.ts';
 import { lineText, type View } from '../../../src/views/model/view.ts';
 import { escapeText } from '../../../src/views/text.ts';
 import { hostilePlan, hostileReport, whyUnprintable } from '../support/hostile.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PlanStep } from '../../../src/core/documents/plan.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
-import { planView } from '../../../src/views/model/plan.ts';
+import { planView } from '../../../src/views/model/verbs/plan.ts';
 import { PLAIN, planOf, planStep } from '../support/plans.ts';
 
 function update(actual: JsonObject, changed: JsonObject): Partial<PlanStep> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
-import { planView } from '../../../src/views/model/plan.ts';
+import { planView } from '../../../src/views/model/verbs/plan.ts';
 import { renderSarif } from '../../../src/views/pipeline/sarif.ts';
 import { mixedPlan, PLAIN } from '../support/plans.ts';
 

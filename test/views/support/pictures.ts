@@ -1,8 +1,8 @@
 import type { Plan, PlanStep } from '../../../src/core/documents/plan.ts';
 import { locate } from '../../../src/library/wiring/places.ts';
 import { renderHtml } from '../../../src/views/html/render.ts';
-import { planView } from '../../../src/views/model/plan.ts';
 import { withPlaces } from '../../../src/views/model/resources.ts';
+import { planView } from '../../../src/views/model/verbs/plan.ts';
 import type { View } from '../../../src/views/model/view.ts';
 import { HOSTILE_NAMES } from './hostile.ts';
 import { PLAIN, planOf, planStep } from './plans.ts';

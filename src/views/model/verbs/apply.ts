@@ -1,0 +1,213 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { AppliedStep, ApplyReport, Outcome } from '../../../core/documents/plan.ts';
+import { isJsonObject } from '../../../core/values/value.ts';
+import { count, escapeText, nonZero } from '../../text.ts';
+import { verdictLine } from '../all-clear.ts';
+import { stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from '../outcome.ts';
+import { outputsSection } from '../outputs.ts';
+import { preflightSummary } from '../preflight.ts';
+import { stepResource } from '../resources.ts';
+import { countDoubts, doubtAbout, staysForOthers } from '../step.ts';
+import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import {
+  type Detail,
+  type Entry,
+  entry,
+  type Ink,
+  type Line,
+  type Section,
+  type Status,
+  type View,
+  view,
+} from '../view.ts';
+import { duration, kindOf, MARKS, subjectOf, targetWords } from '../words.ts';
+import { type PlanOptions, playbookPaths } from './plan.ts';
+
+const INKS: Readonly<Record<OutcomeClass, Ink>> = { done: 'add', idle: 'dim', undone: 'error', open: 'warning' };
+
+const DONE = 'Done';
+
+interface ApplyOptions extends PlanOptions {
+  /** `infra recover` with the flags of this run. */
+  readonly recoverCommand: string;
+}
+
+export function applyView(report: ApplyReport, options: ApplyOptions): View {
+  const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
+  const known = report.steps.map(withKnownValues);
+  const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
+  const dangers = stepDangerLines(known.filter(mayHaveHappened), doubtOf);
+  const steps = withoutQuoted(known, dangers);
+  const section = (heading: string, wanted: OutcomeClass): Section => ({
+    layout: 'outcomes',
+    title: heading,
+    entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
+  });
+  return view({
+    title: escapeText(`${title}, execution ${report.execution_id}`),
+    dangers,
+    sections: [
+      section(DONE, 'done'),
+      section('Not done', 'undone'),
+      section('Uncertain or still running', 'open'),
+      ...(options.verbose ? [section('Unchanged', 'idle')] : []),
+      undeclaredSection(report),
+      outputsSection(report.outputs),
+    ],
+    resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
+    diagnostics: report.diagnostics,
+    summary: verdictLine(resultLine(report), report.gaps),
+    closing: [
+      ...preflightSummary(report.steps),
+      ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
+      ...continuation(report, options),
+    ],
+  });
+}
+
+/** A step's line while the apply goes on. Its diagnostics wait for the report. */
+export function finishedEntry(step: AppliedStep): Entry {
+  return { ...outcomeEntry(withKnownValues(step), { verbose: false, showReads: false }), diagnostics: [] };
+}
+
+/** The report without the finished steps of these names, unless they have a warning or were rolled back since. */
+export function withoutSteps(report: View, names: ReadonlySet<string>): View {
+  const isTold = ({ name, status, diagnostics }: Entry) =>
+    names.has(name) && status === 'changes' && diagnostics.length === 0;
+  const told = new Set(report.sections.flatMap(({ entries }) => entries.filter(isTold).map(({ name }) => name)));
+  if (told.size === 0) return report;
+  const sections = report.sections.map((section) => {
+    if (section.layout !== 'outcomes' || section.title !== DONE) return section;
+    return { ...section, title: 'Done, with remarks', entries: section.entries.filter(({ name }) => !told.has(name)) };
+  });
+  const dangers = report.dangers.filter(({ name, quotes }) => quotes?.length || !told.has(name));
+  return view({ ...report, sections, dangers });
+}
+
+/** The report without the warnings of the plan above it. A step that was not done keeps all of its own. */
+export function withoutWarningsOf(plan: View, report: View): View {
+  const keyOf = (name: string, { code, detail }: Diagnostic) => JSON.stringify([name, code, detail]);
+  const owners = [{ name: '', ...plan }, ...plan.sections.flatMap<Entry>(({ entries }) => entries)];
+  const told = new Set(owners.flatMap(({ name, diagnostics }) => diagnostics.map((item) => keyOf(name, item))));
+  const untold = (name: string, diagnostics: readonly Diagnostic[]) =>
+    diagnostics.filter((item) => item.severity !== 'warning' || !told.has(keyOf(name, item)));
+  const sections = report.sections.map((section) => {
+    if (section.layout !== 'outcomes' || section.title !== DONE) return section;
+    const entries = section.entries.map((one) => ({ ...one, diagnostics: untold(one.name, one.diagnostics) }));
+    return { ...section, entries };
+  });
+  const quoting = new Set(plan.dangers.flatMap(({ name, text, quotes }) => (quotes?.length ? `${name} ${text}` : [])));
+  const dangers = report.dangers.filter(({ name, text }) => !quoting.has(`${name} ${text}`));
+  return { ...report, sections, dangers, diagnostics: untold('', report.diagnostics) };
+}
+
+/** A replacement that failed may have deleted the old resource. */
+function mayHaveHappened(step: AppliedStep): boolean {
+  const kind = outcomeClass(step);
+  if (kind === 'idle') return step.change === 'none';
+  return kind !== 'undone' || (step.change === 'replace' && step.outcome === 'failed');
+}
+
+const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
+
+const ROUTINE_NOTES: ReadonlySet<string> = new Set(['NOT_VISIBLE', 'WRITE_ONLY']);
+
+function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
+  const kind = outcomeClass(step);
+  const took = step.duration_ms > 0 ? `, ${duration(step.duration_ms)}` : '';
+  return entry(escapeText(step.address), {
+    text: `${doneWords(step)}: ${subjectOf(step).text}${took}`,
+    briefs: [`${doneWords(step)}: ${kindOf(step)}${took}`, `${doneWords(step)}${took}`],
+    sign: signOf(step),
+    ink: INKS[kind],
+    status: statusOf(step),
+    rule: step.outcome,
+    details: reasonLines(step),
+    diagnostics: step.diagnostics.filter(
+      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !ROUTINE_NOTES.has(item.code)),
+    ),
+    source: step.source,
+    resource: step.address,
+  });
+}
+
+const STATUSES: Readonly<Record<OutcomeClass, Status>> = {
+  done: 'changes',
+  idle: 'ok',
+  undone: 'failed',
+  open: 'failed',
+};
+
+function statusOf(step: AppliedStep): Status {
+  const isLeftOut = step.outcome === 'held' || step.outcome === 'skipped' || isAbsentAdoption(step);
+  return isLeftOut ? 'skipped' : STATUSES[outcomeClass(step)];
+}
+
+/** Takes the fields that the plan did not know from the step's fact. */
+function withKnownValues(step: AppliedStep): AppliedStep {
+  const recorded = step.provider_fact?.desired;
+  if (step.unknown.length === 0 || !isJsonObject(recorded)) return step;
+  const known = Object.entries(recorded).filter(([field]) => step.unknown.includes(field));
+  return { ...step, desired: { ...step.desired, ...Object.fromEntries(known) } };
+}
+
+function signOf(step: AppliedStep): string {
+  if (step.outcome === 'failed' || step.outcome === 'refused' || step.outcome === 'blocked') return '!';
+  return step.outcome === 'uncertain' || step.outcome === 'pending' ? '?' : MARKS[step.change].sign;
+}
+
+function reasonLines(step: AppliedStep): readonly string[] {
+  const held = step.outcome === 'held' && step.held !== null ? [`held: ${escapeText(step.held)}`] : [];
+  const isMentioned = step.diagnostics.some((item) => item.operation === step.operation);
+  const running = outcomeClass(step) === 'open' && step.operation !== null && !isMentioned;
+  return running ? [...held, `operation: ${escapeText(step.operation ?? '')}`] : held;
+}
+
+function resultLine({ steps, summary, undeclared }: ApplyReport): string {
+  const absent = steps.filter(isAbsentAdoption).length;
+  const notStarted = steps.filter(isNotStarted).length;
+  const doubted = steps.filter((step) => step.outcome === 'noop' && doubtAbout(step) !== null);
+  const left = steps.filter((step) => step.outcome === 'noop' && staysForOthers(step)).length;
+  const counts = nonZero({
+    changed: summary.changed,
+    deleted: summary.deleted,
+    adopted: summary.adopted,
+    'already as declared': summary.noop - doubted.length - left,
+    'left to another stack': left,
+    ...countDoubts(doubted),
+    'already gone': summary.absent - absent,
+    read: summary.read,
+    held: summary.held,
+    blocked: summary.blocked,
+    failed: summary.failed,
+    refused: summary.refused,
+    'rolled back': summary.rolled_back,
+    'still running': summary.pending,
+    uncertain: summary.uncertain,
+    'not started': notStarted,
+    skipped: summary.skipped - notStarted,
+    'not there': absent,
+    'no longer declared': undeclared.length,
+  });
+  return `Result: ${counts.join(', ') || 'nothing to do'}.`;
+}
+
+/** Confirming the same digest again retries these. Other outcomes need a new plan. */
+const RESUMABLE: ReadonlySet<Outcome> = new Set<Outcome>(['failed', 'rolled_back', 'pending', 'uncertain']);
+
+function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOptions): readonly Line[] {
+  if (steps.some((step) => RESUMABLE.has(step.outcome) || isNotStarted(step))) {
+    const recovery = `The next run first reads the cloud to settle uncertain requests; \`${options.recoverCommand}\` does only that.`;
+    const uncertain = summary.uncertain > 0 ? [recovery] : [];
+    if (digest === null) return uncertain;
+    const command = `${options.applyCommand} --confirm ${digest}`;
+    return ['', ...uncertain, 'To go on with the remaining steps, if nothing else has changed:', { command }];
+  }
+  if (summary.blocked > 0 || summary.refused > 0)
+    return [
+      '',
+      'The remaining steps were refused or are blocked. Fix the cause, plan again, and confirm the new digest.',
+    ];
+  return summary.held === 0 ? [] : [`${count(summary.held, 'step')} held: an apply leaves held steps alone.`];
+}

@@ -1,0 +1,34 @@
+import { gapsOf } from '../../../core/documents/gaps.ts';
+import type { CheckStatus, DoctorReport } from '../../../core/documents/reports.ts';
+import { count, escapeText } from '../../text.ts';
+import { verdictLine } from '../all-clear.ts';
+import { entry, type Ink, type Status, type View, view } from '../view.ts';
+
+const INKS: Readonly<Record<CheckStatus, Ink>> = { ok: 'add', warn: 'warning', fail: 'error', skipped: 'dim' };
+const STATUSES: Readonly<Record<CheckStatus, Status>> = {
+  ok: 'ok',
+  warn: 'doubtful',
+  fail: 'failed',
+  skipped: 'skipped',
+};
+
+export function doctorView({ checks }: DoctorReport): View {
+  const entries = checks.map(({ name, status, detail }) =>
+    entry(escapeText(name), {
+      sign: status,
+      ink: INKS[status],
+      status: STATUSES[status],
+      remarks: [escapeText(detail)],
+    }),
+  );
+  const bad = checks.filter(({ status }) => status === 'fail').length;
+  const doubtful = checks.filter(({ status }) => status === 'warn').length;
+  const words = [
+    ...(bad === 0 ? [] : [`${count(bad, 'check')} failed`]),
+    ...(doubtful === 0 ? [] : [count(doubtful, 'warning')]),
+  ];
+  const gaps = gapsOf({ skipped_checks: checks.filter(({ status }) => status === 'skipped').length });
+  const allClear = { whole: 'All is well.', partial: 'No check failed.' };
+  const summary = words.length === 0 ? verdictLine(allClear, gaps) : `${words.join(', ')}.`;
+  return view({ sections: [{ layout: 'checks', title: 'Checks', entries }], summary });
+}

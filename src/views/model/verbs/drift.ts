@@ -1,0 +1,123 @@
+import { ranked } from '../../../core/changes/dangers.ts';
+import type { Verdict } from '../../../core/documents/plan.ts';
+import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../../core/documents/reports.ts';
+import { groupBy } from '../../../core/graph.ts';
+import { escapeText, nonZero } from '../../text.ts';
+import { verdictLine } from '../all-clear.ts';
+import { authorTexts } from '../authors.ts';
+import { driftDangerLines } from '../dangers.ts';
+import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from '../diff.ts';
+import { grantsSection, publicGrantLines } from '../grants.ts';
+import { urnResource } from '../resources.ts';
+import { undeclaredSection } from '../undeclared.ts';
+import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from '../view.ts';
+import { violationsSection } from '../violations.ts';
+import { targetWords } from '../words.ts';
+
+type Group = Verdict | 'ignored' | 'dangerous' | 'unmanaged_fields';
+
+/** Most urgent first. */
+const GROUPS: readonly (readonly [Group, string, Ink])[] = [
+  ['dangerous', 'Modified dangerously: last applied → live', 'remove'],
+  ['missing', 'Missing: owned, but gone', 'remove'],
+  ['modified', 'Modified: last applied → live', 'change'],
+  ['unchecked', 'Unchecked: could not be read', 'warning'],
+  ['untracked', 'Untracked: declared and live, but not owned', 'change'],
+  ['not_managed', 'Not managed: declared, neither live nor owned', 'info'],
+  ['unmanaged_fields', 'Changed, but not declared: this counts only with --strict', 'info'],
+  ['ignored', 'Ignored', 'dim'],
+  ['in_sync', 'In sync', 'add'],
+];
+
+export function driftView(report: DriftReport, { verbose }: Detail, now = 0): View {
+  const groups = groupBy(report.resources, groupOf);
+  const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
+    list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
+  );
+  const stack = report.stack === null ? null : escapeText(report.stack);
+  const verdict = verdictOf(report);
+  return view({
+    title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
+    headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
+    dangers: ranked([...driftDangerLines(report.resources, now), ...publicGrantLines(report.grants ?? [], now)]),
+    sections: [
+      ...(dangerous ? [dangerous] : []),
+      violationsSection(report.violations ?? []),
+      grantsSection(report.grants ?? [], now),
+      ...lists,
+      undeclaredSection(report),
+    ],
+    resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
+    diagnostics: report.diagnostics,
+    summary: verdictLine(summaryOf(report), driftGaps(report)),
+    closing: [...spellingCount(report.resources)],
+  });
+}
+
+function verdictOf(report: DriftReport): string {
+  if (hasDrift(report)) return 'Drift';
+  if (report.resources.length === 0) return 'Nothing compared';
+  return driftGaps(report).length === 0 ? 'No drift' : 'Partly checked';
+}
+
+function summaryOf(report: DriftReport): string {
+  if (report.resources.length > 0) return `${verdictOf(report)}: ${driftCounts(report)}.`;
+  const isLeftOut = report.gaps?.some(({ reason }) => reason === 'unselected_resources');
+  return isLeftOut ? 'Nothing was compared.' : 'Nothing is owned here, so there is nothing to compare.';
+}
+
+function groupOf({ ignored, drift, dangers = [], unmanaged_fields, ignored_fields }: DriftEntry): Group {
+  if (ignored !== null) return 'ignored';
+  if (dangers.some(({ kind }) => kind !== 'dropped-field')) return 'dangerous';
+  const hasNews = unmanaged_fields.some(({ path }) => !Object.hasOwn(ignored_fields, path));
+  return drift === 'in_sync' && hasNews ? 'unmanaged_fields' : drift;
+}
+
+const HARMLESS: Partial<Readonly<Record<Group, Status>>> = {
+  in_sync: 'ok',
+  ignored: 'skipped',
+  unmanaged_fields: 'changes',
+};
+
+function resourceEntry(
+  item: DriftEntry,
+  report: DriftReport,
+  { verbose, now }: { verbose: boolean; now: number },
+): Entry {
+  const restorable = item.purge_time === null ? [] : [`deleted; it can be restored until ${item.purge_time}`];
+  return entry(escapeText(item.urn), {
+    text: report.stack === null ? `(stack ${escapeText(item.stack)})` : '',
+    status: HARMLESS[groupOf(item)] ?? 'deviates',
+    rule: groupOf(item) === 'dangerous' ? item.drift : groupOf(item),
+    details: [
+      ...diffTexts(item, 'drift'),
+      ...unmanagedTexts(item),
+      ...(verbose ? spellingTexts(item.spellings) : []),
+      ...authorTexts(item, now),
+    ],
+    remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
+    source: item.source ?? null,
+    resource: item.urn,
+  });
+}
+
+function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly string[] {
+  if (ignored !== null) return [`${drift}: ${ignored}`];
+  return Object.entries(ignored_fields).map(([field, reason]) => `${field} is ignored: ${reason}`);
+}
+
+/** `2 in sync, 1 missing`. */
+function driftCounts({ summary, undeclared, resources, grants = [], violations = [] }: DriftReport): string {
+  const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
+  const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
+  const verdicts = { 'in sync': in_sync, missing, modified, untracked, 'not managed': not_managed, unchecked };
+  return nonZero({
+    ...verdicts,
+    ignored,
+    'no longer declared': undeclared.length,
+    'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
+    'with dropped fields': withDropped,
+    [`unrecorded ${grants.length === 1 ? 'grant' : 'grants'}`]: grants.length,
+    [`policy ${violations.length === 1 ? 'violation' : 'violations'}`]: violations.length,
+  }).join(', ');
+}

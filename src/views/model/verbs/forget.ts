@@ -1,0 +1,35 @@
+import type { ProviderFact } from '../../../core/log/facts.ts';
+import type { Owned } from '../../../core/log/fold.ts';
+import { escapeText } from '../../text.ts';
+import { type View, view } from '../view.ts';
+import { targetWords } from '../words.ts';
+
+export interface Forgotten {
+  readonly target: string;
+  readonly digest: string;
+  readonly owned: Pick<Owned, 'urn' | 'stack' | 'resourceType' | 'resourceId' | 'lastDesired' | 'lastExecutionId'>;
+  /** Null in a preview. */
+  readonly fact: ProviderFact | null;
+  readonly head: string | null;
+  /** An earlier run already confirmed this digest. */
+  readonly already: boolean;
+  /** The command that confirms the digest. */
+  readonly command: string;
+}
+
+export function forgetView({ target, digest, owned, fact, head, command, already }: Forgotten): View {
+  const id = owned.resourceId === null ? '' : `, ${escapeText(owned.resourceId)}`;
+  const owner = `${already ? 'was owned' : 'owned'} by stack ${escapeText(owned.stack)} on ${targetWords(target)}${id}`;
+  const summary = escapeText(owned.urn);
+  if (fact === null) {
+    const effect = 'Its ownership would be given up; the resource itself would not be touched.';
+    return view({
+      summary,
+      closing: [`  ${owner}`, '', effect, `Digest: ${digest}`, '', 'To do exactly this:', { command }],
+    });
+  }
+  const effect = already
+    ? 'Its ownership was already given up under this digest; nothing was written.'
+    : 'Its ownership was given up; the resource was not touched.';
+  return view({ summary, closing: [`  ${owner}`, '', effect, `Log head: ${head ?? 'none'}`] });
+}

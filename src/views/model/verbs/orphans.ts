@@ -1,0 +1,101 @@
+import { type OrphanEntry, type OrphansReport, orphansGaps } from '../../../core/documents/reports.ts';
+import { count, escapeText } from '../../text.ts';
+import { verdictLine } from '../all-clear.ts';
+import { authorTexts } from '../authors.ts';
+import { grantsSection, publicGrantLines } from '../grants.ts';
+import { urnResource } from '../resources.ts';
+import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
+import { type Entry, entry, type Line, list, type View, view } from '../view.ts';
+import { targetWords } from '../words.ts';
+
+/** The playbook that `--plan-destroy` wrote. */
+export interface WrittenRemoval {
+  readonly file: string;
+  readonly command: string;
+  readonly steps: number;
+  readonly kept: readonly { readonly urn: string; readonly why: string }[];
+}
+
+export function orphansView(
+  report: OrphansReport,
+  removal: WrittenRemoval | null,
+  { verbose = false, now = 0 } = {},
+): View {
+  const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
+  const stack = escapeText(report.stack);
+  return view({
+    title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
+    headline: [headlineOf(report), ' in stack ', { code: stack }],
+    dangers: publicGrantLines(grants, now),
+    sections: [
+      list(
+        'Owned, and declared by no playbook',
+        'bold',
+        orphans.map((orphan) => orphanEntry(orphan, now)),
+      ),
+      { ...list('Claimed by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
+      list('One resource under several names', 'bold', aliases.map(aliasEntry)),
+      grantsSection(grants, now),
+      ...(unmanaged === undefined ? [] : unmanagedSections(unmanaged, verbose, now)),
+    ],
+    resources: () => orphans.map(({ urn, last_desired }) => urnResource(urn, last_desired)),
+    diagnostics,
+    summary: verdictLine(summaryLine(report), orphansGaps(report)),
+    closing: [
+      ...(unmanaged === undefined ? [] : leftOutLines(unmanaged, verbose)),
+      ...(removal === null ? [] : removalLines(removal)),
+    ],
+  });
+}
+
+function orphanEntry(orphan: OrphanEntry, now: number): Entry {
+  const since = orphan.since === null ? [] : [`since ${orphan.since}`];
+  const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
+  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now)];
+  return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
+}
+
+function conflictEntry({ urn, stacks }: OrphansReport['conflicts'][number]): Entry {
+  return entry(escapeText(urn), { status: 'doubtful', rule: 'several-stacks', text: escapeText(stacks.join(', ')) });
+}
+
+function aliasEntry({ resource_id, urns }: OrphansReport['aliases'][number]): Entry {
+  return entry(escapeText(resource_id), { status: 'doubtful', rule: 'several-names', details: urns.map(escapeText) });
+}
+
+function headlineOf(report: OrphansReport): string {
+  const { orphans, grants, unmanaged } = report;
+  if (orphans.length > 0) return `Orphans (${orphans.length})`;
+  if (unmanaged?.resources.length) return `Unmanaged resources (${unmanaged.resources.length})`;
+  return grants.length > 0 ? `Unrecorded grants (${grants.length})` : orphanCount(report);
+}
+
+function summaryLine(report: OrphansReport): string {
+  const { orphans, conflicts, grants, unmanaged } = report;
+  const counts = [
+    orphanCount(report),
+    ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
+    ...(grants.length === 0 ? [] : [`${count(grants.length, 'grant')} that the log does not record`]),
+  ];
+  const protectedOnes = orphans.filter((orphan) => orphan.protected).length;
+  const kept = protectedOnes === 0 ? '' : `; ${protectedOnes} protected`;
+  return `${counts.join(', ')}${kept}.${unmanaged === undefined ? '' : ` ${managedText(unmanaged)}.`}`;
+}
+
+function removalLines({ file, command, steps, kept }: WrittenRemoval): readonly Line[] {
+  const left = kept.map(({ urn, why }) => `  ${escapeText(urn)}: ${escapeText(why)}`);
+  return [
+    ...(left.length === 0 ? [] : ['', 'Not to be deleted:', ...left]),
+    '',
+    ...(steps === 0
+      ? [`There is nothing to delete, so ${escapeText(file)} was not written.`]
+      : [`To delete ${steps === 1 ? 'it' : `these ${steps}`}, review the playbook that was written:`, { command }]),
+  ];
+}
+
+function orphanCount(report: OrphansReport): string {
+  const { orphans, diagnostics } = report;
+  if (orphans.length > 0) return count(orphans.length, 'orphan');
+  if (diagnostics.some(({ code }) => code === 'OTHER_TARGET')) return 'Nothing to check at this target';
+  return orphansGaps(report).length === 0 ? 'No orphans' : 'Nothing orphaned among what was checked';
+}

@@ -1,0 +1,253 @@
+import { type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
+import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../../core/documents/plan.ts';
+import { policyErrorsOf } from '../../../core/policies/findings.ts';
+import { reasonText } from '../../../core/steps/hold.ts';
+import { count, escapeText, nonZero } from '../../text.ts';
+import { type Verdict, verdictLine } from '../all-clear.ts';
+import { stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { spellingCount } from '../diff.ts';
+import { outputsSection } from '../outputs.ts';
+import { preflightSummary } from '../preflight.ts';
+import { stepResource } from '../resources.ts';
+import { countDoubts, doubtAbout, staysForOthers, stepEntry } from '../step.ts';
+import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { FOREIGN_TEMPLATE_POINTER } from '../values.ts';
+import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
+import { isOnlyWaiting, waitingSection } from '../waiting.ts';
+import { targetWords } from '../words.ts';
+
+export interface PlanOptions extends Detail {
+  /** The command that applies this plan, without ` --confirm <digest>`. */
+  readonly applyCommand: string;
+}
+
+/** By the verb that confirms the plan. */
+const WORDS = {
+  apply: {
+    title: 'Plan of',
+    unchanged: 'already as declared',
+    nothing: (path: string) => `Nothing to do: everything is as ${path} declares. No apply is needed.`,
+    partly: 'Nothing to do in what was checked.',
+  },
+  adopt: {
+    title: 'Adoption of the resources in',
+    unchanged: 'left as they are',
+    nothing: (path: string) =>
+      `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
+    partly: 'Nothing to adopt in what was checked.',
+  },
+  destroy: {
+    title: 'Destruction of the resources in',
+    unchanged: 'already gone',
+    nothing: (path: string) => `Nothing to destroy: the stack owns none of the resources in ${path}.`,
+    partly: 'Nothing to destroy in what was checked.',
+  },
+};
+const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
+const wordsOf = (plan: Plan) => WORDS[confirmingVerb(plan)];
+
+const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
+
+export function planView(plan: Plan, options: PlanOptions): View {
+  const dangers = stepDangerLines(plan.steps, ({ change }) =>
+    change === 'unknown' ? 'unless it is so already' : null,
+  );
+  const shown = plan.steps.filter((step) => isShown(step, plan.command, options));
+  const entries = withoutQuoted(shown, dangers)
+    .map((step) => stepEntry(step, options))
+    .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
+  const waiting = options.verbose ? [] : plan.steps.filter(isOnlyWaiting);
+  return view({
+    title: titleLine(plan),
+    dangers,
+    sections: [
+      { layout: 'steps', title: 'Steps', entries },
+      waitingSection(waiting),
+      undeclaredSection(plan),
+      outputsSection(plan.outputs),
+    ],
+    resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
+    diagnostics: plan.diagnostics,
+    summary: summaryLine(plan),
+    closing: [
+      ...gapLines(plan),
+      ...preflightSummary(plan.steps),
+      ...(options.verbose ? batchLines(plan) : []),
+      ...foreignTemplateLines(entries),
+      ...spellingCount(plan.steps),
+      ...nextStepLines(plan, options),
+    ],
+  });
+}
+
+/** Unchanged steps are only counted, except by `adopt`, which lists every resource. */
+function isShown(step: PlanStep, verb: Plan['command'], options: Detail): boolean {
+  if (options.verbose || step.diagnostics.some((item) => item.severity !== 'note')) return true;
+  if (step.diagnostics.some(({ code }) => code === 'FIELD_MOVED')) return true;
+  if (isOnlyWaiting(step)) return false;
+  if (step.change === 'read') return options.showReads;
+  if (step.change === 'none') return step.record !== null || verb === 'adopt';
+  return step.change !== 'skipped';
+}
+
+/** Hides the notes that most first plans have from the listing of steps. Findings for pipelines keep them. */
+function withoutRoutineNotes(item: StepEntry): StepEntry {
+  const { step } = item;
+  const isRoutine = ({ code, severity }: Diagnostic) =>
+    severity === 'note' && (code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && step.change === 'create'));
+  if (!step.diagnostics.some(isRoutine)) return item;
+  return { ...item, step: { ...step, diagnostics: step.diagnostics.filter((one) => !isRoutine(one)) } };
+}
+
+/** A script may mean its `${HOME}`, so only the names of Terraform's and our own variables count. */
+const FOREIGN_TEMPLATE = /\$\{ ?(var|local|module|workload|steps|iter|data|google_\w+|yandex_\w+)\./;
+
+function foreignTemplateLines(entries: readonly StepEntry[]): readonly Line[] {
+  const found = entries.some(({ text, details }) => [text, ...details].some((line) => FOREIGN_TEMPLATE.test(line)));
+  return found ? [{ warning: FOREIGN_TEMPLATE_POINTER }] : [];
+}
+
+export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | 'playbooks'>): string {
+  return shortList([playbook, ...playbooks.slice(1)].map(({ path }) => path));
+}
+
+function titleLine(plan: Plan): string {
+  const { path, name } = plan.playbook;
+  const title = name === '' || plan.playbooks.length > 1 ? playbookPaths(plan) : `${path} (${name})`;
+  const mode = plan.replay ? escapeText(`as recorded at ${plan.replay.recorded_at}`) : MODES[plan.mode];
+  const parts = [escapeText(`${wordsOf(plan).title} ${title}`), `on ${targetWords(plan.target)}`, mode];
+  const { stacks } = plan;
+  if (stacks.length > 0) parts.push(escapeText(`${stacks.length === 1 ? 'stack' : 'stacks'} ${stacks.join(', ')}`));
+  return parts.join(', ');
+}
+
+function summaryLine(plan: Plan): string {
+  const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
+  const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
+  const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
+  const left = plan.steps.filter((step) => staysForOthers(step) && !isPending(step)).length;
+  const waiting = plan.steps.filter(isOnlyWaiting).length;
+  const changes = [
+    `${create} to create`,
+    `${update - waiting} to change`,
+    ...nonZero({ 'to move': move, 'to undelete': undelete, 'to replace': replace }),
+    `${plan.summary.delete} to delete`,
+    ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
+  ];
+  const rest = nonZero({
+    'waiting for a result': waiting,
+    [wordsOf(plan).unchanged]: none - recorded - doubted.length - left,
+    'left to another stack': left,
+    ...countDoubts(doubted),
+    'to read': read,
+    held,
+    blocked,
+    'not read': unknown,
+    skipped,
+    'no longer declared': plan.undeclared.length,
+  });
+  return `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
+}
+
+/** A plan without changes has its gaps in the last line, and one without a digest explains them there. */
+function gapLines(plan: Plan): readonly Line[] {
+  const line = hasChanges(plan) && plan.digest !== null ? verdictLine('', plan.gaps).trim() : '';
+  return line === '' ? [] : [line];
+}
+
+function batchLines(plan: Plan): readonly Line[] {
+  const shared = plan.batches.filter((batch) => batch.addresses.length > 1);
+  if (shared.length === 0) return [];
+  const steps = shared.reduce((sum, batch) => sum + batch.addresses.length, 0);
+  const requests = shared.map((batch) => `${escapeText(batch.request)} (${batch.addresses.length})`).join('; ');
+  const text = `Sent together: ${count(steps, 'step')} in ${count(shared.length, 'request')}: ${requests}`;
+  return [text];
+}
+
+/** The closing lines: the command that applies the plan, or why there is none. */
+function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
+  if (plan.replay)
+    return [
+      verdictLine(
+        `No digest: this plan is replayed from ${escapeText(plan.replay.file)}, so it can't be applied.`,
+        plan.gaps,
+      ),
+    ];
+  const forbidden = new Set(policyErrorsOf(plan.steps).map(({ address }) => address)).size;
+  if (forbidden > 0)
+    return [{ warning: `Policies forbid ${count(forbidden, 'step')}, so this plan can't be applied.` }];
+  if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps)];
+  if (plan.digest === null) return noDigestLines(plan);
+  const digest = `Digest: ${plan.digest}`;
+  if (!plan.steps.some(isPending)) return [digest, ...idleLines(plan)];
+  const blocked =
+    plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
+  const command = `${options.applyCommand} --confirm ${plan.digest}`;
+  return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
+}
+
+/** The verdict on a plan without changes. */
+function idleVerdict(plan: Plan): Verdict | string {
+  if (plan.undeclared.length > 0)
+    return 'An apply would leave the undeclared resources in place, and no step needs a change.';
+  const doubts = nonZero(countDoubts(plan.steps)).join(', ');
+  if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
+  const { nothing, partly } = wordsOf(plan);
+  return (
+    heldDestroyLine(plan) ?? formerLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
+  );
+}
+
+function formerLine({ diagnostics }: Plan): string | null {
+  const { length } = diagnostics.filter(({ code }) => code === 'FORMER_RESOURCE');
+  if (length === 0) return null;
+  return `This deletes nothing, but the stack still owns ${count(length, 'former resource')}. See the warnings above.`;
+}
+
+/** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */
+function heldDestroyLine({ command, steps }: Plan): string | null {
+  const holds = steps.flatMap(({ change, hold }) => (change === 'skipped' && hold ? [hold] : []));
+  if (command !== 'destroy' || holds.length === 0) return null;
+  const why = [...new Set(holds.map((hold) => escapeText(reasonText(hold))))];
+  const isReport = holds.some(({ reason }) => reason === 'report');
+  const hint = isReport ? '; pass --reconcile enforce, or set it in the playbook' : '';
+  const are = holds.length === 1 ? 'step is' : 'steps are';
+  return `Nothing to destroy: ${holds.length} ${are} held (${why.join('; ')})${hint}.`;
+}
+
+function idleLines(plan: Plan): readonly string[] {
+  const held = plan.steps.filter(isHeldChange);
+  const why = [...new Set(held.map((step) => escapeText(step.held ?? '')))].join('; ');
+  const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
+  if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
+  const isProtected = held.some(({ hold }) =>
+    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected',
+  );
+  const release = isProtected ? ['To delete a protected resource, first apply protect: false to its step.'] : [];
+  return [...reasons.map((reason) => `An apply would change nothing: ${reason}.`), ...release];
+}
+
+function noDigestLines(plan: Plan): readonly string[] {
+  const unread = plan.steps.filter((step) => step.change === 'unknown' && step.held === null);
+  return [
+    `No digest: ${unread.length === 0 ? 'some steps' : count(unread.length, 'step')} could not be compared with the cloud, so this plan can't be applied.`,
+    `To get one: ${waysToDigest(plan, unread).join('; ')}, and plan again.`,
+  ];
+}
+
+function waysToDigest({ mode }: Plan, unread: readonly PlanStep[]): readonly string[] {
+  const reasons = unread.map((step) => step.diagnostics[0]);
+  const endpoints = reasons.flatMap((why) =>
+    why?.code === 'ENDPOINT_NOT_ALLOWED' && why.hint !== null ? [escapeText(why.hint)] : [],
+  );
+  const offline = mode === 'offline' && reasons.every((why) => why === undefined || why.code === 'UNDECIDED');
+  const others = reasons.filter((why) => why?.code !== 'ENDPOINT_NOT_ALLOWED' || why.hint === null);
+  const auth = others.some((why) => why === undefined || faultOf(why) === 'auth');
+  const more = others.some((why) => why !== undefined && faultOf(why) !== 'auth');
+  return [
+    ...(offline ? ['leave --offline (or --untrusted) out'] : []),
+    ...(endpoints.length > 0 ? [`allow the endpoint with ${[...new Set(endpoints)].join(' ')}`] : []),
+    ...(!offline && auth ? ['give the steps above a working auth'] : []),
+    ...(!offline && more ? ['fix the problems listed above'] : []),
+  ];
+}

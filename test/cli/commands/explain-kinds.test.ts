@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { openCloudInside } from '../../support/e2e/cloud.ts';
+
+it.each([
+  ['google', 0, /^ {2}pubsub$/m],
+  ['google.cloudkms', 0, /google\.cloudkms\.keyRings\.cryptoKeys$/m],
+  ['google.storage.buckets', 0, /Names: b\/\{bucket\}.*labels +map of text.*location +text +fixed/s],
+  ['google.sqladmin.instances.ensure', 0, /rootPassword +text +write-only, secret/],
+  ['storage.buckets.lifecycle.rule.condition', 0, /condition\.age +integer/],
+  ['google.compute.routes --api-version beta --format json', 0, /"version": \[\s+"beta"/],
+  ['google.cloudresourcemanager.projects', 0, /project_id +input +required/],
+  ['google.run.services', 0, /This kind is known in depth.*No kind was run against the live cloud/s],
+  ['google.cloudresourcemanager.folders', 0, /This kind is known in depth.*live cloud/s],
+  ['google.tpu.nodes', 0, /This kind rests on general rules.*live cloud/s],
+  ['google.redis', 0, /Known in depth: google.redis.instances\n.*The other kinds rest on general rules.*live cloud/s],
+  ['google.tpu', 0, /All its kinds rest on general rules/],
+  ['google.bigquery.datasets.tables.clustering', 0, /fields +list of text +ordered/],
+  ['google.container.clusters', 0, /releaseChannel +object$/m],
+  ['google.storage.bukets', 3, /did you mean "google.storage.buckets"/],
+  ['google.storage.buckets.lifecyle', 3, /did you mean "lifecycle"/],
+])('explains %s', async (subject, exit, expected) => {
+  const { code, stdout, stderr } = await (await openCloudInside()).run(['explain', ...subject.split(' ')]);
+  expect(stdout + stderr).toMatch(expected);
+  expect(code).toBe(exit);
+});

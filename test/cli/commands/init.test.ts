@@ -1,0 +1,218 @@
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { FORGES } from '../../support/ci/forge.ts';
+import { edit, initialised, planAndApply, succeed } from '../../support/ci/repository.ts';
+import { runInfra } from '../../support/cli-host.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+let cwd = '';
+beforeEach(() => {
+  cwd = temporaryFolder();
+});
+const read = (path: string) => readFileSync(join(cwd, path), 'utf8');
+
+test.each([
+  ['init', 'playbook.yaml'],
+  ['init --ci github', 'bootstrap.yaml'],
+  ['init --ci github --previews', 'bootstrap.yaml'],
+  ['init --ci gitlab --billing-account 0A1B2C-3D4E5F-6A7B8C', 'bootstrap.yaml'],
+])('after %s, %s is formatted, applies on the emulator and then has no changes', async (line, playbook) => {
+  const { written, placeholders } = JSON.parse(await succeed(`${line} --format json`, { cwd }));
+  expect(placeholders).toContain('--project');
+  for (const path of written) expect(read(path)).not.toMatch(/__[a-z][a-zA-Z]+__/);
+  const schema = /^# yaml-language-server: \$schema=(.+)/.exec(read(playbook))?.[1] ?? '';
+  expect(JSON.parse(read(schema))).toHaveProperty('$schema');
+  await succeed(`fmt --check ${playbook} infra.yaml`, { cwd });
+  await planAndApply(`${playbook} --emulator`, { cwd });
+  await succeed(`plan ${playbook} --emulator --detailed-exitcode`, { cwd });
+});
+
+test('a pipeline that is added later takes the project over, and its first plan prunes nothing', async () => {
+  await succeed('init', { cwd });
+  await planAndApply('playbook.yaml --emulator', { cwd });
+  expect(await succeed('init --ci github', { cwd })).toContain('--take-over prod');
+  edit(cwd, 'playbook.yaml', /- step: project.*(?=- step: topic)/s, '');
+  await planAndApply('bootstrap.yaml --emulator --take-over prod', { cwd });
+  await succeed('plan playbook.yaml --emulator --prune --detailed-exitcode', { cwd });
+  expect(await succeed('output bootstrap.yaml project_number --emulator', { cwd })).toMatch(/^\d+\n$/);
+  await succeed('output bootstrap.yaml --emulator --out outputs.md', { cwd });
+  expect(read('outputs.md')).toContain('Outputs (1)');
+});
+
+test('the suggested first command plans and applies both playbooks', async () => {
+  await planAndApply(/infra plan (.*)/.exec(await succeed('init --ci gitlab', { cwd }))?.[1] ?? '', { cwd });
+});
+
+test('a terminal is asked what the flags leave open, and again after a wrong answer', async () => {
+  const answers = ['Acme Shop', 'acme-shop', 'gitlab', '4711', 'folders/7', '', 'EU', ''];
+  const { code, stdout, stderr, host } = await runInfra(['init', '--stack', 'dev'], { cwd, tty: true, answers });
+  expect([code, host.questions.length]).toEqual([0, answers.length]);
+  expect(stderr).toContain('Expected a project id');
+  expect(stdout).not.toContain('placeholders');
+  expect(parse(read('infra.yaml')).stack).toBe('dev');
+  expect(parse(read('bootstrap.yaml')).workload).toMatchObject({
+    project: 'acme-shop',
+    parent: 'folders/7',
+    location: 'EU',
+  });
+});
+
+test('the end of input writes nothing, and --yes asks nothing', async () => {
+  expect(await runInfra(['init'], { cwd, tty: true })).toMatchObject({ code: 8 });
+  expect(readdirSync(cwd)).toEqual([]);
+  expect(await runInfra(['init', '--yes'], { cwd, tty: true })).toMatchObject({ code: 0, host: { questions: [] } });
+});
+
+test.each([
+  ['--ci', 'jenkins'],
+  ['--repository-id', '4711'],
+  ['--previews', '--yes'],
+  ['--stack', 'bootstrap'],
+  ['--ci', 'github', '--repository-id', 'acme/shop'],
+  ['--ci', 'github', '--branch', "ann's branch"],
+  ['--ci', 'github', '--source', 'infra'],
+])('a wrong flag is named, and nothing is written: %j %j', async (...words) => {
+  const stderr = expect.stringContaining(words.at(-2) ?? '');
+  expect(await runInfra(['init', ...words], { cwd })).toMatchObject({ code: 3, stderr });
+  expect(readdirSync(cwd)).toEqual([]);
+});
+
+test('an existing repository keeps its files, and its stack and playbooks go into the pipeline', async () => {
+  const own = {
+    'infra.yaml': 'stack: shop\nplaybooks: [o*.yaml]\n',
+    'org.yaml': '# mine\n',
+    '.gitlab-ci.yml': '# jobs\n',
+  };
+  for (const [path, text] of Object.entries(own)) writeFileSync(join(cwd, path), text);
+  expect(await succeed('init --ci gitlab', { cwd })).toContain('include: [{ local: .gitlab/infra.yml }]');
+  for (const [path, text] of Object.entries(own)) expect(read(path)).toBe(text);
+  expect(parse(read('.gitlab/infra.yml'))['.infra'].parallel.matrix).toEqual([
+    { STACK: 'shop', PLAYBOOKS: 'org.yaml' },
+  ]);
+  expect(readdirSync(cwd)).not.toContain('playbook.yaml');
+});
+
+test.each(FORGES)('%s: a second run writes nothing', async (kind) => {
+  await succeed(`init --ci ${kind}`, { cwd });
+  expect(await succeed(`init --ci ${kind} --project acme-other`, { cwd })).toMatch(/^(Kept .*\n)+$/);
+  expect(read('playbook.yaml')).not.toContain('acme-other');
+});
+
+test('no symbolic link is followed', async () => {
+  const outside = temporaryFolder();
+  symlinkSync(join(outside, 'new.yaml'), join(cwd, 'playbook.yaml'));
+  symlinkSync(outside, join(cwd, '.github'));
+  expect(await runInfra(['init', '--ci', 'github'], { cwd })).toMatchObject({ code: 3 });
+  expect(await succeed('init', { cwd })).toContain('Kept playbook.yaml');
+  expect(readdirSync(outside)).toEqual([]);
+});
+
+test.each(FORGES)(
+  '%s: the planner only reads, and the applier needs the repository and the environment',
+  async (kind) => {
+    const { steps } = JSON.parse(
+      await succeed('plan bootstrap.yaml --emulator --format json', await initialised(kind)),
+    );
+    const desired = new Map<string, Record<string, string>>(
+      steps.map((step: { address: string; desired: object }) => [step.address, step.desired]),
+    );
+    const rolesOf = (name: string) =>
+      [...desired.values()]
+        .filter((grant) => grant?.['member']?.includes(`:infra-${name}-4711@`))
+        .map(({ role }) => role);
+    expect(rolesOf('plan').sort()).toEqual(['roles/browser', 'roles/pubsub.viewer', 'roles/storage.objectViewer']);
+    expect(rolesOf('apply').sort()).toEqual([
+      'roles/browser',
+      'roles/pubsub.editor',
+      'roles/storage.objectCreator',
+      'roles/storage.objectViewer',
+    ]);
+    const claim = kind === 'github' ? 'assertion.repository_id' : 'assertion.project_id';
+    for (const name of ['plan', 'apply']) {
+      expect(desired.get(`providers[${name}]`)).toMatchObject({
+        attributeCondition: expect.stringMatching(`^${claim} == '4711' && [^|]+$`),
+        attributeMapping: { 'attribute.identity': `'${name}-' + ${claim}` },
+      });
+      expect(desired.get(`sign_in[${name}]`)?.['member']).toContain(`/infra-4711/attribute.identity/${name}-4711`);
+    }
+    expect(desired.get('providers[apply]')?.['attributeCondition']).toMatch(
+      /environment == 'infra-apply'.*'refs\/heads\/main'/,
+    );
+  },
+);
+
+test("GitHub's jobs get only the permissions that they use, and no script holds an expression", async () => {
+  await succeed('init --ci github', { cwd });
+  const { permissions, jobs } = parse(read('.github/workflows/infra.yml'));
+  expect(permissions).toEqual({});
+  const signedIn = { contents: 'read', 'id-token': 'write' };
+  expect(Object.keys(jobs).map((name) => [name, jobs[name].permissions])).toEqual([
+    ['fork', { contents: 'read' }],
+    ['plan', { ...signedIn, 'pull-requests': 'write' }],
+    ['apply', { ...signedIn, 'pull-requests': 'read' }],
+    ['drift', { ...signedIn, issues: 'write' }],
+  ]);
+  for (const { run } of parse(read('.github/actions/infra/action.yml')).runs.steps) expect(run).not.toContain('{{');
+});
+
+test('a given value is no placeholder, even if it is the example of the docs', async () => {
+  const line = 'init --ci github --project acme-shop --parent organizations/123456789012 --repository-id 4711';
+  expect(await succeed(line, { cwd })).not.toContain('placeholders');
+});
+
+test.each(['1.0', 'true', 'Null'])('the stack %s stays text', async (stack) => {
+  await succeed(`init --stack ${stack}`, { cwd });
+  expect(parse(read('infra.yaml')).stack).toBe(stack);
+});
+
+test.each(['s3://old/prod', 'state/log.jsonl'])(
+  'the steps move the present log %s, and set the missing stack',
+  async (log) => {
+    writeFileSync(join(cwd, 'infra.yaml'), `eventlog: ${log}\n`);
+    const printed = await succeed('init --ci github --stack web', { cwd });
+    expect(printed).toContain(`infra log copy ${log} gs://`);
+    expect(printed).toContain('Set stack: web in infra.yaml');
+  },
+);
+
+test("a pipeline is not written below the repository's root, where no forge would find it", async () => {
+  for (const folder of ['.git', 'cloud']) mkdirSync(join(cwd, folder));
+  const below = { cwd: join(cwd, 'cloud') };
+  expect(await runInfra(['init', '--ci', 'github'], below)).toMatchObject({
+    code: 3,
+    stderr: expect.stringContaining('root'),
+  });
+  expect(readdirSync(below.cwd)).toEqual([]);
+  await succeed('init', below);
+  await succeed('init --ci github', { cwd });
+});
+
+test('the advice about placeholders names only the new files for deletion', async () => {
+  await succeed('init --project acme-shop --parent folders/7', { cwd });
+  expect(await succeed('init --ci gitlab', { cwd })).toContain('delete bootstrap.yaml, .gitlab-ci.yml and run');
+});
+
+test('dev and prod stand side by side, and share no resource', async () => {
+  await succeed('init', { cwd });
+  for (const stack of ['dev', 'prod']) await planAndApply(`--stack ${stack} --emulator`, { cwd });
+  for (const stack of ['dev', 'prod'])
+    expect(await succeed(`plan --stack ${stack} --emulator --detailed-exitcode`, { cwd })).not.toContain('OTHER_STACK');
+});
+
+test("the pipeline's matrix has the lasting stacks of infra.yaml", async () => {
+  const stacks = '{ eu: {}, us: { playbooks: [us.yaml] }, "pr-*": {}, demo: { ephemeral: true }, bootstrap: {} }';
+  writeFileSync(join(cwd, 'infra.yaml'), `stacks: ${stacks}\n`);
+  await succeed('init --ci github', { cwd });
+  const { jobs } = parse(read('.github/workflows/infra.yml'));
+  for (const name of Object.keys(jobs))
+    expect(jobs[name].strategy.matrix.include).toEqual([{ stack: 'eu' }, { stack: 'us' }]);
+  expect(readdirSync(cwd)).not.toContain('envs');
+});
+
+test('previews are refused for a bootstrap that has no identity for them', async () => {
+  await succeed('init --ci github', { cwd });
+  expect(await runInfra(['init', '--ci', 'github', '--previews'], { cwd })).toMatchObject({ code: 3 });
+  expect(readdirSync(join(cwd, '.github/workflows'))).toEqual(['infra.yml']);
+});

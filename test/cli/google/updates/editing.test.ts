@@ -1,0 +1,94 @@
+import { expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
+import { google } from '../../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+
+const TOPIC = `${PROJECT}/topics/audit`;
+const topic = (fields = {}) => [google('it', 'pubsub.topics.ensure', { name: TOPIC, ...fields })];
+const declare = (cloud: Cloud, steps: ReturnType<typeof topic>) =>
+  cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1, max_attempts: 2 } } });
+const plan = (cloud: Cloud, ...flags: string[]) => cloud.run(['plan', 'playbook.yaml', ...flags]);
+const drift = (cloud: Cloud, ...flags: string[]) => cloud.run(['drift', 'playbook.yaml', ...flags]);
+
+/** Applies the playbook. Every read after the one of the apply's own plan gets this answer. */
+async function applyAnswered(cloud: Cloud, fields: object, ...flags: string[]) {
+  const { digest } = (await cloud.plan(...flags)).plan;
+  const action = { kind: 'respond', status: 200, body: { name: TOPIC, ...fields } } as const;
+  cloud.emulator.addFault({ method: 'GET', path: TOPIC, nth: 2, times: 100, action });
+  return await cloud.apply(digest, ...flags);
+}
+
+it('names a dropped field in every plan and drift, until a prune clears it', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ messageRetentionDuration: '900s' }));
+  await applySteps(cloud, topic());
+  await applySteps(cloud, topic({ labels: { a: 'b' } }));
+  const dropped = [{ path: 'messageRetentionDuration', actual: '900s' }];
+  expect(JSON.parse((await plan(cloud, '--format', 'json')).stdout).steps[0].dropped).toEqual(dropped);
+  expect(JSON.parse((await drift(cloud, '--format', 'json')).stdout).resources[0].dropped).toEqual(dropped);
+  for (const ended of [await plan(cloud, '--detailed-exitcode'), await drift(cloud)]) {
+    expectExit(ended, 0);
+    expect(ended.stdout).toMatch(/messageRetentionDuration is no longer declared[\s\S]*900s/);
+  }
+  const pruned = await cloud.converge('--prune');
+  expectExit(pruned, 0);
+  expect(stepAt(pruned.report, 'it').diff).toEqual({ messageRetentionDuration: { desired: null, actual: '900s' } });
+  expect((await plan(cloud, '--prune', '--format', 'json')).stdout).not.toContain('900s');
+});
+
+it('accepts the default that Google gives a pruned field', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ messageRetentionDuration: '900s' }));
+  declare(cloud, topic());
+  expectExit(await applyAnswered(cloud, { messageRetentionDuration: '600s' }, '--prune'), 0);
+  expectExit(await plan(cloud, '--prune', '--detailed-exitcode'), 0);
+});
+
+it("learns Google's spelling of a text, and warns once", async () => {
+  const cloud = await openProject();
+  declare(cloud, topic({ kmsKeyName: 'Key' }));
+  const { report } = await applyAnswered(cloud, { kmsKeyName: 'key' });
+  expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
+  for (const ended of [await plan(cloud, '--detailed-exitcode', '-v'), await drift(cloud, '-v')]) {
+    expectExit(ended, 0);
+    expect(ended.stdout).toMatch(/Google spells Key as key[\s\S]*1 learned spelling/);
+  }
+  declare(cloud, topic({ kmsKeyName: 'other' }));
+  expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');
+});
+
+it.each([
+  ['the old value', { kmsKeyName: 'new' }, { kmsKeyName: 'old' }],
+  ['a longer name', { kmsKeyName: 'new' }, { kmsKeyName: 'new-2' }],
+  ['an absent answer', { kmsKeyName: 'new' }, {}],
+  ['a duration', { messageRetentionDuration: '900s' }, { messageRetentionDuration: '600s' }],
+])('does not learn %s', async (_, declared, answered) => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ kmsKeyName: 'old' }));
+  declare(cloud, topic(declared));
+  const { report } = await applyAnswered(cloud, answered);
+  expect(codesOf(stepAt(report, 'it').diagnostics)).toContain('VALUE_NOT_KEPT');
+});
+
+it('prints one line for a changed image, and the changed lines of a long text', async () => {
+  const cloud = await openProject();
+  const name = `${PROJECT}/locations/europe-west1/services/web`;
+  const fields = (image: string) => ({
+    description: `one\n${image}\nthree\n`,
+    template: { containers: [{ name: 'app', image, args: ['serve'] }] },
+  });
+  const service = (image: string) => [google('it', 'run.services.ensure', { name, ...fields(image) })];
+  await applySteps(cloud, service('a'));
+  declare(cloud, service('b'));
+  const planned = await plan(cloud);
+  expect(Object.keys(stepAt((await cloud.plan()).plan, 'it').diff)).toEqual(['description', 'template']);
+  await fetch(`${cloud.emulator.url}/v2/${name}`, {
+    method: 'PATCH',
+    headers: { authorization: 'Bearer pipeline', 'x-forwarded-host': 'run.googleapis.com' },
+    body: JSON.stringify(fields('b')),
+  });
+  for (const { stdout } of [planned, await drift(cloud)]) {
+    expect(stdout).toMatch(/description:\n +- 2 \| a\n +\+ 2 \| b\n +template.containers\[app\].image: a → b\n/);
+    expect(stdout).not.toMatch(/serve|three/);
+  }
+});

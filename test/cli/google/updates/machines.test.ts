@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest';
+import { type Cloud, expectExit } from '../../../support/e2e/cloud.ts';
+import { google } from '../../../support/e2e/playbooks.ts';
+import { PROJECT } from '../../../support/e2e/resources.ts';
+import { openWorkload } from '../../../support/e2e/workloads.ts';
+
+const ZONE = 'zones/europe-west1-b';
+const URL = `/compute/v1/${PROJECT}/${ZONE}/instances/app`;
+const boot = (image = 'app-1', diskSizeGb = 20) => ({
+  boot: true,
+  initializeParams: { sourceImage: `projects/debian-cloud/global/images/${image}`, diskSizeGb },
+});
+const disk = (id: string, more = {}) => ({ source: `${ZONE}/disks/${id}`, ...more });
+const nics = (more = {}) => ({ networkInterfaces: [{ network: 'global/networks/shared', ...more }] });
+const MACHINE = { machineType: `${ZONE}/machineTypes/e2-small`, disks: [boot()], ...nics() };
+const LARGER = { machineType: `${ZONE}/machineTypes/e2-standard-4` };
+const ALLOWED = { allow_restart: true };
+const NETWORK = google('net', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/shared` });
+const DISKS = ['a', 'b'].map((id) => google(id, 'compute.disks.ensure', { name: `${PROJECT}/${ZONE}/disks/${id}` }));
+
+const open = (fields = {}) =>
+  openWorkload('compute.instances', `${ZONE}/instances/app`, { ...MACHINE, ...fields }, [NETWORK, ...DISKS]);
+const read = (cloud: Cloud) => cloud.outOfBand('GET', URL);
+
+function refuseOnce({ emulator }: Cloud, method: string): void {
+  const body = { error: { code: 400, message: 'No capacity.' } };
+  emulator.addFault({ path: `${URL}/${method}`, nth: 1, action: { kind: 'respond', status: 400, body } });
+}
+
+describe('a change that needs a stopped machine', () => {
+  it.each([
+    ['setMachineType', LARGER],
+    ['setServiceAccount', { serviceAccounts: [{ email: 'app@acme.example', scopes: ['a'] }] }],
+    ['updateShieldedInstanceConfig', { shieldedInstanceConfig: { enableSecureBoot: true } }],
+    ['setScheduling', { scheduling: { minNodeCpus: 2 } }],
+    ['PUT', { advancedMachineFeatures: { threadsPerCore: 1 } }],
+  ])('goes by %s, and only with allow_restart', async (call, edit) => {
+    const machine = await open();
+    const { change, diagnostics } = await machine.plan(edit);
+    expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('allow_restart: true')]);
+    expect((await machine.apply(edit, ALLOWED)).calls).toEqual(['stop', call, 'start']);
+  });
+
+  it('leaves a stopped machine stopped', async () => {
+    const machine = await open();
+    await machine.cloud.outOfBand('POST', `${URL}/stop`);
+    expect((await machine.plan(LARGER)).change).toBe('update');
+    expect((await machine.apply(LARGER, ALLOWED)).calls).toEqual(['setMachineType']);
+  });
+
+  it('starts the machine although Google refuses the change', async () => {
+    const { cloud, plan } = await open();
+    refuseOnce(cloud, 'setMachineType');
+    const { digest, diagnostics } = await plan(LARGER, ALLOWED);
+    expect(diagnostics.map(({ code }) => code)).toContain('RESTARTS');
+    const applied = await cloud.apply(digest);
+    expect(applied.report.summary.failed).toBe(1);
+    expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/small$/) });
+  });
+
+  it.each<[string, (cloud: Cloud) => void]>([
+    ['a refused start', (cloud) => refuseOnce(cloud, 'start')],
+    [
+      'an unanswered stop',
+      ({ emulator }) => emulator.addFault({ path: `${URL}/stop`, nth: 1, action: { kind: 'resetAfter' } }),
+    ],
+  ])('reports %s, and the same digest finishes the restart', async (_, fail) => {
+    const { cloud, plan } = await open();
+    const { digest } = await plan(LARGER, ALLOWED);
+    fail(cloud);
+    expect((await cloud.apply(digest)).stdout).toContain('may still be stopped');
+    expect((await plan(LARGER, ALLOWED)).diagnostics.map(({ code }) => code)).toContain('MACHINE_STOPPED');
+    expectExit(await cloud.apply(digest), 0);
+    expect(await read(cloud)).toMatchObject({ status: 'RUNNING', machineType: expect.stringMatching(/standard-4$/) });
+    await cloud.outOfBand('POST', `${URL}/stop`);
+    expect((await plan(LARGER, ALLOWED)).change).toBe('none');
+  });
+
+  it('can go back to the old type if the new one does not start', async () => {
+    const { cloud, plan, apply } = await open();
+    refuseOnce(cloud, 'start');
+    await cloud.apply((await plan(LARGER, ALLOWED)).digest);
+    expect((await apply({})).calls).toEqual(['setMachineType', 'start']);
+  });
+});
+
+it.each([
+  [{}, { scheduling: { onHostMaintenance: 'TERMINATE' } }, ['setScheduling']],
+  [{ deletionProtection: true }, { deletionProtection: null }, ['setDeletionProtection']],
+  [{}, { disks: [boot(), disk('a')], description: 'web' }, ['attachDisk', 'PUT']],
+  [{ disks: [boot(), disk('a')] }, { disks: [boot(), disk('b')] }, ['detachDisk', 'attachDisk']],
+  [
+    { disks: [boot(), disk('a'), disk('b')] },
+    { disks: [boot(), disk('b', { autoDelete: true })] },
+    ['detachDisk', 'setDiskAutoDelete'],
+  ],
+  [{}, nics({ aliasIpRanges: [{ ipCidrRange: '10.1.0.0/24' }] }), ['updateNetworkInterface']],
+  [{}, nics({ accessConfigs: [{}] }), ['addAccessConfig']],
+  [nics({ accessConfigs: [{}] }), nics({ accessConfigs: [] }), ['deleteAccessConfig']],
+  [nics({ accessConfigs: [{}] }), nics({ accessConfigs: [{ setPublicPtr: true }] }), ['updateAccessConfig']],
+  [
+    nics({ accessConfigs: [{}] }),
+    nics({ accessConfigs: [{ natIP: '198.51.100.7' }] }),
+    ['deleteAccessConfig', 'addAccessConfig'],
+  ],
+])('edits a running machine, case %#', async (first, edit, calls) => {
+  expect((await (await open(first)).apply(edit)).calls).toEqual(calls);
+});
+
+it('keeps the metadata items of others', async () => {
+  const { cloud, apply } = await open();
+  const theirs = { key: 'ssh-keys', value: 'ada' };
+  const { metadata } = (await read(cloud)) as { metadata: object };
+  await cloud.outOfBand('POST', `${URL}/setMetadata`, { ...metadata, items: [theirs] });
+  const ours = { key: 'role', value: 'web' };
+  expect((await apply({ metadata: { items: [ours] } })).bodies).toMatchObject([{ items: [ours, theirs] }]);
+});
+
+it.each([
+  [{ hostname: 'a.example' }, "can't be changed in place"],
+  [{ disks: [boot('app-2')] }, "can't be changed in place"],
+  [nics({ nicType: 'GVNIC' }), "can't be changed in place"],
+  [{ disks: [boot('app-1', 30)] }, 'no method'],
+  [{ disks: [boot(), { initializeParams: { diskSizeGb: 5 } }] }, 'no method'],
+])('blocks %j: %s', async (edit, why) => {
+  const { change, diagnostics } = await (await open()).plan(edit);
+  expect([change, diagnostics[0]?.detail]).toEqual(['blocked', expect.stringContaining(why)]);
+});
+
+it("blocks a template's new image", async () => {
+  const template = await openWorkload(
+    'compute.instanceTemplates',
+    'global/instanceTemplates/app',
+    {
+      properties: MACHINE,
+    },
+    [NETWORK],
+  );
+  expect((await template.plan({ properties: { ...MACHINE, disks: [boot('app-2')] } })).change).toBe('blocked');
+});
+
+it("sets a managed group's ports on its instance group, and leaves its size to an autoscaler", async () => {
+  const ports = (port: number) => ({ namedPorts: [{ name: 'http', port }] });
+  const name = `${ZONE}/instanceGroupManagers/app`;
+  const group = await openWorkload('compute.instanceGroupManagers', name, { targetSize: 1, ...ports(80) });
+  expect((await group.apply({ targetSize: 2, ...ports(81) })).calls).toEqual(['setNamedPorts', 'PATCH']);
+  await group.cloud.outOfBand('PATCH', `/compute/v1/${PROJECT}/${name}`, {
+    targetSize: 9,
+    status: { autoscaler: 'a' },
+  });
+  expect((await group.plan({ targetSize: 2, ...ports(81) })).change).toBe('none');
+});
