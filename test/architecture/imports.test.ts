@@ -9,22 +9,8 @@ const IMPORTS = FILES.flatMap((file) => file.imports);
 
 /** What each layer may import beside itself; what is not named here may import nothing of ours. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
-  cli: [
-    'library',
-    'forge',
-    'verbs',
-    'apply',
-    'plan',
-    'ownership',
-    'views',
-    'emulator',
-    'policy',
-    'playbook',
-    'providers',
-    'eventlog',
-    'http',
-    'core',
-  ],
+  // It reaches the engine, the clouds and the log only through the library.
+  cli: ['library', 'forge', 'views', 'emulator', 'policy', 'playbook', 'http', 'core'],
   library: [
     'verbs',
     'apply',

@@ -1,11 +1,6 @@
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { showGraph } from '../../library/commands/graph.ts';
 import { formatsOf } from '../../library/flag-values.ts';
 import { reworded, TERMINAL_FLAGS } from '../../library/flags.ts';
-import { openPlaybook } from '../../library/playbooks/open.ts';
-import type { Call } from '../../library/run/call.ts';
-import { graphOfPlaybook } from '../../verbs/graph.ts';
-import { graphDocument } from '../../views/json/reports.ts';
-import { graphView } from '../../views/model/verbs/graph.ts';
 import type { CommandSpec } from '../command.ts';
 import { withOutput } from '../run/with-output.ts';
 
@@ -32,16 +27,5 @@ export const command: CommandSpec = {
     'infra graph org.yaml --target projects --format mermaid',
     'infra graph org/*.yaml --out graph.html',
   ],
-  run: withOutput('graph', printGraph),
+  run: withOutput('graph', showGraph),
 };
-
-async function printGraph(call: Call): Promise<ExitCode> {
-  const { playbook, options, notices, source } = await openPlaybook(call);
-  const { steps, diagnostics } = graphOfPlaybook(call.catalogues, playbook, options);
-  const report = { playbooks: source.files.map(({ path }) => path), steps, diagnostics: [...notices, ...diagnostics] };
-  await call.output.result(
-    { diagnostics: report.diagnostics },
-    { view: () => graphView(report), json: () => graphDocument(report) },
-  );
-  return EXIT.done;
-}

@@ -1,12 +1,7 @@
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { SCOPE_FLAGS } from '../../library/commands/cloud-scope.ts';
+import { inventory } from '../../library/commands/inventory.ts';
 import { OUTPUT_FLAGS } from '../../library/flags.ts';
-import type { Call } from '../../library/run/call.ts';
-import { streamCounts } from '../../library/run/reporter.ts';
-import { runInventory } from '../../verbs/inventory.ts';
-import { inventoryDocument } from '../../views/json/reports.ts';
-import { inventoryView } from '../../views/model/verbs/inventory.ts';
 import type { CommandSpec } from '../command.ts';
-import { SCOPE_FLAGS, withScope } from '../run/cloud-scope.ts';
 import { withOutput } from '../run/with-output.ts';
 
 export const command: CommandSpec = {
@@ -19,15 +14,3 @@ export const command: CommandSpec = {
   ],
   run: withOutput('inventory', inventory),
 };
-
-async function inventory(call: Call): Promise<ExitCode> {
-  const { warnings, ...found } = await withScope(call, runInventory);
-  const report = { ...found, diagnostics: warnings };
-  for (const resource of report.resources) call.output.stream({ type: 'inventory_result', resource });
-  streamCounts(call.output, { resources: report.resources });
-  await call.output.result(report, {
-    view: () => inventoryView(report),
-    json: () => inventoryDocument(report, warnings),
-  });
-  return EXIT.done;
-}

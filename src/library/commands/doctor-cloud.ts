@@ -1,11 +1,11 @@
 import { CODES, type Code, diagnostic } from '../../core/diagnostics.ts';
-import type { Flags } from '../../library/flags.ts';
-import type { Call } from '../../library/run/call.ts';
-import { googleScopeName } from '../../library/wiring/google.ts';
-import { type Readers, withReaders } from '../../library/wiring/providers.ts';
-import { stackAuthority } from '../../library/workspace/authority.ts';
-import type { Workspace } from '../../library/workspace/workspace.ts';
 import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../providers/lifecycle-provider.ts';
+import type { Flags } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { googleScopeName } from '../wiring/google.ts';
+import { type Readers, withReaders } from '../wiring/providers.ts';
+import { stackAuthority } from '../workspace/authority.ts';
+import type { Workspace } from '../workspace/workspace.ts';
 import { type Finding, failed, ok, skipped, warned } from './doctor-finding.ts';
 
 interface Probe {

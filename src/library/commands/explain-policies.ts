@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { throwErrors } from '../../core/diagnostics.ts';
-import { policyCatalogues } from '../../library/wiring/catalogues.ts';
 import { loadProjectConfig } from '../../playbook/config/project.ts';
 import { describePolicy, policyLines } from '../../policy/describe.ts';
 import type { Policy } from '../../policy/policy-file.ts';
 import { BASELINE, PolicySources } from '../../policy/sources.ts';
 import { Targets } from '../../policy/targets.ts';
 import { escapeText } from '../../views/text.ts';
+import { policyCatalogues } from '../wiring/catalogues.ts';
 
 /** Explains a file, a folder, `infra/baseline`, or a policy by its name. Null if the subject is none of these. */
 export async function explainPolicies(cwd: string, subject: string) {

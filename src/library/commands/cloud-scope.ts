@@ -1,16 +1,16 @@
 import { DiagnosticError, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../../core/documents/inventory.ts';
 import type { Json } from '../../core/values/value.ts';
-import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../../library/flags.ts';
-import type { Call } from '../../library/run/call.ts';
-import { withLogs } from '../../library/wiring/logs.ts';
-import { withReaders } from '../../library/wiring/providers.ts';
-import { noAuth, stackAuthority, targetOf } from '../../library/workspace/authority.ts';
-import { literalDefault } from '../../library/workspace/configuration.ts';
-import { openWorkspace, type Workspace } from '../../library/workspace/workspace.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import { unmanagedQuery } from '../../verbs/unmanaged.ts';
+import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { withReaders } from '../wiring/providers.ts';
+import { noAuth, stackAuthority, targetOf } from '../workspace/authority.ts';
+import { literalDefault } from '../workspace/configuration.ts';
+import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 
 /** The organisation, folder or project that `inventory` and `import` read. */
 interface OpenedScope extends OwnAuthority {

@@ -4,14 +4,14 @@ import { hideCopies } from '../../core/secrets/secret-places.ts';
 import { isWithin } from '../../core/steps/address.ts';
 import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../eventlog/history.ts';
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import type { Flags } from '../../library/flags.ts';
-import type { Call } from '../../library/run/call.ts';
-import { withLogs } from '../../library/wiring/logs.ts';
-import { openWorkspace } from '../../library/workspace/workspace.ts';
 import { Environment } from '../../playbook/render/environment.ts';
 import { rowsDocument } from '../../views/json/reports.ts';
 import { historyView } from '../../views/model/verbs/log.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import type { Flags } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { openWorkspace } from '../workspace/workspace.ts';
 
 /** `infra log show`: the rows of all targets, in stored order. */
 export async function showRows(call: Call): Promise<ExitCode> {

@@ -1,14 +1,14 @@
 import { infra } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { copyLog } from '../../eventlog/copy.ts';
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import type { Call } from '../../library/run/call.ts';
-import { withLog, withLogs } from '../../library/wiring/logs.ts';
-import { eventlogSource, openWorkspace } from '../../library/workspace/workspace.ts';
 import { Environment } from '../../playbook/render/environment.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
 import { view } from '../../views/model/view.ts';
 import { count, escapeText } from '../../views/text.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import type { Call } from '../run/call.ts';
+import { withLog, withLogs } from '../wiring/logs.ts';
+import { eventlogSource, openWorkspace } from '../workspace/workspace.ts';
 
 /** `infra log copy FROM TO`. */
 export async function copyRows(call: Call): Promise<ExitCode> {

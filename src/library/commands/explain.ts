@@ -1,0 +1,66 @@
+import type { CodeEntry } from '../../core/codes/entry.ts';
+import { RETIRED_CODES } from '../../core/codes/retired.ts';
+import { CODES, failure } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { scalarText } from '../../core/values/value.ts';
+import { explanationText } from '../../views/human/explanation.ts';
+import { EXIT } from '../exit-codes.ts';
+
+export async function answerOn(cwd: string, subject: string, version: string | null) {
+  if (subject === 'infra' || subject === 'infra/') return listModules();
+  if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule(subject);
+  const policies = mayBePolicy(subject)
+    ? await (await import('./explain-policies.ts')).explainPolicies(cwd, subject)
+    : null;
+  if (policies !== null) return policies;
+  const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
+  return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
+}
+
+/** A path, or a name that is no code and no kind. */
+function mayBePolicy(subject: string): boolean {
+  if (/\/|\.(ya?ml|json)$|^custom\./.test(subject)) return true;
+  const isCode = Object.hasOwn({ ...RETIRED_CODES, ...CODES }, subject.toUpperCase()) || /^[A-Z_]*$/.test(subject);
+  return !(isCode || subject.includes('.') || subject === 'google' || subject === 'yandex');
+}
+
+async function listModules() {
+  const modules = (await import('../../playbook/modules/describe-shipped.ts')).shippedModules();
+  return { text: `${modules.join('\n')}\n`, keys: { modules } };
+}
+
+async function explainModule(name: string) {
+  const module = (await import('../../playbook/modules/describe-shipped.ts')).describeShipped(name);
+  const inputs = module.inputs.map((input) => {
+    const optional = input.default === null ? 'optional' : `default ${scalarText(input.default)}`;
+    return `  ${input.name} (${input.type}, ${input.required ? 'required' : optional})\n      ${input.description}`;
+  });
+  const paragraphs = [
+    name,
+    module.description,
+    ['Inputs:', ...inputs].join('\n'),
+    `Outputs: ${module.outputs.join(', ')}`,
+    ['Steps:', ...module.steps.map(({ step, action }) => `  ${step}: ${action}`)].join('\n'),
+  ];
+  return { text: `${paragraphs.join('\n\n')}\n`, keys: module };
+}
+
+async function explainKind(name: string, version: string | null) {
+  const { explainGoogle, explainYandex } = await import('../wiring/catalogues.ts');
+  const { facts, ...kind } = await (/^yandex\b/.test(name)
+    ? explainYandex(name)
+    : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? ''));
+  return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
+}
+
+async function explainCode(code: string) {
+  const entry = new Map<string, CodeEntry>(Object.entries({ ...RETIRED_CODES, ...CODES })).get(code);
+  if (entry === undefined) throw failure('USAGE', `There is no code ${code}.`, didYouMean(code, Object.keys(CODES)));
+  const { severity, summary, explanation, fault } = entry;
+  const exit = severity === 'error' ? EXIT[fault] : null;
+  const effect = exit === null ? `A ${severity}; it does not change the exit code.` : `Exit code ${exit}.`;
+  const { REMEDIES } = await import('../../core/codes/remedies.ts');
+  const remedy = new Map(Object.entries(REMEDIES)).get(code);
+  const keys = { code, severity, summary, explanation, exit_code: exit };
+  return { text: `${code}: ${summary}\n\n${explanation}\n\nRemedy: ${remedy}\n\n${effect}\n`, keys };
+}
