@@ -10,12 +10,25 @@ const SERVICES = new Set(list('tables/api-tables').map((file) => file.replace(/\
 /** These have other meanings too, so they count only before a kind or in a host. */
 const EVERYDAY_WORDS = /^(admin|config|container|content|file|health|iam|jobs|places|run|script|translate)$/;
 
+/**
+ * Every run calls these, whatever it declares: a resource lies in a project, where its API is enabled and paid for.
+ * So any file may name the APIs themselves, but not their kinds or permissions.
+ */
+const BASE_APIS = /\b(cloudresourcemanager|cloudbilling|serviceusage)(\\?\.googleapis\b|(?=['"`]))/g;
+/** Parts of the names of all kinds: the URN of a resource's project, and the host in the name of an identity. */
+const NAME_SYNTAX = /google:cloudresourcemanager:project:|\/\\?\/iam\\?\.googleapis/g;
+/** The emulator and Yandex have services of their own. The log's store is a client of Cloud Storage, and manages no bucket. */
+const NOT_SEARCHED = /^src\/(emulator\/|providers\/(yandex|google\/services)\/|eventlog\/stores\/cloud-storage\.ts)/;
+
 /** The Google services that a file names in code. A sentence with an example in it is no knowledge of a kind. */
-function servicesNamedIn({ path, texts }: SourceFile): readonly string[] {
+function servicesNamedIn({ path, texts }: Pick<SourceFile, 'path' | 'texts'>): readonly string[] {
   const isPattern = (text: string) => /^\/.+\/[a-z]*$/.test(text);
   const code = texts.filter((text) => isPattern(text) || !/\s|^.\.\.?\//.test(text));
   const words = code.flatMap((text) => [
-    ...text.matchAll(/(?<![\w-])(\w+)(?![\w-])(?=(\\?[.:]\w*s(?![\w-])|:[a-z]+:|\\\.\\[wS])?)/g),
+    ...text
+      .replace(NAME_SYNTAX, '')
+      .replace(BASE_APIS, '')
+      .matchAll(/(?<![\w-])(\w+)(?![\w-])(?=(\\?[.:]\w*s(?![\w-])|:[a-z]+:|\\\.\\[wS])?)/g),
   ]);
   const named = words.filter(
     ([, word = '', kind]) =>
@@ -24,43 +37,21 @@ function servicesNamedIn({ path, texts }: SourceFile): readonly string[] {
   return [...new Set(named.map(([, word = '']) => word))].sort();
 }
 
-/** By reason: the files outside `services/` that name a service, and which. It may only shrink. */
-const EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  "The playbook's `endpoint` has a key for each of these three APIs": {
-    'core/steps/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
-  },
-  'The name of any resource starts with its container, whose URN and full name have these APIs': {
-    'definition/inputs.ts': 'cloudresourcemanager',
-    'names.ts': 'cloudbilling cloudresourcemanager',
-  },
-  'These hosts are part of the syntax of a member, in the policy of any resource': {
-    'iam/members.ts': 'cloudresourcemanager iam',
-  },
-  'The preflight and `doctor` ask these APIs whether any write is allowed, enabled and paid for': {
-    'preflight/services.ts': 'cloudbilling cloudresourcemanager serviceusage',
-    'preflight/setup.ts': 'serviceusage',
-  },
-  'Any API refuses a quota project or an account with these permissions, and passes on a refusal of Compute': {
-    'transport/failure-table.ts': 'compute iam serviceusage',
-  },
-  "Any API's refusal may name one of Google's own accounts, whose address has this word": {
-    'transport/failure-details.ts': 'cloudbuild',
-  },
-  'infra keeps its log in a bucket, and asks for the permissions on it': {
-    'eventlog/stores/cloud-storage.ts': 'cloudresourcemanager storage',
-  },
-  'infra signs in from a pipeline': { 'forge/sign-in.ts': 'iam' },
-  "infra reads the secrets of any kind's step": { 'writes/secrets.ts': 'secretmanager' },
-};
-
 test("a service is named only in the services' folders", () => {
-  const outside = sourceFiles().filter(
-    ({ path }) => !/^src\/(emulator|providers\/(yandex|google\/services))\//.test(path),
-  );
-  const found = outside
-    .map((file) => [file.path.replace(GOOGLE, '').replace('src/', ''), servicesNamedIn(file).join(' ')])
-    .filter(([, services]) => services !== '');
-  expect(Object.fromEntries(found)).toEqual(Object.assign({}, ...Object.values(EXCEPTIONS)));
+  const found = sourceFiles()
+    .filter(({ path }) => !NOT_SEARCHED.test(path))
+    .flatMap((file) => servicesNamedIn(file).map((service) => `${file.path} names ${service}`));
+  expect(found).toEqual([]);
+});
+
+test.each([
+  ["'sqladmin.instances'", 'sqladmin'],
+  ["'run.googleapis.com'", 'run'],
+  ["'iam.googleapis.com'", 'iam'],
+  ["'serviceusage.services.list'", 'serviceusage'],
+  ["'google:cloudresourcemanager:folder:'", 'cloudresourcemanager'],
+])('the search finds %s', (text, service) => {
+  expect(servicesNamedIn({ path: `${GOOGLE}names.ts`, texts: [text] })).toEqual([service]);
 });
 
 test("each service's folder has the name of an API, and a main file of that name", () => {

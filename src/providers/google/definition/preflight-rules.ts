@@ -48,6 +48,8 @@ export interface PreflightRules {
   readonly runsAsAccount?: boolean;
   /** The paths of the requests that need that permission even if they don't name the account. */
   readonly runsNewCode?: RegExp;
+  /** The permissions that `doctor` asks for on a project, and on a folder or organisation. */
+  readonly doctorAsks?: { readonly project?: readonly string[]; readonly parent?: readonly string[] };
 
   /**
    * Where the API has to be enabled. Default: in the resource's project. The caller's project is the quota project,

@@ -1,6 +1,6 @@
 import { type Hint, hintOf } from '../../../core/advice.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { cloudUrl, isShortName } from '../../../core/steps/services.ts';
+import { cloudUrl, isShortName, SHORT_NAMES } from '../../../core/steps/services.ts';
 import { listOf, textAt } from '../../../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding } from '../../preflight.ts';
 import { kindOf } from '../actions.ts';
@@ -15,7 +15,7 @@ import { preflightRulesOf } from './service-rules.ts';
 const hostOf = (service: string) => `${service}.googleapis.com`;
 
 /** The APIs that infra itself calls in every run. */
-export const BASE_APIS = ['cloudresourcemanager', 'cloudbilling', 'serviceusage'].map(hostOf);
+export const BASE_APIS = SHORT_NAMES.map((name) => new URL(cloudUrl(name)).host);
 
 const projectOf = ({ declaration, desired }: PlannedWrite) => kindOf(declaration).order.project?.(desired) ?? '';
 const isEnable = ({ declaration, change }: PlannedWrite) =>

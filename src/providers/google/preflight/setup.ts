@@ -5,6 +5,7 @@ import { enabledServices } from '../services/serviceusage/service.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { enableCommand, grantCommand } from '../transport/gcloud-command.ts';
 import { smallestRole, smallestRoles } from './roles.ts';
+import { ALL_PREFLIGHT_RULES } from './service-rules.ts';
 import { BASE_APIS } from './services.ts';
 import { testPermissions } from './test-permissions.ts';
 
@@ -20,21 +21,6 @@ export interface Setup {
     readonly missing: Diagnostic | null;
   } | null;
 }
-
-const PROJECT_PERMISSIONS = [
-  'resourcemanager.projects.get',
-  'resourcemanager.projects.update',
-  'resourcemanager.projects.getIamPolicy',
-  'resourcemanager.projects.setIamPolicy',
-  'serviceusage.services.list',
-  'serviceusage.services.enable',
-];
-const PARENT_PERMISSIONS = [
-  'resourcemanager.folders.create',
-  'resourcemanager.folders.list',
-  'resourcemanager.projects.create',
-  'resourcemanager.projects.list',
-];
 
 export async function checkSetup(
   client: GoogleClient,
@@ -58,7 +44,8 @@ async function disabledApis(client: GoogleClient, project: string): Promise<Diag
 }
 
 async function permissionsOn(client: GoogleClient, scope: string): Promise<Setup['permissions']> {
-  const asked = scope.startsWith('projects/') ? PROJECT_PERMISSIONS : PARENT_PERMISSIONS;
+  const on = scope.startsWith('projects/') ? 'project' : 'parent';
+  const asked = ALL_PREFLIGHT_RULES.flatMap(({ doctorAsks }) => doctorAsks?.[on] ?? []);
   const held = await testPermissions(client, scope, asked);
   const unanswered = [...held.values()].find((answer) => typeof answer !== 'boolean') ?? null;
   const lacking = asked.filter((permission) => held.get(permission) === false);

@@ -13,6 +13,14 @@ export interface GrantsInField {
   readonly write: (resource: string, policy: JsonObject) => ApiRequest;
 }
 
+/** How infra reads the payload of a secret's version, for a step of any kind. */
+interface Payloads {
+  /** Takes the version's encoded name. */
+  readonly path: (version: string) => string;
+  readonly base64In: (answer: JsonObject) => string;
+  readonly readerRole: string;
+}
+
 /**
  * Where an API departs from Google's conventions. `services/<service>/conventions.ts` exports these as `conventions`.
  * The folders below `services` use them, so that file must not import anything that leads back here.
@@ -29,6 +37,8 @@ export interface Conventions {
   /** The paths that write a policy, where they don't end in `setIamPolicy`. */
   readonly policyWrites?: RegExp;
   readonly grantsInField?: GrantsInField;
+  /** Only the service that keeps secrets has these. */
+  readonly payloads?: Payloads;
   /** The kind whose resources are identities. The last part of such a name is the address. */
   readonly accountKind?: string;
   /** The labels and annotations that it puts on resources, also on those of other APIs. */

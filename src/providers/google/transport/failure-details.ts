@@ -57,14 +57,6 @@ export function isAllocationQuota(failure: Omit<ApiFailure, 'diagnostic'>): bool
   return QUOTA_TEXT.test(message) || (isOfOperation === true && canonical === 'RESOURCE_EXHAUSTED');
 }
 
-const AGENT_TEXT =
-  /service[ -](agent|identity)|\bP4SA\b|\bservice-(org-|folder-|project-)?\d+@|\b\d+(-compute)?@(cloudservices|cloudbuild|developer)\./i;
-
-/** Whether the refusal speaks of an account that Google makes for an API. */
-export function namesAgent({ message }: Pick<Details, 'message'>): boolean {
-  return AGENT_TEXT.test(message);
-}
-
 /** Whether the refusal is about somebody's permissions. An operation or a 400 tells so only in words. */
 export function speaksOfAccess({ message }: Pick<Details, 'message'>): boolean {
   return /permission|access (is )?denied|(not have|no) [\w.]* ?access|not authori[sz]ed|must be granted/i.test(message);

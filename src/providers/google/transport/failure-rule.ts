@@ -26,6 +26,14 @@ export type FailureRule = Meaning & { readonly when: readonly Match[] };
 export interface ServiceFailures {
   /** Rows of the failure table. They are tried on every API's refusals, because APIs pass each other's on. */
   readonly rules?: readonly FailureRule[];
+  /** Rows about the caller's identity or quota project. They come before those about a missing permission. */
+  readonly callerRules?: readonly FailureRule[];
+  /** The address of its default account, which any API's refusal may name. */
+  readonly agentAddress?: RegExp;
+  /** Its words for a missing permission. Another API that says them passes on the refusal that its agent got here. */
+  readonly ownDenial?: RegExp;
+  /** A refusal with these words is the caller's, even if it names an agent. */
+  readonly callerDenial?: RegExp;
   /** By permission: the smallest predefined role that has it. */
   readonly roles?: Readonly<Record<string, string>>;
   /** A denial names the project by its bare number. */

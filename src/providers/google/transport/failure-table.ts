@@ -9,15 +9,13 @@ import {
   lacksQuotaProject,
   mayNotExist,
   missingMember,
-  namesAgent,
   servicesNamed,
-  speaksOfAccess,
   unbilledProject,
   unsupportedRole,
 } from './failure-details.ts';
 import type { FailureRule, Match, Meaning } from './failure-rule.ts';
-import { enableCommand, grantCommand, LIST_OPEN_ACCOUNTS, linkCommand, SIGN_IN } from './gcloud-command.ts';
-import { deniedResource, missingGrant, SERVICE_FAILURES } from './service-failures.ts';
+import { enableCommand, LIST_OPEN_ACCOUNTS, linkCommand, SIGN_IN } from './gcloud-command.ts';
+import { CALLER_FAILURES, deniedResource, isAgentDenied, missingGrant, SERVICE_FAILURES } from './service-failures.ts';
 
 /** The first rule of the table that has a match decides. */
 export function meaningOf(details: Details): Meaning {
@@ -79,13 +77,7 @@ const TABLE: readonly FailureRule[] = [
   // The caller's identity, quota project and rate, where Google gives a reason.
   { when: [{ reason: /^SERVICE_DISABLED$/, test: lacksQuotaProject }], ...NO_QUOTA_PROJECT },
   { when: [{ reason: /^SERVICE_DISABLED$/ }], ...API_DISABLED },
-  {
-    when: [{ reason: /^USER_PROJECT_DENIED$/ }],
-    code: 'QUOTA_PROJECT',
-    cause: (details) =>
-      `The identity may not use ${consumerOf(details) ?? 'the quota project'} as its quota project (serviceusage.services.use is missing).`,
-    hint: (details) => grantCommand(`projects/${consumerOf(details) ?? ''}`, 'roles/serviceusage.serviceUsageConsumer'),
-  },
+  ...CALLER_FAILURES,
   {
     when: [{ reason: /^CONSUMER_(INVALID|SUSPENDED)$/ }],
     code: 'QUOTA_PROJECT',
@@ -255,15 +247,6 @@ const TABLE: readonly FailureRule[] = [
     cause: 'The service answered with a server error.',
   },
 ];
-
-/** A caller who may not act as a default account, or use its policy, gets a refusal that names that account too. */
-function isAgentDenied(details: Details): boolean {
-  const isOfCaller = /iam\.serviceAccounts\.(actAs|[gs]etIamPolicy)|serviceAccountUser/i.test(details.message);
-  const isOfRead = details.call?.method === 'GET';
-  // An API that works in Compute passes on the refusal that its agent got there.
-  const isPassedOn = /Required ['"]compute\./.test(details.message) && !details.service.startsWith('compute.');
-  return (namesAgent(details) || isPassedOn) && speaksOfAccess(details) && !isOfCaller && !isOfRead;
-}
 
 function isBillingQuota({ hasQuotaFailure, violations }: Details): boolean {
   return hasQuotaFailure && violations.some(({ subject, description }) => /billing/i.test(`${subject} ${description}`));

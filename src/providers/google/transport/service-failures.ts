@@ -1,7 +1,7 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { Advice } from '../../../core/advice.ts';
-import { type Details, deniedPermission, parameter } from './failure-details.ts';
+import { type Details, deniedPermission, parameter, speaksOfAccess } from './failure-details.ts';
 import type { ServiceFailures } from './failure-rule.ts';
 import { grantCommand } from './gcloud-command.ts';
 
@@ -17,6 +17,28 @@ const ALL = [...BY_SERVICE.values()];
 const ROLES = new Map(ALL.flatMap(({ roles = {} }) => Object.entries(roles)));
 
 export const SERVICE_FAILURES = ALL.flatMap(({ rules = [] }) => rules);
+export const CALLER_FAILURES = ALL.flatMap(({ callerRules = [] }) => callerRules);
+
+const AGENT_TEXTS = [
+  /service[ -](agent|identity)|\bP4SA\b|\bservice-(org-|folder-|project-)?\d+@|\b\d+@cloudservices\./i,
+  ...ALL.flatMap(({ agentAddress }) => agentAddress ?? []),
+];
+
+/** Whether the refusal speaks of an account that Google makes for an API. */
+export function namesAgent({ message }: Pick<Details, 'message'>): boolean {
+  return AGENT_TEXTS.some((text) => text.test(message));
+}
+
+/** Whether one of Google's agents lacks the permission, and not the caller. */
+export function isAgentDenied(details: Details): boolean {
+  const { message, service, call } = details;
+  const isOfCaller = ALL.some(({ callerDenial }) => callerDenial?.test(message));
+  const isOfRead = call?.method === 'GET';
+  const isPassedOn = [...BY_SERVICE].some(
+    ([name, { ownDenial }]) => ownDenial?.test(message) && !service.startsWith(`${name}.`),
+  );
+  return (namesAgent(details) || isPassedOn) && speaksOfAccess(details) && !isOfCaller && !isOfRead;
+}
 
 /** The smallest predefined role that carries a permission of the hierarchy, of billing or of services. */
 export function usualRole(permission: string): string | undefined {

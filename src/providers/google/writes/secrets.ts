@@ -3,11 +3,11 @@ import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { mapLeaves, type Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
-import { type Json, type JsonObject, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
-import { hostOf } from '../tables/conventions.ts';
+import { CONVENTIONS, hostOf } from '../tables/conventions.ts';
 import { encodeName } from '../tables/names.ts';
 import { scrub } from '../transport/vendor-text.ts';
 import { failed } from './results.ts';
@@ -84,17 +84,17 @@ export async function withOpenSecrets(
 }
 
 async function readPayload(version: string, reads: Reads): Promise<Answer<string>> {
-  const service = hostOf('secretmanager', 'secretmanager.googleapis.com', version);
-  const answer = await reads.get({ service, method: 'GET', path: `v1/${encodeName(version)}:access` });
+  const { service: keeper, payloads } = CONVENTIONS.find((one) => one.payloads) ?? {};
+  if (keeper === undefined || payloads === undefined) throw new TypeError('one service keeps secrets');
+  const service = hostOf(keeper, `${keeper}.googleapis.com`, version);
+  const answer = await reads.get({ service, method: 'GET', path: payloads.path(encodeName(version)) });
   if (answer.kind === 'failed') {
     const detail = `The payload of ${version} could not be read. ${answer.why.detail}`;
     const hint =
-      answer.status === 403
-        ? 'Give the applying identity roles/secretmanager.secretAccessor on the secret.'
-        : answer.why.hint;
+      answer.status === 403 ? `Give the applying identity ${payloads.readerRole} on the secret.` : answer.why.hint;
     return { ...answer, why: { ...answer.why, detail, hint } };
   }
-  const bytes = Buffer.from(textAt(mapAt(answer.value, 'payload'), 'data'), 'base64');
+  const bytes = Buffer.from(payloads.base64In(answer.value), 'base64');
   const text = bytes.toString();
   if (text !== '' && Buffer.from(text).equals(bytes)) return { kind: 'ok', value: text };
   const detail = `The payload of ${version} is ${text === '' ? 'empty' : 'not UTF-8 text'}.`;

@@ -7,6 +7,20 @@ export const preflight: PreflightRules = {
   permissionPrefix: 'resourcemanager',
   enabledIn: 'quota project',
   ownNeeds: { 'cloudresourcemanager.tagBindings': tagBindingNeeds },
+  doctorAsks: {
+    project: [
+      'resourcemanager.projects.get',
+      'resourcemanager.projects.update',
+      'resourcemanager.projects.getIamPolicy',
+      'resourcemanager.projects.setIamPolicy',
+    ],
+    parent: [
+      'resourcemanager.folders.create',
+      'resourcemanager.folders.list',
+      'resourcemanager.projects.create',
+      'resourcemanager.projects.list',
+    ],
+  },
 };
 
 /** A binding needs one permission on the tag's value, and one of the tagged resource's own service on that resource. */

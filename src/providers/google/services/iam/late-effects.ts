@@ -1,6 +1,7 @@
 import { splitFullName } from '../../iam/requests.ts';
 import type { ApiFailure } from '../../transport/client.ts';
-import { deniedPermission, namesAgent, speaksOfAccess } from '../../transport/failure-details.ts';
+import { deniedPermission, speaksOfAccess } from '../../transport/failure-details.ts';
+import { namesAgent } from '../../transport/service-failures.ts';
 import {
   concerns,
   deniesUnnamed,

@@ -1,9 +1,19 @@
 import { harmless } from '../../../../core/advice.ts';
-import { isActivationBusy, servicesNamed } from '../../transport/failure-details.ts';
+import { consumerOf, isActivationBusy, servicesNamed } from '../../transport/failure-details.ts';
 import type { ServiceFailures } from '../../transport/failure-rule.ts';
-import { safeId } from '../../transport/gcloud-command.ts';
+import { grantCommand, safeId } from '../../transport/gcloud-command.ts';
 
 export const failures: ServiceFailures = {
+  callerRules: [
+    {
+      when: [{ reason: /^USER_PROJECT_DENIED$/ }],
+      code: 'QUOTA_PROJECT',
+      cause: (details) =>
+        `The identity may not use ${consumerOf(details) ?? 'the quota project'} as its quota project (serviceusage.services.use is missing).`,
+      hint: (details) =>
+        grantCommand(`projects/${consumerOf(details) ?? ''}`, 'roles/serviceusage.serviceUsageConsumer'),
+    },
+  ],
   rules: [
     {
       when: [

@@ -1,5 +1,6 @@
 import { cloudUrl, isShortName } from '../../../../core/steps/services.ts';
-import { namesAgent, speaksOfAccess } from '../../transport/failure-details.ts';
+import { speaksOfAccess } from '../../transport/failure-details.ts';
+import { namesAgent } from '../../transport/service-failures.ts';
 import {
   concerns,
   deniesUnnamed,

@@ -1,3 +1,6 @@
 import type { PreflightRules } from '../../definition/preflight-rules.ts';
 
-export const preflight: PreflightRules = { enabledIn: 'quota project' };
+export const preflight: PreflightRules = {
+  enabledIn: 'quota project',
+  doctorAsks: { project: ['serviceusage.services.list', 'serviceusage.services.enable'] },
+};
