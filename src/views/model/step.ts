@@ -1,3 +1,4 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import {
   goesWithContainer,
   isPending,
@@ -139,6 +140,11 @@ function remarksOf(step: PlanStep, options: Detail): readonly string[] {
     ...(options.verbose ? [...spellingTexts(step.spellings), ...step.would_call.map(callText)] : []),
   ];
   return remarks.filter((remark) => remark !== null);
+}
+
+/** The notes that most first plans have. Listings of steps show them only with `-v`. */
+export function isRoutineNote({ change }: PlanStep, { code, severity }: Diagnostic): boolean {
+  return severity === 'note' && (code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && change === 'create'));
 }
 
 function presenceRemark(step: PlanStep): string | null {

@@ -182,3 +182,15 @@ test("an apply that asks does not repeat the warning that one of its plan's dang
   expect(code, stdout + stderr).toBe(0);
   expect((stdout + stderr).match(/STOPS_WORKLOADS/g)).toHaveLength(1);
 });
+
+test.each(['xterm', 'dumb'])('an apply that asks lists a danger without a warning once (TERM=%s)', async (TERM) => {
+  const project = SERVICE.replace(/ {2}- \{ step: network.*/s, '');
+  const input = '{ project_id: acme-shop, role: roles/editor, member: "user:ann@acme.example" }';
+  const { cwd } = shop(
+    `${project}  - { step: editor, action: google.cloudresourcemanager.projects.iam.ensure_binding, input: ${input} }\n`,
+  );
+  const asked = { cwd, home: cwd, tty: true, answers: ['yes'], env: { TERM } };
+  const { code, stdout, stderr } = await runInfra(['apply', 'shop.yaml', '--emulator'], asked);
+  expect(code, stdout + stderr).toBe(0);
+  expect((stdout + stderr).match(/ann@acme\.example gains/g)).toHaveLength(1);
+});

@@ -8,7 +8,7 @@ import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeCl
 import { outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { countDoubts, doubtAbout, staysForOthers } from '../step.ts';
+import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import {
   type Detail,
@@ -85,7 +85,7 @@ export function withoutSteps(report: View, names: ReadonlySet<string>): View {
   return view({ ...report, sections, dangers });
 }
 
-/** The report without the warnings of the plan above it. A step that was not done keeps all of its own. */
+/** The report without the warnings and dangers of the plan above it. A step that was not done keeps all of its own. */
 export function withoutWarningsOf(plan: View, report: View): View {
   const keyOf = (name: string, { code, detail }: Diagnostic) => JSON.stringify([name, code, detail]);
   const owners = [{ name: '', ...plan }, ...plan.sections.flatMap<Entry>(({ entries }) => entries)];
@@ -97,8 +97,8 @@ export function withoutWarningsOf(plan: View, report: View): View {
     const entries = section.entries.map((one) => ({ ...one, diagnostics: untold(one.name, one.diagnostics) }));
     return { ...section, entries };
   });
-  const quoting = new Set(plan.dangers.flatMap(({ name, text, quotes }) => (quotes?.length ? `${name} ${text}` : [])));
-  const dangers = report.dangers.filter(({ name, text }) => !quoting.has(`${name} ${text}`));
+  const listed = new Set(plan.dangers.map(({ name, text }) => `${name} ${text}`));
+  const dangers = report.dangers.filter(({ name, text }) => !listed.has(`${name} ${text}`));
   return { ...report, sections, dangers, diagnostics: untold('', report.diagnostics) };
 }
 
@@ -110,8 +110,6 @@ function mayHaveHappened(step: AppliedStep): boolean {
 }
 
 const TITLES = { plan: 'Apply of', apply: 'Apply of', adopt: 'Adoption of', destroy: 'Destruction of' } as const;
-
-const ROUTINE_NOTES: ReadonlySet<string> = new Set(['NOT_VISIBLE', 'WRITE_ONLY']);
 
 function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
   const kind = outcomeClass(step);
@@ -125,7 +123,7 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
     rule: step.outcome,
     details: reasonLines(step),
     diagnostics: step.diagnostics.filter(
-      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !ROUTINE_NOTES.has(item.code)),
+      (item) => verbose || item.severity !== 'note' || (kind !== 'done' && !isRoutineNote(step, item)),
     ),
     source: step.source,
     resource: step.address,

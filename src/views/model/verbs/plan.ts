@@ -9,7 +9,7 @@ import { spellingCount } from '../diff.ts';
 import { outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { countDoubts, doubtAbout, staysForOthers, stepEntry } from '../step.ts';
+import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { FOREIGN_TEMPLATE_POINTER } from '../values.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
@@ -90,11 +90,10 @@ function isShown(step: PlanStep, verb: Plan['command'], options: Detail): boolea
   return step.change !== 'skipped';
 }
 
-/** Hides the notes that most first plans have from the listing of steps. Findings for pipelines keep them. */
+/** Only for the listing of steps. Findings for pipelines keep the notes. */
 function withoutRoutineNotes(item: StepEntry): StepEntry {
   const { step } = item;
-  const isRoutine = ({ code, severity }: Diagnostic) =>
-    severity === 'note' && (code === 'WRITE_ONLY' || (code === 'NOT_VISIBLE' && step.change === 'create'));
+  const isRoutine = (note: Diagnostic) => isRoutineNote(step, note);
   if (!step.diagnostics.some(isRoutine)) return item;
   return { ...item, step: { ...step, diagnostics: step.diagnostics.filter((one) => !isRoutine(one)) } };
 }
