@@ -10,7 +10,7 @@ import { renderJson } from '../../src/views/json/render.ts';
 import { block } from '../../src/views/text.ts';
 import {
   anyName,
-  HOSTILE_NAMES,
+  HOSTILE_CASES,
   hostileEvents,
   hostilePlan,
   hostileReport,
@@ -43,7 +43,7 @@ const FORMATS: Readonly<Record<string, (name: string) => string>> = {
 };
 
 describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
-  test.each(HOSTILE_NAMES)('prints %j harmlessly', (name) => {
+  test.each(HOSTILE_CASES)('prints %j harmlessly', (_start, name) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 

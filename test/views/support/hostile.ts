@@ -28,6 +28,9 @@ export const HOSTILE_NAMES = [
   'x'.repeat(3000),
 ] as const;
 
+/** Each name after its beginning, which is enough for a test's title. */
+export const HOSTILE_CASES = HOSTILE_NAMES.map((name) => [name.slice(0, 40), name] as const);
+
 export const anyName: fc.Arbitrary<string> = fc.oneof(
   fc.constantFrom(...HOSTILE_NAMES),
   fc.string({ unit: 'binary' }),

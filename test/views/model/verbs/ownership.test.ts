@@ -4,7 +4,7 @@ import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { HistoryEntry, OwnedReport } from '../../../../src/core/documents/reports.ts';
 import { renderJson } from '../../../../src/views/json/render.ts';
 import { driftDocument, orphansDocument, rowsDocument, verifyDocument } from '../../../../src/views/json/reports.ts';
-import { anyName, HOSTILE_NAMES, whyUnprintable } from '../../support/hostile.ts';
+import { anyName, HOSTILE_CASES, whyUnprintable } from '../../support/hostile.ts';
 import { PLAIN } from '../../support/plans.ts';
 import {
   driftMarkdown,
@@ -155,7 +155,7 @@ const FORMATS: Readonly<Record<string, (name: string) => string>> = {
 };
 
 describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
-  test.each(HOSTILE_NAMES)('prints %j harmlessly', (name) => {
+  test.each(HOSTILE_CASES)('prints %j harmlessly', (_start, name) => {
     expect(whyUnprintable(render(name))).toBeNull();
   });
 

@@ -3,7 +3,7 @@ import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import type { DoctorReport, RecoverEntry, RecoverReport } from '../../../../src/core/documents/reports.ts';
 import { renderJson } from '../../../../src/views/json/render.ts';
 import { doctorDocument, recoverDocument } from '../../../../src/views/json/reports.ts';
-import { HOSTILE_NAMES, whyUnprintable } from '../../support/hostile.ts';
+import { HOSTILE_CASES, whyUnprintable } from '../../support/hostile.ts';
 import { PLAIN } from '../../support/plans.ts';
 import { renderDoctor, renderRecovery } from '../../support/render.ts';
 
@@ -101,7 +101,7 @@ Log head: 7:${'b'.repeat(64)}
     expect(document).toMatchObject({ abandoned: [{ verdict: 'unreadable' }], unresolved: [{ verdict: 'not_found' }] });
   });
 
-  it.each(HOSTILE_NAMES)('prints no terminal control sequence: %j', (name) => {
+  it.each(HOSTILE_CASES)('prints no terminal control sequence: %j', (_start, name) => {
     const hostile = entry({ urn: name, address: name, resource_id: name, hint: name });
     const diagnostics = [diagnostic('CONFLICT', name, { hint: name, urn: name })];
     const shown = report({ resolved: [hostile], unresolved: [hostile], rolled_back: [hostile], diagnostics });
@@ -130,7 +130,7 @@ describe('doctor', () => {
     expect(renderDoctor(doctor([]), PLAIN)).toContain('All is well.');
   });
 
-  it.each(HOSTILE_NAMES)('prints no terminal control sequence: %j', (name) => {
+  it.each(HOSTILE_CASES)('prints no terminal control sequence: %j', (_start, name) => {
     const shown = doctor([{ name, status: 'warn', detail: name }]);
     expect(whyUnprintable(renderDoctor(shown, PLAIN))).toBeNull();
     expect(whyUnprintable(renderJson(doctorDocument(shown)))).toBeNull();
