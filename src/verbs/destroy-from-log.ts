@@ -61,11 +61,11 @@ async function settleInterruptedWrites(planning: Planning, stack: string): Promi
   const open = [...planning.openIntents.values()].filter(
     ({ intent }) => intent.provider_fact.stack === stack && intent.operation !== 'delete',
   );
-  const settlements = await Promise.all(open.map((one) => settle(planning, one)));
+  const settlements = await Promise.all(open.map((one) => settleByReading(planning, one)));
   return new Map(settlements.map((settlement) => [settlement.open.intent.urn, settlement]));
 }
 
-async function settle(planning: Planning, open: OpenIntent): Promise<Settlement> {
+async function settleByReading(planning: Planning, open: OpenIntent): Promise<Settlement> {
   const intended = [...foldFacts([fulfilledFact(open, null)]).owned.values()];
   const lenderOf = ({ provider }: Owned) =>
     planning.prepared.playbook.defaults?.find((one) => one.provider === provider);

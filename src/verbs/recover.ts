@@ -127,8 +127,8 @@ function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
 
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {
   const { urn, address, operation_id, operation } = open.intent;
-  const [settlement, sight] = await settleByReading(recovering, open);
-  const head = { urn, address, operation_id, ...lastSeen(settlement, sight) };
+  const [settlement, evidence] = await settleByReading(recovering, open);
+  const head = { urn, address, operation_id, ...lastSeen(settlement, evidence) };
   if (isCertain(settlement)) {
     const hint = settledHint(settlement, recovering.request);
     return {
@@ -137,11 +137,11 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
       entry: { ...head, ...hinted(hint), operation, happened: settlement.verdict === 'done' },
     };
   }
-  const answer = sight.finding ?? sight.seen;
+  const answer = evidence.finding ?? evidence.seen;
   const hints: string[] = [];
   if (settlement.verdict === 'hidden')
     hints.push('An apply sends the create again, and the answer shows whether the resource exists.');
-  if (sight.operationState === 'running')
+  if (evidence.operationState === 'running')
     hints.push('Its operation is still running, and the next apply waits for it.');
   if (answer.kind === 'conflict') hints.push(answer.why.detail);
   const hint = advice`${hints.map((sentence) => `${sentence} `)}${howToCheck(recovering, open)}`;
@@ -155,8 +155,8 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
   const { urn, stack, operation, provider_fact: fact } = open.intent;
   const access = await accessTo(recovering, fact);
   if ('code' in access) {
-    const sight: IntentEvidence = { seen: { kind: 'unreadable', why: access }, finding: null };
-    return [{ open, verdict: 'unresolved', facts: [] }, sight];
+    const evidence: IntentEvidence = { seen: { kind: 'unreadable', why: access }, finding: null };
+    return [{ open, verdict: 'unresolved', facts: [] }, evidence];
   }
   const recorded = ownership.model.owned.get(urn)?.lastDesired;
   const trace = await traceOperation(open, access.provider);
@@ -173,8 +173,8 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
   const finding = await findByNonce(open, access.provider, target);
   const seen: ComparedObservation =
     finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
-  const sight = { seen, finding, ...trace };
-  return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, sight), sight];
+  const evidence = { seen, finding, ...trace };
+  return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, evidence), evidence];
 }
 
 /** The provider and the target for a fact's resource, or why there are none. */

@@ -7,12 +7,12 @@ import { type Host, styleOf } from './host.ts';
 const GRACE_MS = 10_000;
 
 /**
- * The first SIGINT or SIGTERM stops new work, the second aborts requests, the third quits. Without `settles`, the
+ * The first SIGINT or SIGTERM stops new work, the second aborts requests, the third quits. Without `awaitsSteps`, the
  * first one quits. `waitingFor` lists the running steps.
  */
 export function listenForInterrupts(
   host: Host,
-  settles: boolean,
+  awaitsSteps: boolean,
   waitingFor = (): readonly string[] => [],
 ): Interrupts {
   const stop = new AbortController();
@@ -38,7 +38,7 @@ export function listenForInterrupts(
     }
     first = signal;
     stop.abort();
-    if (!settles) return quit();
+    if (!awaitsSteps) return quit();
     say(firstMessage(waitingFor()));
   });
   return {

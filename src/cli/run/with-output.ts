@@ -22,7 +22,7 @@ export function withOutput(command: VerbName, body: (call: PrintingCall) => Prom
 
 function personAt(host: Host): Pick<CallRequest, 'listenForInterrupts' | 'canAsk' | 'agrees'> {
   return {
-    listenForInterrupts: (settles, waitingFor) => listenForInterrupts(host, settles, waitingFor),
+    listenForInterrupts: (awaitsSteps, waitingFor) => listenForInterrupts(host, awaitsSteps, waitingFor),
     canAsk: () => host.stdinIsTTY && host.stderr.isTTY,
     agrees: async (question, signal) => {
       const answer = await host.ask(`${question} Only "yes" is accepted: `, signal);

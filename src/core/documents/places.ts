@@ -1,7 +1,7 @@
 import type { JsonObject } from '../values/value.ts';
 
 /** A container in a cloud's hierarchy. */
-export interface Place {
+export interface HierarchyNode {
   readonly kind: 'organisation' | 'folder' | 'project' | 'billing account';
   readonly name: string;
   /** The cloud keeps its ordinary resources in places of this kind: Google in projects, Yandex in folders. */
@@ -21,4 +21,4 @@ export interface Locatable {
  * A provider's way to a resource's containers, outermost first, from the names in one report. Nothing is read for it.
  * The path of a container ends with itself. It is empty if nothing is known.
  */
-export type Locator = (all: readonly Locatable[]) => (resource: Locatable) => readonly Place[];
+export type Locator = (all: readonly Locatable[]) => (resource: Locatable) => readonly HierarchyNode[];

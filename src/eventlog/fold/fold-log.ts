@@ -129,14 +129,14 @@ export class LogFold {
       this.#parseDeferred(urn);
       row = {
         reader,
-        stack: ownCopy(stack),
+        stack: detachedCopy(stack),
         firstAt: timeOf(recordedAt),
         fields,
         number: 0,
         offset: 0,
         length: 0,
       };
-      this.#deferred.set(ownCopy(urn), row);
+      this.#deferred.set(detachedCopy(urn), row);
     }
     // Changed in place: a lasting allocation per row would dominate the time of a long log.
     row.fields = fields;
@@ -191,7 +191,7 @@ export class LogFold {
 }
 
 /** V8 keeps a whole string alive for any slice of it. */
-function ownCopy(text: string): string {
+function detachedCopy(text: string): string {
   return Buffer.from(text, 'utf8').toString('utf8');
 }
 

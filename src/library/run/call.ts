@@ -39,8 +39,8 @@ export interface CallRequest {
   readonly outputName?: string | undefined;
   readonly flags: Flags;
   readonly output: Reporter;
-  /** With `settles`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just ends. */
-  listenForInterrupts(settles: boolean, waitingFor?: () => readonly string[]): Interrupts;
+  /** With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just ends. */
+  listenForInterrupts(awaitsSteps: boolean, waitingFor?: () => readonly string[]): Interrupts;
   /** Whether a person is there to answer. */
   canAsk(): boolean;
   agrees(question: string, signal: AbortSignal): Promise<boolean>;

@@ -64,13 +64,13 @@ export async function searchCreate(
   return operationState === 'running' ? { finding } : { finding, operationState };
 }
 
-export function settleIntent(author: Author, logged: OpenIntent, sight: IntentEvidence): Settlement {
-  const open = sight.lostOperation == null ? logged : { ...logged, operationName: sight.lostOperation };
-  const verdict = verdictOn(author, open, sight);
-  const answer = sight.finding ?? sight.seen;
-  const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), sight.seen);
+export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {
+  const open = evidence.lostOperation == null ? logged : { ...logged, operationName: evidence.lostOperation };
+  const verdict = verdictOn(author, open, evidence);
+  const answer = evidence.finding ?? evidence.seen;
+  const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.seen);
   // The intent of an update carries the baseline from before it.
-  const made = open.intent.operation === 'create' && sight.seen.kind === 'present' ? sight.seen : null;
+  const made = open.intent.operation === 'create' && evidence.seen.kind === 'present' ? evidence.seen : null;
   const fulfilled = withFreshBaseline(spelled, made?.undeclared);
   const unproven = answer.kind === 'found' ? answer.unproven : undefined;
   const fact: ProviderFact =
@@ -88,8 +88,8 @@ function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderF
     : { ...fact, memory: { ...fact.memory, spellings } };
 }
 
-function verdictOn(author: Author, open: OpenIntent, sight: IntentEvidence): Settlement['verdict'] {
-  const { seen, finding, operationState = null } = sight;
+function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): Settlement['verdict'] {
+  const { seen, finding, operationState = null } = evidence;
   if (finding !== null) return verdictOnCreate(finding, operationState);
   if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
   const isDelete = open.intent.operation === 'delete';

@@ -93,7 +93,7 @@ function evaluateLater(deferral: Deferral, results: ReferenceLookup): Known | un
   };
   const lookup: Scope['lookup'] = (name, path) => {
     if (steps?.has(name) && !steps.isOutput(name, path)) return steps.lookup(name, path, results);
-    const value = settledAt((upTo) => scope.lookup(name, upTo), path, results);
+    const value = resolvedAt((upTo) => scope.lookup(name, upTo), path, results);
     return value instanceof Missing ? value : hideTokens(value);
   };
   try {
@@ -121,18 +121,18 @@ export function reachedAt(read: (path: Path) => Operand, path: Path): Operand {
 }
 
 /** The value at a path with all results filled in. The path may lead into a result. Throws NeedsResult. */
-function settledAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
+function resolvedAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
   let value: Operand;
   try {
     value = read(path);
   } catch (error) {
     if (!(error instanceof NeedsResult) || path.length === 0) throw error;
-    const parent = settledAt(read, path.slice(0, -1), results);
+    const parent = resolvedAt(read, path.slice(0, -1), results);
     return parent instanceof Missing ? parent : follow(parent, path.slice(-1), null, null);
   }
   if (value instanceof Missing || awaitedBy(value).length === 0) return value;
-  const settled = mapLeaves(value, (leaf) => (isPending(leaf) ? resolve(closePayload(leaf), results) : leaf));
-  return settled === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : settled;
+  const resolved = mapLeaves(value, (leaf) => (isPending(leaf) ? resolve(closePayload(leaf), results) : leaf));
+  return resolved === OMITTED ? new Missing(`"${path.at(-1)}" is omitted`) : resolved;
 }
 
 function resolve(pending: Rendered, results: ReferenceLookup): Rendered {

@@ -1,5 +1,5 @@
 // Every entry of a view as a row of the page, with the links between rows.
-import type { Place } from '../../core/documents/places.ts';
+import type { HierarchyNode } from '../../core/documents/places.ts';
 import { append } from '../../core/graph.ts';
 import { type Member, membersOf, type Tone, toneOf } from '../graph/drawing.ts';
 import type { Entry, Section, StepEntry, View } from '../model/view.ts';
@@ -12,7 +12,7 @@ export interface Row {
   readonly tone: Tone;
   /** Null if it is about no resource, or a later row is about the same one. */
   readonly member: Member | null;
-  readonly path: readonly Place[];
+  readonly path: readonly HierarchyNode[];
   /** Nothing is the matter with it, so it is hidden until a search or a filter asks for it. */
   readonly isQuiet: boolean;
 }

@@ -1,6 +1,6 @@
 // Organisations, folders and projects, each with what changes in it.
 
-import type { Place } from '../../core/documents/places.ts';
+import type { HierarchyNode } from '../../core/documents/places.ts';
 import { groupBy } from '../../core/graph.ts';
 import { dangersAmong, TONES, tally } from '../graph/drawing.ts';
 import { dangerFlag } from './dangers.ts';
@@ -12,7 +12,7 @@ import type { Row, Rows } from './rows.ts';
 const OPEN_LINES = 45;
 const FEW_ROOTS = 3;
 const BY_NAME = new Intl.Collator('en', { numeric: true });
-const KIND_ORDER: readonly Place['kind'][] = ['organisation', 'folder', 'project', 'billing account'];
+const KIND_ORDER: readonly HierarchyNode['kind'][] = ['organisation', 'folder', 'project', 'billing account'];
 
 export function treeSection(rows: Rows): Content {
   const placed = rows.all.filter(({ member }) => member !== null);
@@ -55,7 +55,7 @@ function levelsThatFit(rows: readonly Row[]): number {
   return levels === deepest ? Number.POSITIVE_INFINITY : levels;
 }
 
-function byKindAndName(a: Place, b: Place): number {
+function byKindAndName(a: HierarchyNode, b: HierarchyNode): number {
   return KIND_ORDER.indexOf(a.kind) - KIND_ORDER.indexOf(b.kind) || BY_NAME.compare(a.name, b.name);
 }
 
@@ -67,7 +67,12 @@ function gravestFirst(rows: readonly Row[]): readonly Row[] {
 /** A place names its gravest dangers. */
 const FLAGS = 2;
 
-function placeElement({ kind, name }: Place, inside: readonly Row[], isOpen: boolean, content: Content): Markup {
+function placeElement(
+  { kind, name }: HierarchyNode,
+  inside: readonly Row[],
+  isOpen: boolean,
+  content: Content,
+): Markup {
   const counts = tally(inside.filter(({ isQuiet }) => !isQuiet)).map(
     ({ tone, phrase }) => html`<span class="tally ${tone}">${phrase}</span> `,
   );

@@ -1,6 +1,6 @@
 // A verb's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
-import type { Locatable, Place } from '../../core/documents/places.ts';
+import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DangerLine } from './danger-kinds.ts';
 
@@ -46,7 +46,7 @@ export interface Resource extends Locatable {
   /** The same for all instances of a loop. */
   readonly loop: string;
   /** Its containers, outermost first. `withPlaces` adds them. */
-  readonly path?: readonly Place[];
+  readonly path?: readonly HierarchyNode[];
   /** The keys of those that must succeed first, and of those that must only have ended. */
   readonly needs: readonly string[];
   readonly after: readonly string[];

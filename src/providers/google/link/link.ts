@@ -19,7 +19,7 @@ import type { LinkedStep, ParsedInput } from '../definition/define-resource.ts';
 import { displayPath, withOrganizationAsParent } from '../definition/inputs.ts';
 import { idsAsLinks } from './compute-ids.ts';
 import { Order } from './order.ts';
-import { type Draft, declaredTree, folderName, isFolder, Places } from './places.ts';
+import { type Draft, declaredTree, FolderResolver, folderName, isFolder } from './places.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
 export function link(
@@ -30,7 +30,7 @@ export function link(
   const { drafts: parsed, diagnostics } = draftAll('google', steps, (step) => parseStep(step, strictness(step)));
   const byAddress = new Map(parsed.map((one) => [one.step.address, one]));
   const drafts = parsed.map((one) => draftOf(one, (address) => byAddress.get(address)));
-  const places = new Places(drafts);
+  const places = new FolderResolver(drafts);
   for (const draft of drafts) {
     const { problem } = places.resolve(draft);
     if (problem) diagnostics.push(linkDiagnostic(problem, draft.step, isDry?.(draft.step) ? 'warning' : 'error'));
@@ -140,7 +140,7 @@ function draftOf(parsed: ParsedStep, stepAt: (address: string) => LinkedStep | u
   return Object.assign(parsed, { desired, folderReference, project: resource?.order.project?.(desired) ?? '' });
 }
 
-function declare(draft: Draft, urn: string | null, places: Places, order: Order): Declaration {
+function declare(draft: Draft, urn: string | null, places: FolderResolver, order: Order): Declaration {
   const { address, resource, spec, options, fields } = draft;
   const desired = places.resolve(draft).desired ?? draft.desired;
   const tree = hasLivePath(draft, desired) ? declaredTree(draft) : null;
@@ -166,7 +166,7 @@ function hasLivePath({ resource, options }: Draft, desired: ValueObject): boolea
 }
 
 /** A folder inside another declared folder extends that folder's URN, so no id is needed. */
-function urnsOf(drafts: readonly Draft[], places: Places): ReadonlyMap<Draft, string | null> {
+function urnsOf(drafts: readonly Draft[], places: FolderResolver): ReadonlyMap<Draft, string | null> {
   const urns = new Map<Draft, string | null>();
   const urnOf = (draft: Draft) => {
     const { folder, desired = draft.desired } = places.resolve(draft);

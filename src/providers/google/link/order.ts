@@ -3,7 +3,7 @@ import { isMap, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
 import { InferredEdges } from './edges.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
-import { type Draft, declaredTree, isEnsure, isFolder, type Places } from './places.ts';
+import { type Draft, declaredTree, type FolderResolver, isEnsure, isFolder } from './places.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
 
@@ -14,7 +14,7 @@ const stageOf = ({ resource }: Draft) => resource?.order.stage;
 
 /** Infers the dependencies between steps from their kinds' `order` rules. */
 export class Order {
-  readonly #places: Places;
+  readonly #places: FolderResolver;
   readonly #edges: InferredEdges;
   /** The step that ensures each project, by project id. */
   readonly #projects = new Map<string, Draft>();
@@ -27,7 +27,7 @@ export class Order {
   readonly #ancestors = new Map<Draft, readonly string[]>();
   readonly #soft = new Map<Draft, string[]>();
 
-  constructor(drafts: readonly Draft[], places: Places) {
+  constructor(drafts: readonly Draft[], places: FolderResolver) {
     this.#places = places;
     this.#edges = new InferredEdges(drafts);
     const written = drafts.toSorted((a, b) => a.step.index - b.step.index);

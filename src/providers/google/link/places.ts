@@ -28,7 +28,7 @@ interface FolderResolution {
 const RESOLVING: FolderResolution = {};
 
 /** Resolves references to folders that the playbook declares. Other folders are looked up live, later. */
-export class Places {
+export class FolderResolver {
   readonly #byAddress: ReadonlyMap<string, Draft>;
   readonly #byName: ReadonlyMap<string, readonly Draft[]>;
   readonly #places = new Map<Draft, FolderResolution>();

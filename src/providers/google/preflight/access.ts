@@ -9,7 +9,7 @@ import { type Reads, valueOr } from '../reads/reads.ts';
 import type { GoogleClient } from '../transport/client.ts';
 import { grantCommand } from '../transport/gcloud-command.ts';
 import { type Need, needsOf } from './needs.ts';
-import { containerName, isContainer, isKnownName, Places, type ResourceScope } from './places.ts';
+import { containerName, isContainer, isKnownName, type ResourceScope, ScopeFinder } from './places.ts';
 import { roleHas, roleMayHave, smallestRole } from './roles.ts';
 import { preflightRulesOf } from './service-rules.ts';
 import { type Held, testPermissions } from './test-permissions.ts';
@@ -47,7 +47,7 @@ const typeOf = ({ declaration }: PlannedWrite) => declaration.action.resourceTyp
 /** Finds the permissions that each write lacks or may lack. Each container and resource is asked once. */
 export class Access {
   readonly #preflight: Preflight;
-  readonly #places: Places;
+  readonly #places: ScopeFinder;
   readonly #own: ReadonlySet<PlannedWrite>;
   readonly #answers = new Map<string, ReadonlyMap<string, Held>>();
   readonly #grantsOf: (permission: string) => readonly PlannedWrite[];
@@ -56,7 +56,7 @@ export class Access {
   constructor(preflight: Preflight) {
     const { plan, writes } = preflight;
     this.#preflight = preflight;
-    this.#places = new Places(plan);
+    this.#places = new ScopeFinder(plan);
     this.#own = new Set(writes);
     const grants = grantsToExistingMembers(plan);
     this.#grantsOf = once((permission) =>

@@ -9,7 +9,7 @@ import { ACT_AS, accountsIn } from '../services/iam/acting-as.ts';
 import { relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { permissionFor, wordsOf } from './permission-names.ts';
-import { existing, genericResource, isContainer, type Places, type ResourceScope } from './places.ts';
+import { existing, genericResource, isContainer, type ResourceScope, type ScopeFinder } from './places.ts';
 import { knownPermission } from './roles.ts';
 import { preflightRulesOf } from './service-rules.ts';
 
@@ -20,7 +20,7 @@ export interface Need {
 }
 
 /** The permissions for the requests of a write. Never one that only reads. */
-export function needsOf(write: PlannedWrite, places: Places): readonly Need[] {
+export function needsOf(write: PlannedWrite, places: ScopeFinder): readonly Need[] {
   const { declaration, desired, change } = write;
   const kind = kindOf(declaration);
   const place = places.around(write);
@@ -62,7 +62,7 @@ function policyPermission({ desired }: PlannedWrite, { created: [creator] }: Res
   return permissionFor(service, wordsOf(name), 'setIamPolicy');
 }
 
-function containerNeeds(write: PlannedWrite, request: ApiRequest, places: Places): readonly Need[] {
+function containerNeeds(write: PlannedWrite, request: ApiRequest, places: ScopeFinder): readonly Need[] {
   const [create = ''] = kindOf(write.declaration).permissions.create;
   const verb = /:(\w+)$/.exec(request.path)?.[1] ?? USUAL_VERBS[request.method];
   const permission = create.replace(/\w+$/, verb);
@@ -96,7 +96,7 @@ function furtherNeeds(
   write: PlannedWrite,
   resource: Resource,
   requests: readonly ApiRequest[],
-  places: Places,
+  places: ScopeFinder,
 ): Need[] {
   const verb = usualVerb(write);
   const { resourceType } = write.declaration.action;
@@ -111,7 +111,7 @@ function furtherNeeds(
 }
 
 /** Undefined unless the kind's service has a rule of its own for it. */
-function ruledNeeds(write: PlannedWrite, { fields }: Resource, places: Places): readonly Need[] | undefined {
+function ruledNeeds(write: PlannedWrite, { fields }: Resource, places: ScopeFinder): readonly Need[] | undefined {
   const { resourceType } = write.declaration.action;
   const needs = preflightRulesOf(resourceType).ownNeeds?.[resourceType]?.({
     verb: usualVerb(write),
@@ -127,7 +127,7 @@ function accountsUsed(
   write: PlannedWrite,
   resource: Resource,
   requests: readonly ApiRequest[],
-  places: Places,
+  places: ScopeFinder,
 ): Need[] {
   const { runsAsAccount, runsNewCode } = preflightRulesOf(resource.collection.service);
   if (write.change === 'delete' || runsAsAccount !== true) return [];

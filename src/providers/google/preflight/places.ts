@@ -42,7 +42,7 @@ export function isContainer({ declaration }: PlannedWrite): boolean {
 }
 
 /** Finds places, minding what the plan has yet to create. */
-export class Places {
+export class ScopeFinder {
   readonly #byAddress = new Map<string, PlannedWrite>();
   readonly #byName = new Map<string, PlannedWrite>();
 

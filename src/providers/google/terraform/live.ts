@@ -84,7 +84,7 @@ class LiveReader {
     const ownPart = terraformRulesOf(api.service).ownParts?.[api.name];
     const read = { name, body, declared: this.#declared, reads: this.#reads };
     const own = declaredOfLive((await ownPart?.(imported, read)) ?? imported, collection, this.#declared);
-    const fields = { ...withoutDocumentedDefaults(own, type, collection), ...unanswered(asked, stored, body) };
+    const fields = { ...withoutDocumentedDefaults(own, type, collection), ...notReturned(asked, stored, body) };
     const list = new Resource(collection, omit(located.input, ['name']));
     const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
     const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
@@ -149,7 +149,7 @@ async function refreshed(type: string, stored: Attributes, reads: Reads): Promis
 }
 
 /** Secrets and an object's content, which no read shows. */
-function unanswered({ schema }: Resource, stored: Attributes, live: JsonObject): JsonObject {
+function notReturned({ schema }: Resource, stored: Attributes, live: JsonObject): JsonObject {
   const secrets = schema.writableKeys.filter(
     (key) => schema.at(key).isWriteOnly && isSensitive(stored.values[snakeCase(key)]),
   );

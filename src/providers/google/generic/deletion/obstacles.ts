@@ -2,7 +2,7 @@ import type { Hint } from '../../../../core/advice.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import { isKnown, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
-import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/place.ts';
+import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from '../write/edit.ts';
@@ -13,14 +13,14 @@ import { methodFor, routedParts } from '../write/routes.ts';
 export function changeability(resource: Resource, change: Changed): Leaf['changeable'] {
   const method = methodFor(resource, pathOfChange(change));
   if (method === null || fixedPath(resource, change) !== null) return 'no';
-  const { field, keys } = change.place;
+  const { field, keys } = change.node;
   return method === 'own' || keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
 }
 
-export function canClear(resource: Resource, place: FieldNode): boolean {
-  const { field, keys } = place;
+export function canClear(resource: Resource, node: FieldNode): boolean {
+  const { field, keys } = node;
   if (field.isRequired || field.rules.changes.canUpdateTo?.[field.path] !== undefined) return false;
-  const method = methodFor(resource, pathOfChange({ place }));
+  const method = methodFor(resource, pathOfChange({ node }));
   const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
   return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);
 }
@@ -60,10 +60,10 @@ export function findObstacles(resource: Resource, decided: Decided) {
 /** The field that Google can't change; null if nothing says so. */
 function fixedPath(resource: Resource, change: Changed): string | null {
   const { collection, rules } = resource;
-  const { fixedAt, place } = change;
+  const { fixedAt, node } = change;
   const method = methodFor(resource, pathOfChange(change));
   const hasUpdate = (collection.update ?? collection.customUpdate) !== undefined;
-  if (fixedAt === null) return method === null && !hasUpdate ? place.field.path : null;
+  if (fixedAt === null) return method === null && !hasUpdate ? node.field.path : null;
   // A table's mark is about the kind's update. A method of the field's own may still change it.
   const isRefined =
     rules.changes.fixed?.includes(fixedAt) === true || rules.changes.canUpdateTo?.[fixedAt] !== undefined;
@@ -71,8 +71,8 @@ function fixedPath(resource: Resource, change: Changed): string | null {
 }
 
 /** A removed element may turn out to be one whose key is not known yet, so its whole list counts. */
-function keysToKnow({ place }: Changed): readonly string[] {
-  return place.isElement ? place.keys.slice(0, -1) : place.keys;
+function keysToKnow({ node }: Changed): readonly string[] {
+  return node.isElement ? node.keys.slice(0, -1) : node.keys;
 }
 
 function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]): boolean {

@@ -32,8 +32,8 @@ import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer } from '../secrets/live-secrets.ts';
 import type { Decided } from '../write/edit.ts';
+import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
-import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './place.ts';
 import { undeclaredFields } from './settings.ts';
 
 /** The log's side of a merge, and the lessons of the write under way. */
@@ -58,7 +58,7 @@ export interface MergeHistory {
 /** The change of a generic kind. The writer builds its requests from the merge that the plan showed. */
 interface MergedChange extends Change {
   /** A function, because the merge holds live secrets and must stay out of everything that is serialized. */
-  merge(): Decided & { readonly past: MergeHistory };
+  merge(): Decided & { readonly mergeHistory: MergeHistory };
 }
 
 /** For an observation that `compareLive` made. */
@@ -71,22 +71,22 @@ function isMerged(change: Change | undefined): change is MergedChange {
   return change !== undefined && 'merge' in change;
 }
 
-/** Merges a live resource with its declaration and its past. */
+/** Merges a live resource with its declaration and its history. */
 export async function compareLive(
   resource: Resource,
   live: Live,
-  past: MergeHistory,
+  mergeHistory: MergeHistory,
   reads: Reads,
 ): Promise<ComparedResource> {
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
-    const input = inputOf(resource, live.body, past, lookupsFor(live.body));
+    const input = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
     return { input, merged: merge(input), former: mergeFormerFields(resource, input) };
   });
-  const besides = keysBesideFields(resource, input, past);
+  const besides = keysBesideFields(resource, input, mergeHistory);
   const declaredOrCleared = Object.keys({ ...resource.fields, ...objectOf(merged.normalized) });
   const liveSide = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
   const actual = liveSide('seen');
-  const decided = { input, merged, past, isRevised: resource.isRevised(actual) };
+  const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual) };
   const { fixed, blockers } = findObstacles(resource, decided);
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
@@ -110,8 +110,8 @@ export async function compareLive(
     byName: resource.name === '',
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
-    comparedSecrets: [...(past.secrets?.compared ?? [])],
-    warnings: remarksOn(resource, decided, past.secrets?.compared ?? []),
+    comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
+    warnings: remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
     blockers,
     ...failureOf(resource, live.body),
   });
@@ -124,15 +124,22 @@ export function hasDeclaredKey(resource: Resource, live: JsonObject, lookups: Lo
   return !isChanged(merge({ ...inputOf(resource, keyOf(live), {}, lookups), declared: keyOf(resource.fields) }));
 }
 
-function inputOf(resource: Resource, live: JsonObject, past: MergeHistory, lookups: Lookups): MergeInput {
+function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistory, lookups: Lookups): MergeInput {
   const { collection, rules, fields, createOnly, desired } = resource;
-  const schema = past.shared
+  const schema = mergeHistory.shared
     ? new Field({
         ...collection,
-        rules: { ...rules, lists: { ...rules.lists, shared: { ...rules.lists.shared, ...past.shared } } },
+        rules: { ...rules, lists: { ...rules.lists, shared: { ...rules.lists.shared, ...mergeHistory.shared } } },
       })
     : resource.schema;
-  const { recorded, history = null, droppedLabels = [], learned = [], defaulted = [], isWritten = false } = past;
+  const {
+    recorded,
+    history = null,
+    droppedLabels = [],
+    learned = [],
+    defaulted = [],
+    isWritten = false,
+  } = mergeHistory;
   const applied = isJsonObject(recorded) ? recorded : undefined;
   const identity = Object.keys(desired).filter((key) => !(key in fields));
   const dropped = history?.memory?.dropped?.flatMap(({ path, secret }) => (secret ? path : [])) ?? [];
@@ -147,15 +154,15 @@ function inputOf(resource: Resource, live: JsonObject, past: MergeHistory, looku
     isWritten,
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
-    canClear: (place) => canClear(resource, place),
+    canClear: (node) => canClear(resource, node),
     conceal: concealer(live, schema, {
       models: [fields, hideLike(recorded ?? null, [fields])],
       declared: fields,
       applied: applied ?? null,
       dropped,
-      texts: past.secrets?.texts ?? [],
+      texts: mergeHistory.secrets?.texts ?? [],
     }),
-    sameSecret: (keys, value) => past.secrets?.matches(keys, value),
+    sameSecret: (keys, value) => mergeHistory.secrets?.matches(keys, value),
     ...lookups,
   };
 }
@@ -176,18 +183,22 @@ function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: Li
 }
 
 /** The identity and the modifiers. Google has no modifiers, so their live values are the last applied ones. */
-function keysBesideFields({ desired, fields }: Resource, { applied, isWritten }: MergeInput, past: MergeHistory) {
+function keysBesideFields(
+  { desired, fields }: Resource,
+  { applied, isWritten }: MergeInput,
+  mergeHistory: MergeHistory,
+) {
   return {
     ...omit(displayObject(desired), Object.keys(fields)),
     ...omit(applied ?? {}, Object.keys(desired)),
     ...(REVISION in desired && applied !== undefined && !isWritten && { [REVISION]: applied[REVISION] ?? null }),
-    ...(past.sources !== undefined && !isWritten && { [SOURCES]: past.sources }),
+    ...(mergeHistory.sources !== undefined && !isWritten && { [SOURCES]: mergeHistory.sources }),
   };
 }
 
 /** The top-level fields with a changed leaf or a value that is not known yet, and the modifiers that send fields again. */
 function diffOf({ desired, fields }: Resource, { findings, managed }: Merged, actual: JsonObject): Diff {
-  const fieldsWith = (kind: 'changed' | 'yielded') => ofKind(findings, kind).map(({ place }) => place.keys[0] ?? '');
+  const fieldsWith = (kind: 'changed' | 'yielded') => ofKind(findings, kind).map(({ node }) => node.keys[0] ?? '');
   const [changed, yielding] = [fieldsWith('changed'), fieldsWith('yielded')];
   const differs = (key: string) => {
     const value = desired[key] ?? null;
@@ -205,8 +216,8 @@ function diffOf({ desired, fields }: Resource, { findings, managed }: Merged, ac
 
 function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
   return ofKind(findings, 'changed').map((change) => ({
-    field: change.place.keys[0] ?? '',
-    path: change.place.path,
+    field: change.node.keys[0] ?? '',
+    path: change.node.path,
     desired: change.after,
     actual: change.before,
     changeable: changeability(resource, change),

@@ -9,6 +9,17 @@ import {
   scalarText,
 } from '../../../../core/values/value.ts';
 import {
+  changed,
+  type FieldNode,
+  type Finding,
+  isChanged,
+  type Merged,
+  type MergeInput,
+  ofKind,
+  sentBack,
+  shownLive,
+} from './field-node.ts';
+import {
   type Fits,
   idOf,
   isAnonymous,
@@ -19,39 +30,26 @@ import {
   pairSurely,
   unpaired,
 } from './pairing.ts';
-import {
-  changed,
-  type FieldNode,
-  type Finding,
-  isChanged,
-  type Merged,
-  type MergeInput,
-  ofKind,
-  sentBack,
-  shownLive,
-} from './place.ts';
 import { respelling } from './scalars.ts';
 
 /** The merge, for the parts of it that lists and undeclared fields call back. */
 export interface Merger {
   readonly input: MergeInput;
   readonly fits: Fits;
-  value(place: FieldNode, declared: Json): Merged;
+  value(node: FieldNode, declared: Json): Merged;
 }
 
 /** The live elements of a list, split into those that the step manages and those that others have added. */
-export function splitShared({ input, fits }: Merger, place: FieldNode, declared: readonly Json[]) {
-  const { field } = place;
-  const live = field.isIn('sets') ? distinct(listOf(place.live)) : listOf(place.live);
+export function splitShared({ input, fits }: Merger, node: FieldNode, declared: readonly Json[]) {
+  const { field } = node;
+  const live = field.isIn('sets') ? distinct(listOf(node.live)) : listOf(node.live);
   const mayBeTheirs = field.rules.lists.shared?.[field.path];
   if (mayBeTheirs === undefined) return { ours: live, foreign: [] };
-  const claimed = [declared, listOf(place.applied)].flatMap((list) => [
-    ...pairSurely(field, list, live, fits).values(),
-  ]);
+  const claimed = [declared, listOf(node.applied)].flatMap((list) => [...pairSurely(field, list, live, fits).values()]);
   const remembered = input.history?.memory?.dropped?.map(({ path }) => path) ?? [];
   const isForeign = (element: Json, index: number) =>
     !claimed.includes(index) &&
-    !remembered.includes(sharedPath(place, element)) &&
+    !remembered.includes(sharedPath(node, element)) &&
     (mayBeTheirs === true || mayBeTheirs(element, input.declared));
   return { ours: live.filter((element, index) => !isForeign(element, index)), foreign: live.filter(isForeign) };
 }
@@ -64,7 +62,7 @@ export function sharedPath({ path, field }: FieldNode, element: Json): string {
 /** Merges a declared list. An update writes a list whole, so each element carries its undeclared live members. */
 export class ListMerge {
   readonly #merger: Merger;
-  readonly #place: FieldNode;
+  readonly #node: FieldNode;
   readonly #declared: readonly Json[];
   readonly #live: readonly Json[];
   readonly #foreign: readonly Json[];
@@ -74,18 +72,18 @@ export class ListMerge {
   /** The last applied element, by the position of its live one. */
   readonly #applied = new Map<number, Json | undefined>();
 
-  constructor(merger: Merger, place: FieldNode, declared: readonly Json[]) {
-    const { field } = place;
-    const { ours: live, foreign } = splitShared(merger, place, declared);
+  constructor(merger: Merger, node: FieldNode, declared: readonly Json[]) {
+    const { field } = node;
+    const { ours: live, foreign } = splitShared(merger, node, declared);
     this.#merger = merger;
-    this.#place = place;
+    this.#node = node;
     this.#declared = declared;
     this.#live = live;
     this.#foreign = foreign;
     this.#key = keyOf(field, declared, live);
     this.#sure = pairSurely(field, declared, live, merger.fits);
     this.#pairs = pairByPosition(field, declared, live, this.#sure);
-    const applied = listOf(place.applied).filter(isJsonObject);
+    const applied = listOf(node.applied).filter(isJsonObject);
     const known = pairByPosition(field, applied, live, pairSurely(field, applied, live, merger.fits));
     for (const [then, their] of known) this.#applied.set(their, applied[then]);
   }
@@ -103,8 +101,8 @@ export class ListMerge {
     const managed = elements.map((element) => element.managed ?? null);
     const inner = elements.flatMap(({ findings }, our) => (this.#pairs.has(our) ? findings : []));
     const findings = [...this.#membership(seen, managed), ...inner, ...this.#respellings()];
-    const foreign = this.#foreign.map((element) => sentBack(element, this.#place.field.item));
-    const isLive = this.#place.live !== undefined || this.#place.field.rules.lists.shared?.[this.#place.field.path];
+    const foreign = this.#foreign.map((element) => sentBack(element, this.#node.field.item));
+    const isLive = this.#node.live !== undefined || this.#node.field.rules.lists.shared?.[this.#node.field.path];
     return {
       next: [...elements.map(({ next }) => next ?? null), ...foreign],
       managed,
@@ -115,14 +113,14 @@ export class ListMerge {
   }
 
   #element(our: number, their: number | undefined): Merged {
-    const place = this.#placeOf(our, their, this.#declared[our]);
+    const node = this.#placeOf(our, their, this.#declared[our]);
     // An element that has only its values to go by is another one once they change.
-    const isRewritten = !this.#sure.has(our) && isAnonymous(this.#place.field);
-    return this.#merger.value({ ...place, isRewritten }, this.#declared[our] ?? null);
+    const isRewritten = !this.#sure.has(our) && isAnonymous(this.#node.field);
+    return this.#merger.value({ ...node, isRewritten }, this.#declared[our] ?? null);
   }
 
   #placeOf(position: number, their: number | undefined, named = this.#live[position]): FieldNode {
-    const list = this.#place;
+    const list = this.#node;
     return {
       ...list,
       field: list.field.item,
@@ -141,11 +139,11 @@ export class ListMerge {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     const added = ours.filter((our) => !this.#isRepeated(our));
     const positions = this.#declared.flatMap((_, our) => this.#pairs.get(our) ?? []);
-    const isReordered = this.#place.field.isOrdered && positions.some((their, at) => their < (positions[at - 1] ?? 0));
+    const isReordered = this.#node.field.isOrdered && positions.some((their, at) => their < (positions[at - 1] ?? 0));
     if (added.length + theirs.length === 0 && !isReordered) return [];
     const names = (list: readonly Json[]) => list.map((element) => idOf(element, this.#key) ?? element);
-    const live = this.#place.field.isOrdered ? seen : inDeclaredOrder(seen, positions);
-    const whole = changed(this.#place, this.#place.live && names(live), names(managed));
+    const live = this.#node.field.isOrdered ? seen : inDeclaredOrder(seen, positions);
+    const whole = changed(this.#node, this.#node.live && names(live), names(managed));
     if (![...seen, ...managed].some(isJsonObject)) return [whole];
     return [
       ...theirs.map((their) => changed(this.#placeOf(their, their), seen[their], null)),
@@ -155,7 +153,7 @@ export class ListMerge {
   }
 
   #isRepeated(our: number): boolean {
-    if (!this.#place.field.isIn('sets')) return false;
+    if (!this.#node.field.isIn('sets')) return false;
     const textOf = (position: number) => canonicalJson(this.#declared[position] ?? null);
     return [...this.#pairs.keys()].some((paired) => textOf(paired) === textOf(our));
   }
@@ -164,7 +162,7 @@ export class ListMerge {
   #respellings(): Finding[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     if (ours.length !== theirs.length) return [];
-    const { item } = this.#place.field;
+    const { item } = this.#node.field;
     const textOf = (element: Json | undefined) => (this.#key === '' ? element : memberOf(element, this.#key));
     const field = this.#key === '' ? item : item.at(this.#key);
     return ours.flatMap((our, at) =>
@@ -189,18 +187,18 @@ export class ListMerge {
     const mayPair = ([our, their]: readonly [number, number]) =>
       mayBeOne(this.#declared[our], this.#live[their], this.#key);
     const fits = ([our, their]: readonly [number, number]) =>
-      this.#merger.fits(this.#declared[our] ?? null, this.#live[their], this.#place.field.item);
+      this.#merger.fits(this.#declared[our] ?? null, this.#live[their], this.#node.field.item);
     const shifted = [...this.#pairs].filter(([our, their]) => !this.#sure.has(our) && our !== their);
     const open = combinations(ours, theirs).filter(mayPair);
     const rivals = [...combinations(ours, [...this.#sure.values()]), ...combinations([...this.#sure.keys()], theirs)];
     const carried = [...shifted, ...this.#swapped(), ...open, ...rivals.filter(mayPair).filter(fits)].flatMap(
       ([our, their]) => {
         const { findings } = this.#element(our, their);
-        return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ place }) => place)];
+        return [...ofKind(findings, 'carried'), ...ofKind(findings, 'yielded').map(({ node }) => node)];
       },
     );
-    const members = carried.map(({ path }) => path.slice(this.#place.path.length).replace(/^\[.*?\]\./, ''));
-    return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#place.path, carried: [...new Set(members)] }];
+    const members = carried.map(({ path }) => path.slice(this.#node.path.length).replace(/^\[.*?\]\./, ''));
+    return members.length === 0 ? [] : [{ kind: 'doubtful', path: this.#node.path, carried: [...new Set(members)] }];
   }
 }
 

@@ -1,8 +1,9 @@
 import type { Spelling } from '../../../../core/log/facts.ts';
+import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import { sameQuantity } from '../model/common-rules.ts';
-import type { MergeInput } from './place.ts';
+import type { MergeInput } from './field-node.ts';
 
 // Tells another spelling of a text from another text. docs/reference/editing.md lists the forms.
 
@@ -151,9 +152,9 @@ function plainUrl(text: string): string {
 /** An address is the block of itself alone, and IPv6 has many ways to write zeros. */
 function plainBlock(text: string): string {
   const [address = '', length] = text.split('/');
-  if (!address.includes(':')) return `${address}/${length ?? 32}`;
-  const url = `http://[${address}]`;
-  return URL.canParse(url) ? `${new URL(url).hostname}/${length ?? 128}` : text;
+  // The address is read without its length, because its host bits count.
+  const host = parseCidr(`${address}/${address.includes(':') ? 128 : 32}`);
+  return host === null ? text : `${host.bits} ${host.first}/${length ?? host.bits}`;
 }
 
 const SECONDS: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1, ms: 0.001 };

@@ -9,10 +9,9 @@ import {
 } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import type { Field } from '../model/field.ts';
-import { ListMerge, type Merger } from './lists.ts';
-import { isCutIntoStrings } from './meaning.ts';
 import {
   changed,
+  childNode,
   type FieldNode,
   type Finding,
   isChanged,
@@ -20,10 +19,11 @@ import {
   type Merged,
   type MergeInput,
   ofKind,
-  placeIn,
   sentBack,
   shownLive,
-} from './place.ts';
+} from './field-node.ts';
+import { ListMerge, type Merger } from './lists.ts';
+import { isCutIntoStrings } from './meaning.ts';
 import { isAbsent, isEmptyEntry, isGuard, isUnsent, isUnspecified, respelling, sameScalar } from './scalars.ts';
 import { cleared, isLetGo, mergeUndeclared, wasApplied } from './undeclared.ts';
 
@@ -47,14 +47,14 @@ export function fitsIn(input: MergeInput): Merger['fits'] {
 function mergerOf(input: MergeInput): Merger {
   const merger: Merger = {
     input,
-    value: (place, declared) => mergeValue(merger, place, declared),
+    value: (node, declared) => mergeValue(merger, node, declared),
     fits: (declared, live, field) =>
       !isChanged(mergeValue(withoutHistory, { ...placeOf(field, live), isElement: true }, declared)),
   };
   const withoutHistory: Merger = {
     ...merger,
     input: { ...input, history: null, droppedLabels: [], sameSecret: () => undefined },
-    value: (place, declared) => mergeValue(withoutHistory, place, declared),
+    value: (node, declared) => mergeValue(withoutHistory, node, declared),
   };
   return merger;
 }
@@ -63,15 +63,15 @@ function placeOf(field: Field, live: Json | undefined): FieldNode {
   return { field, path: field.path, keys: [], list: null, applied: undefined, live };
 }
 
-function mergeValue(merger: Merger, place: FieldNode, declared: Json): Merged {
+function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
   const { input } = merger;
-  const { field, live } = place;
+  const { field, live } = node;
   if (isUnspecified(declared, field) || isGuard(field))
     return { next: live, managed: undefined, seen: live, normalized: declared, findings: [] };
-  if (input.createOnly.includes(field.path) && !place.isNew) return mergeCreateOnly(input, place, declared);
-  if (declared === REDACTED || field.isSecret) return mergeSecret(input, place, declared);
+  if (input.createOnly.includes(field.path) && !node.isNew) return mergeCreateOnly(input, node, declared);
+  if (declared === REDACTED || field.isSecret) return mergeSecret(input, node, declared);
 
-  const merged = mergeByShape(merger, isUnanswered(place) ? asLastApplied(input, place, declared) : place, declared);
+  const merged = mergeByShape(merger, isUnanswered(node) ? asLastApplied(input, node, declared) : node, declared);
   if (!isChanged(merged)) return { ...merged, normalized: declared };
   if (field.rules.compare.same?.[field.path]?.(declared, live, input.live, input.declared) === true) {
     const findings = merged.findings.filter(({ kind }) => kind === 'carried');
@@ -79,19 +79,19 @@ function mergeValue(merger: Merger, place: FieldNode, declared: Json): Merged {
     return { next, managed: declared, seen: merged.seen, normalized: declared, findings };
   }
   // A list's elements have its path, and the remaining rules are about the list.
-  if (place.isElement) return merged;
+  if (node.isElement) return merged;
   const causeIn = (resource: JsonObject) =>
     field.rules.compare.movedByGoogle?.[field.path]?.(declared, live, resource) ?? null;
   const cause = causeIn(input.live) && causeIn(input.updated ?? input.live);
-  return cause === null ? markFixed(input, merged, place, declared) : yielded(input, place, declared, cause);
+  return cause === null ? markFixed(input, merged, node, declared) : yielded(input, node, declared, cause);
 }
 
-function mergeByShape(merger: Merger, place: FieldNode, declared: Json): Merged {
-  const { field } = place;
-  if (isJsonObject(declared)) return mergeObject(merger, place, declared);
-  if (Array.isArray(declared)) return new ListMerge(merger, place, declared).result();
+function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {
+  const { field } = node;
+  if (isJsonObject(declared)) return mergeObject(merger, node, declared);
+  if (Array.isArray(declared)) return new ListMerge(merger, node, declared).result();
   const clearsSharedList = declared === null && field.rules.lists.shared?.[field.path] !== undefined;
-  return clearsSharedList ? new ListMerge(merger, place, []).result() : mergeScalar(merger.input, place, declared);
+  return clearsSharedList ? new ListMerge(merger, node, []).result() : mergeScalar(merger.input, node, declared);
 }
 
 /** Whether Google's answer says nothing about the value that it was sent. */
@@ -100,10 +100,10 @@ function isUnanswered({ field, live, isInputOnly }: FieldNode): boolean {
 }
 
 /** Puts the last applied value in place of the live one. Without a fact, the declared value has to be believed. */
-function asLastApplied({ isWritten }: MergeInput, place: FieldNode, declared: Json): FieldNode {
-  const known = isWritten || place.applied === undefined ? declared : place.applied;
+function asLastApplied({ isWritten }: MergeInput, node: FieldNode, declared: Json): FieldNode {
+  const known = isWritten || node.applied === undefined ? declared : node.applied;
   // Members that left the playbook are not known to be live, so they are neither dropped nor sent.
-  return { ...place, live: declaredPart(known, declared) ?? undefined, isInputOnly: false, isAssumed: true };
+  return { ...node, live: declaredPart(known, declared) ?? undefined, isInputOnly: false, isAssumed: true };
 }
 
 function declaredPart(value: Json, declared: Json): Json {
@@ -112,11 +112,11 @@ function declaredPart(value: Json, declared: Json): Json {
   return Object.fromEntries(members.map(([key, item]) => [key, declaredPart(item, declared[key] ?? null)]));
 }
 
-function mergeScalar(input: MergeInput, place: FieldNode, declared: Json): Merged {
-  const { field, live } = place;
-  const seen = place.isAssumed ? live : shownLive(input, place);
+function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged {
+  const { field, live } = node;
+  const seen = node.isAssumed ? live : shownLive(input, node);
   const merged = { next: declared ?? undefined, managed: declared, seen, normalized: seen, findings: [] };
-  if (isSameScalar(input, place, declared)) return merged;
+  if (isSameScalar(input, node, declared)) return merged;
   const spelling = input.spellings.find(
     ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
   );
@@ -124,14 +124,14 @@ function mergeScalar(input: MergeInput, place: FieldNode, declared: Json): Merge
     return { ...merged, findings: [{ kind: 'spelled', spelling }] };
   return {
     ...merged,
-    findings: [changed(place, seen, declared), ...respelling(field, declared, seen, input.numberOf)],
+    findings: [changed(node, seen, declared), ...respelling(field, declared, seen, input.numberOf)],
   };
 }
 
-function isSameScalar(input: MergeInput, place: FieldNode, declared: Json): boolean {
-  const { field, live } = place;
-  if (declared === null) return isAbsent(live, field) || isDefaultZero(input, place);
-  if (live === undefined) return isEmptyEntry(declared, field) ? !isUnsent(input, place) : isAbsent(declared, field);
+function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boolean {
+  const { field, live } = node;
+  if (declared === null) return isAbsent(live, field) || isDefaultZero(input, node);
+  if (live === undefined) return isEmptyEntry(declared, field) ? !isUnsent(input, node) : isAbsent(declared, field);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
@@ -143,39 +143,39 @@ function isDefaultZero({ isWritten }: MergeInput, { field, live, applied }: Fiel
   return isZero && !field.isIn('keepFalse') && (isWritten || applied == null);
 }
 
-function mergeSecret(input: MergeInput, place: FieldNode, declared: Json): Merged {
-  const seen = liveSecret(input, place, declared);
-  const findings = seen === declared ? [] : [changed(place, seen, declared)];
-  const next = input.secretAt?.(place.keys) ?? declared ?? undefined;
+function mergeSecret(input: MergeInput, node: FieldNode, declared: Json): Merged {
+  const seen = liveSecret(input, node, declared);
+  const findings = seen === declared ? [] : [changed(node, seen, declared)];
+  const next = input.secretAt?.(node.keys) ?? declared ?? undefined;
   return { next, managed: declared, seen, normalized: seen, findings };
 }
 
 /** The declared value, unless the secret is known to be missing or to differ. */
-function liveSecret(input: MergeInput, place: FieldNode, declared: Json): Json | undefined {
-  const { keys, live, applied, isAssumed, isInputOnly } = place;
-  if (isAssumed || place.field.isIn('serverRewritten')) return declared;
+function liveSecret(input: MergeInput, node: FieldNode, declared: Json): Json | undefined {
+  const { keys, live, applied, isAssumed, isInputOnly } = node;
+  if (isAssumed || node.field.isIn('serverRewritten')) return declared;
   if (live !== undefined) return input.sameSecret?.(keys, live) === false ? OTHER_SECRET : declared;
   const wasNeverSent = applied === null && !isInputOnly && !input.isWritten;
   return wasNeverSent || (declared === REDACTED && input.sameSecret?.(keys, null) === false) ? undefined : declared;
 }
 
-function mergeObject(merger: Merger, place: FieldNode, declared: JsonObject): Merged {
+function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Merged {
   const { input } = merger;
-  const { field, live } = place;
+  const { field, live } = node;
   const member = (key: string): Merged => {
-    const inner = placeIn(place, key);
+    const inner = childNode(node, key);
     const value = memberOf(declared, key);
     if (value !== undefined) return mergeValue(merger, inner, value);
-    return isDisplaced(input, place, key, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
+    return isDisplaced(input, node, key, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
   };
   const keys = Object.keys({ ...declared, ...objectOf(live) });
   const merged = joinMembers(keys.map((key) => [key, member(key)]));
   if (isJsonObject(live)) return merged;
   // Many objects turn a feature on with its defaults, although no table says so.
-  const isNewSwitch = field.type === 'object' && keys.length === 0 && isUnsent(input, place);
+  const isNewSwitch = field.type === 'object' && keys.length === 0 && isUnsent(input, node);
   const hasPresence = field.hasPresence || isNewSwitch;
   const appears = hasPresence && !isChanged(merged);
-  const findings = appears ? [changed(place, null, declared)] : merged.findings;
+  const findings = appears ? [changed(node, null, declared)] : merged.findings;
   const normalized = hasPresence || jsonEquals(merged.normalized, {}) ? undefined : merged.normalized;
   return { ...merged, seen: undefined, normalized, findings };
 }
@@ -183,7 +183,7 @@ function mergeObject(merger: Merger, place: FieldNode, declared: JsonObject): Me
 /** Whether a live member that the step leaves out has to go, because of the members that it declares. */
 function isDisplaced(input: MergeInput, object: FieldNode, key: string, declared: JsonObject): boolean {
   const { field } = object;
-  const member = placeIn(object, key);
+  const member = childNode(object, key);
   if (member.field.isOutputOnly || isGuard(member.field) || isLetGo(input, member)) return false;
   const excludes = (other: string) =>
     field.rules.choices.excludes?.[`${field.path}.${other}`]?.includes(key) &&
@@ -192,7 +192,7 @@ function isDisplaced(input: MergeInput, object: FieldNode, key: string, declared
   const takesOver = (rival: FieldNode, value: Json | undefined) =>
     isChosen(value, rival.field) && (wasApplied(input, member) || (rival.live === undefined && !rival.isInputOnly));
   const rivals = isChosen(member.live, member.field) ? field.alternativesTo(key) : [];
-  if (rivals.some((other) => takesOver(placeIn(object, other), declared[other]))) return true;
+  if (rivals.some((other) => takesOver(childNode(object, other), declared[other]))) return true;
   const isRuledOut =
     field.rules.choices.ruledOut?.[member.field.path]?.(declared) || Object.keys(declared).some(excludes);
   return !isAbsent(member.live, member.field) && (field.isIn('exact') || isRuledOut);
@@ -204,16 +204,16 @@ function isChosen(value: Json | undefined, field: Field): boolean {
 }
 
 /** Where Google does not answer the field, a request that replaces its object repeats the declared value. */
-function mergeCreateOnly(input: MergeInput, place: FieldNode, declared: Json): Merged {
-  if (place.live !== undefined || !place.isInputOnly) return yielded(input, place, declared, null);
-  return mergerOf({ ...input, createOnly: [], isWritten: true }).value(place, declared);
+function mergeCreateOnly(input: MergeInput, node: FieldNode, declared: Json): Merged {
+  if (node.live !== undefined || !node.isInputOnly) return yielded(input, node, declared, null);
+  return mergerOf({ ...input, createOnly: [], isWritten: true }).value(node, declared);
 }
 
 /** Keeps the live value in place of the declared one. */
-function yielded(input: MergeInput, place: FieldNode, declared: Json, cause: string | null): Merged {
-  const { live, field } = place;
-  const seen = shownLive(input, place);
-  const findings: Finding[] = [{ kind: 'yielded', place, actual: seen ?? null, cause }];
+function yielded(input: MergeInput, node: FieldNode, declared: Json, cause: string | null): Merged {
+  const { live, field } = node;
+  const seen = shownLive(input, node);
+  const findings: Finding[] = [{ kind: 'yielded', node, actual: seen ?? null, cause }];
   const next = live === undefined ? undefined : sentBack(live, field);
   const managed = seen === undefined ? undefined : declaredPart(seen, declared);
   return { next, managed, seen: managed, normalized: declared, findings };

@@ -2,8 +2,8 @@ import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
+import type { FieldNode, Finding, MergeInput } from './field-node.ts';
 import { formOf } from './meaning.ts';
-import type { FieldNode, Finding, MergeInput } from './place.ts';
 
 // The spellings that hold for every kind. docs/reference/editing.md lists them.
 

@@ -12,9 +12,9 @@ import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from 
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
 import { isReported } from '../model/reported.ts';
+import { isSentBack, type MergeInput } from './field-node.ts';
 import { fitsIn } from './merge.ts';
 import { idOf, keyOf, pairByPosition, pairSurely } from './pairing.ts';
-import { isSentBack, type MergeInput } from './place.ts';
 import { isAbsent, isGuard } from './scalars.ts';
 
 /** They say which resource it is, and an etag-like `kind` says of which type. */

@@ -3,24 +3,24 @@ import type { Spelling } from '../../../../core/log/facts.ts';
 import { type Json, type JsonObject, jsonEquals } from '../../../../core/values/value.ts';
 import { isWithin } from '../write/routes.ts';
 import type { MergeHistory } from './comparison.ts';
-import { type Changed, type Finding, ofKind } from './place.ts';
+import { type Changed, type Finding, ofKind } from './field-node.ts';
 
 /** Learns Google's spellings and defaults from its answers after one successful write. */
 export class SpellingLearner {
-  past: MergeHistory;
+  mergeHistory: MergeHistory;
   readonly warnings: Diagnostic[] = [];
   /** The paths of the fields that the write gave a new text. Any other text that moves was changed by somebody else. */
   #written: readonly string[] = [];
   #oldValues: readonly Json[] = [];
   #before: readonly Finding[] = [];
 
-  constructor(past: MergeHistory) {
-    this.past = past;
+  constructor(mergeHistory: MergeHistory) {
+    this.mergeHistory = mergeHistory;
   }
 
   created(fields: JsonObject): void {
     this.#written = Object.keys(fields);
-    this.past = { ...this.past, isWritten: true };
+    this.mergeHistory = { ...this.mergeHistory, isWritten: true };
   }
 
   /** An earlier run's operation has ended. It may have carried only some of the planned changes. */
@@ -32,18 +32,18 @@ export class SpellingLearner {
   /** `before`: the findings of the merge that the write came from. */
   updated(before: readonly Finding[]): void {
     this.#written = writtenPaths(before);
-    this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.past));
+    this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.mergeHistory));
     this.#before = [...this.#before, ...before];
-    this.past = { ...this.past, isWritten: true };
+    this.mergeHistory = { ...this.mergeHistory, isWritten: true };
   }
 
-  /** Returns whether `past` has changed, so that the answer has to be merged again. */
+  /** Returns whether `mergeHistory` has changed, so that the answer has to be merged again. */
   learnFrom(answer: readonly Finding[]): boolean {
     const spellings = learnSpellings(answer, this.#written, this.#oldValues);
     const defaults = findDefaults(this.#before, answer);
-    const { learned = [], defaulted = [] } = this.past;
-    this.past = {
-      ...this.past,
+    const { learned = [], defaulted = [] } = this.mergeHistory;
+    this.mergeHistory = {
+      ...this.mergeHistory,
       learned: [...learned, ...spellings],
       defaulted: [...defaulted, ...defaults.map(({ path }) => path)],
     };
@@ -57,9 +57,13 @@ export class SpellingLearner {
  * The spellings that a killed run would have learned. Somebody may have edited the resource since, so the two texts may
  * differ only in case, white space, and a final dot or slash.
  */
-export function spellingsOfUnanswered(findings: readonly Finding[], past: MergeHistory, intended: Json): Spelling[] {
+export function spellingsOfUnanswered(
+  findings: readonly Finding[],
+  mergeHistory: MergeHistory,
+  intended: Json,
+): Spelling[] {
   const plain = (text: string) => text.toLowerCase().replace(/\s|[./]$/g, '');
-  const oldValues = ofKind(findings, 'changed').flatMap((change) => oldValuesOf(change, past));
+  const oldValues = ofKind(findings, 'changed').flatMap((change) => oldValuesOf(change, mergeHistory));
   return learnSpellings(findings, writtenPaths(findings), oldValues).filter(
     ({ sent, answered }) => plain(sent) === plain(answered) && JSON.stringify(intended).includes(JSON.stringify(sent)),
   );
@@ -68,13 +72,13 @@ export function spellingsOfUnanswered(findings: readonly Finding[], past: MergeH
 /** A text with a learned spelling counts too, because Google may spell it anew at each write. */
 function writtenPaths(findings: readonly Finding[]): string[] {
   return [
-    ...ofKind(findings, 'changed').map(({ place }) => place.field.path),
+    ...ofKind(findings, 'changed').map(({ node }) => node.field.path),
     ...ofKind(findings, 'spelled').map(({ spelling }) => spelling.path),
   ];
 }
 
 /** After a write without an answer, the live value may be the new text already. The log then has the old one. */
-function oldValuesOf({ before, after, place: { applied } }: Changed, { unanswered, history }: MergeHistory): Json[] {
+function oldValuesOf({ before, after, node: { applied } }: Changed, { unanswered, history }: MergeHistory): Json[] {
   if (unanswered === 'create') return [];
   const isEdited = applied !== undefined && !jsonEquals(applied, after);
   if (unanswered === undefined || !isEdited) return [before];
@@ -96,16 +100,16 @@ function learnSpellings(now: readonly Finding[], written: readonly string[], old
 function findDefaults(before: readonly Finding[], now: readonly Finding[]) {
   const implied = (findings: readonly Finding[]) => ofKind(findings, 'changed').filter(({ isImplied }) => isImplied);
   return implied(before).flatMap((then) => {
-    const { path } = then.place;
-    const still = implied(now).find(({ place }) => place.path === path || place.path.startsWith(`${path}.`));
+    const { path } = then.node;
+    const still = implied(now).find(({ node }) => node.path === path || node.path.startsWith(`${path}.`));
     const isUnchanged = jsonEquals(still?.before, then.before);
     return still === undefined || (isUnchanged && !mayBeDefault(then)) ? [] : [{ path, isUnchanged }];
   });
 }
 
 /** Texts, lists and maps are empty by default, so one that stays was not cleared. */
-function mayBeDefault({ place }: Changed): boolean {
-  return !['text', 'list', 'map', 'any'].includes(place.field.type);
+function mayBeDefault({ node }: Changed): boolean {
+  return !['text', 'list', 'map', 'any'].includes(node.field.type);
 }
 
 function learnedWarning({ path, sent, answered }: Spelling): Diagnostic {

@@ -1,9 +1,9 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
-import { type Merger, sharedPath, splitShared } from './lists.ts';
 import {
   changed,
+  childNode,
   type FieldNode,
   type Finding,
   isChanged,
@@ -12,11 +12,11 @@ import {
   type Merged,
   type MergeInput,
   ofKind,
-  placeIn,
   type Stay,
   sentBack,
   shownLive,
-} from './place.ts';
+} from './field-node.ts';
+import { type Merger, sharedPath, splitShared } from './lists.ts';
 import { isAbsent, isFreeText, isGuard } from './scalars.ts';
 
 // Live fields that the step does not declare: carried along, dropped, or cleared.
@@ -25,30 +25,30 @@ import { isAbsent, isFreeText, isGuard } from './scalars.ts';
 const SAFEGUARD =
   /protection|backup|pointInTime|(?<!message)retention|versioning|softDelete|timeTravel|destroyTtl|persistenceConfig|kms|cmek|encryption|customerManagedKey/i;
 
-export function mergeUndeclared(merger: Merger, place: FieldNode): Merged {
+export function mergeUndeclared(merger: Merger, node: FieldNode): Merged {
   const { input } = merger;
-  const { field, keys, live } = place;
+  const { field, keys, live } = node;
   const [top, label = ''] = keys;
-  if (top === 'labels' && field.type === 'map') return byMembers(merger, place);
-  if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, place);
-  if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(place, []);
-  if (top === 'labels' || !wasApplied(input, place))
-    return kept(place, [{ kind: 'carried', path: place.path }, ...secretLetGo(input, place)]);
-  if (field.rules.lists.shared?.[field.path] !== undefined) return droppedElements(merger, place);
-  const hasAppliedMembers = Object.keys(objectOf(place.applied)).length > 0 || isRememberedBelow(input, place);
-  return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, place) : dropped(input, place, [place.path]);
+  if (top === 'labels' && field.type === 'map') return byMembers(merger, node);
+  if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, node);
+  if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(node, []);
+  if (top === 'labels' || !wasApplied(input, node))
+    return kept(node, [{ kind: 'carried', path: node.path }, ...secretLetGo(input, node)]);
+  if (field.rules.lists.shared?.[field.path] !== undefined) return droppedElements(merger, node);
+  const hasAppliedMembers = Object.keys(objectOf(node.applied)).length > 0 || isRememberedBelow(input, node);
+  return isJsonObject(live) && hasAppliedMembers ? droppedObject(merger, node) : dropped(input, node, [node.path]);
 }
 
-export function cleared(input: MergeInput, place: FieldNode): Merged {
-  const seen = shownLive(input, place);
-  const findings = [{ ...changed(place, seen, null), isImplied: true }];
+export function cleared(input: MergeInput, node: FieldNode): Merged {
+  const seen = shownLive(input, node);
+  const findings = [{ ...changed(node, seen, null), isImplied: true }];
   return { next: undefined, managed: null, seen, normalized: seen, findings };
 }
 
 /** Whether the step's stack has declared this field, or one inside it, and has not let go of it. */
-export function wasApplied(input: MergeInput, place: FieldNode): boolean {
-  if (input.history === null || isLetGo(input, place)) return false;
-  return place.applied != null || rememberedOf(input).some(({ path }) => isAtOrBelow(path, place.path));
+export function wasApplied(input: MergeInput, node: FieldNode): boolean {
+  if (input.history === null || isLetGo(input, node)) return false;
+  return node.applied != null || rememberedOf(input).some(({ path }) => isAtOrBelow(path, node.path));
 }
 
 export function isLetGo({ letGo, createOnly }: MergeInput, { path, field }: FieldNode): boolean {
@@ -70,8 +70,8 @@ function rememberedOf({ history }: MergeInput) {
   return history?.memory?.dropped ?? [];
 }
 
-function isRememberedBelow(input: MergeInput, place: FieldNode): boolean {
-  return rememberedOf(input).some(({ path }) => path !== place.path && isAtOrBelow(path, place.path));
+function isRememberedBelow(input: MergeInput, node: FieldNode): boolean {
+  return rememberedOf(input).some(({ path }) => path !== node.path && isAtOrBelow(path, node.path));
 }
 
 function kept({ live, field }: FieldNode, findings: readonly Finding[]): Merged {
@@ -79,55 +79,55 @@ function kept({ live, field }: FieldNode, findings: readonly Finding[]): Merged 
   return { next, managed: undefined, seen: undefined, normalized: undefined, findings };
 }
 
-function byMembers(merger: Merger, place: FieldNode): Merged {
-  const keys = Object.keys(objectOf(place.live));
-  const merged = joinMembers(keys.map((key) => [key, mergeUndeclared(merger, placeIn(place, key))]));
-  return isChanged(merged) ? merged : kept(place, merged.findings);
+function byMembers(merger: Merger, node: FieldNode): Merged {
+  const keys = Object.keys(objectOf(node.live));
+  const merged = joinMembers(keys.map((key) => [key, mergeUndeclared(merger, childNode(node, key))]));
+  return isChanged(merged) ? merged : kept(node, merged.findings);
 }
 
 /** An object is dropped whole if all of it was applied. Otherwise its members are, so that other people's stay. */
-function droppedObject(merger: Merger, place: FieldNode): Merged {
+function droppedObject(merger: Merger, node: FieldNode): Merged {
   const { input } = merger;
-  const members = byMembers(merger, place);
+  const members = byMembers(merger, node);
   const fates = new Set(ofKind(members.findings, 'dropped').map(({ stays }) => stays));
   const isWhole = fates.size === 1 && ofKind(members.findings, 'carried').length === 0;
-  const ownReason = reasonToKeep(input, place);
+  const ownReason = reasonToKeep(input, node);
   if (fates.size === 0 || (!isWhole && ownReason === null)) return members;
   // The members are remembered one by one, because somebody may add another.
   const unpruned = { ...input, history: input.history && { ...input.history, prunes: false } };
-  const remembered = ofKind(byMembers({ ...merger, input: unpruned }, place).findings, 'remembered');
+  const remembered = ofKind(byMembers({ ...merger, input: unpruned }, node).findings, 'remembered');
   const [stays = null] = fates;
-  return concluded(input, place, ownReason ?? stays, remembered);
+  return concluded(input, node, ownReason ?? stays, remembered);
 }
 
 /** Of a shared list only the applied elements are dropped. */
-function droppedElements(merger: Merger, place: FieldNode): Merged {
-  const { ours, foreign } = splitShared(merger, place, []);
-  const others: Finding[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: place.path }];
-  if (ours.length === 0) return kept(place, others);
-  const paths = ours.map((element) => sharedPath(place, element));
-  const merged = dropped(merger.input, { ...place, live: ours }, paths);
+function droppedElements(merger: Merger, node: FieldNode): Merged {
+  const { ours, foreign } = splitShared(merger, node, []);
+  const others: Finding[] = foreign.length === 0 ? [] : [{ kind: 'carried', path: node.path }];
+  if (ours.length === 0) return kept(node, others);
+  const paths = ours.map((element) => sharedPath(node, element));
+  const merged = dropped(merger.input, { ...node, live: ours }, paths);
   const findings = [...merged.findings, ...others];
   return isChanged(merged)
-    ? { ...merged, next: sentBack(foreign, place.field), managed: [], findings }
-    : kept(place, findings);
+    ? { ...merged, next: sentBack(foreign, node.field), managed: [], findings }
+    : kept(node, findings);
 }
 
 /** `paths` are those by which later facts remember the field. */
-function dropped(input: MergeInput, place: FieldNode, paths: readonly string[]): Merged {
+function dropped(input: MergeInput, node: FieldNode, paths: readonly string[]): Merged {
   const earlier = rememberedOf(input).find(({ path }) => paths.includes(path));
   const prunable = earlier?.prunable ?? input.history?.memory !== undefined;
-  const isSecret = earlier?.secret === true || holdsSecret(place.applied);
+  const isSecret = earlier?.secret === true || holdsSecret(node.applied);
   const remembered = paths.map(
     (path): Finding => ({ kind: 'remembered', path, prunable, ...(isSecret && { secret: true }) }),
   );
-  return concluded(input, place, reasonToKeep(input, place) ?? reasonToWait(input, place, prunable), remembered);
+  return concluded(input, node, reasonToKeep(input, node) ?? reasonToWait(input, node, prunable), remembered);
 }
 
-function concluded(input: MergeInput, place: FieldNode, stays: Stay | null, remembered: readonly Finding[]): Merged {
-  const finding = { kind: 'dropped', path: place.path, actual: shownLive(input, place) ?? null, stays } as const;
-  if (stays !== null) return kept(place, [finding, ...remembered]);
-  const merged = cleared(input, place);
+function concluded(input: MergeInput, node: FieldNode, stays: Stay | null, remembered: readonly Finding[]): Merged {
+  const finding = { kind: 'dropped', path: node.path, actual: shownLive(input, node) ?? null, stays } as const;
+  if (stays !== null) return kept(node, [finding, ...remembered]);
+  const merged = cleared(input, node);
   return { ...merged, findings: [...merged.findings, finding] };
 }
 
@@ -137,9 +137,9 @@ function reasonToWait({ history }: MergeInput, { isRewritten }: FieldNode, pruna
   return history?.prunes === true ? null : 'not pruning';
 }
 
-function reasonToKeep(input: MergeInput, place: FieldNode): Stay | null {
-  const { field } = place;
-  if (!input.canClear(place)) return 'fixed';
+function reasonToKeep(input: MergeInput, node: FieldNode): Stay | null {
+  const { field } = node;
+  if (!input.canClear(node)) return 'fixed';
   const rule = field.rules.compare.keptByPrune?.[field.path];
   const isGuarded = typeof rule === 'function' ? rule(input.declared) : rule;
   return (isGuarded ?? (SAFEGUARD.test(field.path) && !isFreeText(field))) ? 'safeguard' : null;

@@ -1,7 +1,7 @@
 import { type JsonObject, textAt } from '../../../../core/values/value.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { encodeName, projectOf } from '../../tables/names.ts';
-import type { MergeInput } from '../merge/place.ts';
+import type { MergeInput } from '../merge/field-node.ts';
 import { getRequest } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 

@@ -158,7 +158,7 @@ async function observeLive(resource: Resource, live: Live, target: Target, reads
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
   const { recorded, history, declaration, interrupted } = target;
-  const past: MergeHistory = {
+  const mergeHistory: MergeHistory = {
     recorded,
     history,
     shared: resource.rules.lists.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
@@ -167,10 +167,10 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     sources: sentSources(resource, target),
     unanswered: unansweredWrite(target),
   };
-  const seen = await compareLive(resource, live, past, reads);
+  const seen = await compareLive(resource, live, mergeHistory, reads);
   if (interrupted === undefined) return seen;
-  const learned = spellingsOfUnanswered(mergeBehind(seen).merged.findings, past, interrupted.desired);
-  return learned.length === 0 ? seen : compareLive(resource, live, { ...past, learned }, reads);
+  const learned = spellingsOfUnanswered(mergeBehind(seen).merged.findings, mergeHistory, interrupted.desired);
+  return learned.length === 0 ? seen : compareLive(resource, live, { ...mergeHistory, learned }, reads);
 }
 
 function unansweredWrite({ interrupted }: Target): MergeHistory['unanswered'] {

@@ -1,6 +1,6 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { JsonObject } from '../../../../core/values/value.ts';
-import { type Finding, ofKind, type Stay } from '../merge/place.ts';
+import { type Finding, ofKind, type Stay } from '../merge/field-node.ts';
 import { isFreeText } from '../merge/scalars.ts';
 import { valueAt } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
@@ -55,16 +55,14 @@ function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropp
   return [diagnostic('FIELD_DROPPED', detail, { hint })];
 }
 
-function movedNote({ place, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
+function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
   if (cause === null) return [];
-  return [diagnostic('FIELD_MOVED', `${place.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`)];
+  return [diagnostic('FIELD_MOVED', `${node.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`)];
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {
-  const unlisted = ofKind(findings, 'changed').filter(
-    ({ place, fixedAt }) => fixedAt === null && place.field.isUnlisted,
-  );
-  const paths = [...new Set(unlisted.map(({ place }) => place.field.path))];
+  const unlisted = ofKind(findings, 'changed').filter(({ node, fixedAt }) => fixedAt === null && node.field.isUnlisted);
+  const paths = [...new Set(unlisted.map(({ node }) => node.field.path))];
   const detail = `Google's list of the fields that an update takes lacks ${paths.join(', ')}. Google may refuse the change.`;
   return paths.length === 0 ? [] : [diagnostic('FIELD_UNLISTED', detail)];
 }

@@ -15,12 +15,12 @@ export async function confirmByAnswer(
   resource: Resource,
   { isBulkCreate }: WriteOperation,
   answer: JsonObject | null,
-  { past, reads }: { readonly past: MergeHistory; readonly reads: Reads },
+  { mergeHistory, reads }: { readonly mergeHistory: MergeHistory; readonly reads: Reads },
 ): Promise<WriteResult | null> {
   const { name, rules } = resource;
   if (isBulkCreate !== true || rules.create.answersAsRead !== true) return null;
   if (answer === null || resource.nameOf(answer) !== name) return null;
-  const seen = await compareLive(resource, { name, body: answer }, past, reads);
+  const seen = await compareLive(resource, { name, body: answer }, mergeHistory, reads);
   if (isPending(seen) || seen.failure !== undefined) return null;
   const { id, change, undeclared } = seen;
   return { kind: 'done', id, resource: seen.resource, warnings: [], memory: change.memory, undeclared };

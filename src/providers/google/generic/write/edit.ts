@@ -1,8 +1,8 @@
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
+import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';
 import { merge } from '../merge/merge.ts';
-import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/place.ts';
 import type { Field } from '../model/field.ts';
 import { filtered, withValue } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
@@ -47,10 +47,10 @@ export function editToShow(resource: Resource, decided: Decided): Edit {
 /** The edit behind a request's logical form: the declared values, and the dropped fields that are cleared. */
 export function logicalEdit(resource: Resource, decided: Decided): Edit {
   const scope = scopeOf(resource, decided);
-  const isPruned = ({ place }: Changed) =>
-    place.list === null && ofKind(decided.merged.findings, 'dropped').some(({ path }) => path === place.path);
+  const isPruned = ({ node }: Changed) =>
+    node.list === null && ofKind(decided.merged.findings, 'dropped').some(({ path }) => path === node.path);
   const labels = resource.fields['labels'] === null ? [] : decided.input.droppedLabels.map((key) => ['labels', key]);
-  const cleared = [...scope.changes.filter(isPruned).map(({ place }) => place.keys), ...labels];
+  const cleared = [...scope.changes.filter(isPruned).map(({ node }) => node.keys), ...labels];
   const values = cleared.reduce((object, keys) => withValue(object, keys, null), declaredValues(resource));
   return editOfValues(resource, scope, values);
 }
@@ -75,8 +75,8 @@ export function narrowed(edit: Edit, paths: Edit['paths']): Edit {
 }
 
 /** The field that a request writes for this change. */
-export function pathOfChange({ place }: Pick<Changed, 'place'>): Keys {
-  return place.list ?? place.keys;
+export function pathOfChange({ node }: Pick<Changed, 'node'>): Keys {
+  return node.list ?? node.keys;
 }
 
 export function topLevelKeys({ paths }: Pick<Edit, 'paths'>): string[] {

@@ -6,7 +6,7 @@ import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts
 import type { Sent } from '../../transport/operations.ts';
 import { done, uncertain, unfinished } from '../../writes/results.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { ofKind } from '../merge/place.ts';
+import { ofKind } from '../merge/field-node.ts';
 import { ownWrite, type Write } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { isWithin } from './routes.ts';
@@ -38,7 +38,7 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
     const detail = 'The machine is stopped, and `apply` leaves it so.';
     return isAllowed ? warned(diagnostic('MACHINE_STOPPED', detail, { hint: startCommand(resource) })) : seen;
   }
-  const changed = ofKind(merged.findings, 'changed').map(({ place }) => place.field.path);
+  const changed = ofKind(merged.findings, 'changed').map(({ node }) => node.field.path);
   const overlap = (a: string, b: string) => isWithin([a], b) || isWithin([b], a);
   const causes = needsStop.filter((path) => changed.some((other) => overlap(path, other))).join(', ');
   if (causes === '') return seen;

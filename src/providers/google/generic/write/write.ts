@@ -84,7 +84,7 @@ class Writer {
     this.#spellings = new SpellingLearner(
       operation.observation === null
         ? { secrets: new DeclaredSecrets(resource, operation) }
-        : mergeBehind(operation.observation).past,
+        : mergeBehind(operation.observation).mergeHistory,
     );
     this.#name = operation.observation?.id ?? resource.name;
     this.#lastSeen = operation.observation;
@@ -211,14 +211,14 @@ class Writer {
 
   async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
     this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
-    const context = { past: this.#spellings.past, reads: this.#reads() };
+    const context = { mergeHistory: this.#spellings.mergeHistory, reads: this.#reads() };
     return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }
 
   async #afterLostCreate(found: Found): Promise<WriteResult> {
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);
-    this.#spellings.past = { ...this.#spellings.past, unanswered: 'create' };
+    this.#spellings.mergeHistory = { ...this.#spellings.mergeHistory, unanswered: 'create' };
     return this.#update(found);
   }
 
@@ -373,7 +373,7 @@ class Writer {
 
   async #compare(live: Live): Promise<Found> {
     this.#name = live.name;
-    const compare = () => compareLive(this.#resource, live, this.#spellings.past, this.#reads());
+    const compare = () => compareLive(this.#resource, live, this.#spellings.mergeHistory, this.#reads());
     const seen = await compare();
     this.#lastSeen = this.#spellings.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
     return { kind: 'found', live, seen: this.#lastSeen };

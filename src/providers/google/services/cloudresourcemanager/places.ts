@@ -1,9 +1,9 @@
 // Where a resource lies in the hierarchy, as far as the names in a report tell.
-import type { Locatable, Locator, Place } from '../../../../core/documents/places.ts';
+import type { HierarchyNode, Locatable, Locator } from '../../../../core/documents/places.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 
 /** Outermost first. Empty if nothing is known. */
-type Path = readonly Place[];
+type Path = readonly HierarchyNode[];
 
 const FOLDER = /^google:cloudresourcemanager:folder:(.*)/s;
 const PROJECT = /^google:cloudresourcemanager:project:(.*)/s;
@@ -13,22 +13,26 @@ const BY_DISPLAY_NAME = 'folders/by-display-name/';
 const SCOPE = /(?:^|\/)((organizations|folders|projects|billingAccounts)\/([^/]+))/;
 const BUCKET = /(?:^b|\/_\/buckets)\/([^/]+)/;
 const REFERENCE = /\(known after apply: (.+?)\.resource\b/;
-const KINDS: Readonly<Record<string, Place['kind']>> = {
+const KINDS: Readonly<Record<string, HierarchyNode['kind']>> = {
   organizations: 'organisation',
   folders: 'folder',
   projects: 'project',
   billingAccounts: 'billing account',
 };
 
-const place = (kind: Place['kind'], name: string): Place => ({ kind, name, isHome: kind === 'project' });
+const place = (kind: HierarchyNode['kind'], name: string): HierarchyNode => ({
+  kind,
+  name,
+  isHome: kind === 'project',
+});
 const isText = (value: unknown) => typeof value === 'string';
 
 export const locateGoogle: Locator = (all) => {
-  const places = new Places(all);
+  const places = new HierarchyIndex(all);
   return (resource) => places.pathOf(resource);
 };
 
-class Places {
+class HierarchyIndex {
   readonly #byKey = new Map<string, Locatable>();
   /** Folders and projects by their cloud ids, and all resources by their URNs. */
   readonly #byName = new Map<string, Locatable>();

@@ -3,7 +3,7 @@ import type { Spelling } from '../../../../core/log/facts.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
-// The words of the merge: its input, one place in a resource, and the result for that place.
+// The words of the merge: its input, one field of a resource, and the result for that field.
 
 export interface MergeInput {
   readonly schema: Field;
@@ -27,7 +27,7 @@ export interface MergeInput {
   /** Whether a declared reference stands for the live value, as a named address does for its number. */
   resolvesTo(declared: string, live: string, field: Field): boolean;
   /** Whether an update can take the value at this place away. */
-  canClear(place: FieldNode): boolean;
+  canClear(node: FieldNode): boolean;
   /** A live value without its secrets. */
   conceal(live: Json, field: Field): Json;
   /** Compares the secret that is declared at `keys`. Undefined: it can't be compared. */
@@ -62,7 +62,7 @@ export interface FieldNode {
 /** A difference that the update removes. */
 export interface Changed {
   readonly kind: 'changed';
-  readonly place: FieldNode;
+  readonly node: FieldNode;
   readonly before: Json;
   readonly after: Json;
   /** The path of the field that forbids the change: this one, or one above it. */
@@ -80,7 +80,7 @@ export type Finding =
   | { readonly kind: 'dropped'; readonly path: string; readonly actual: Json; readonly stays: Stay | null }
   | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }
   /** The declared value yields to the live one. `cause` is null under `create_only`. */
-  | { readonly kind: 'yielded'; readonly place: FieldNode; readonly actual: Json; readonly cause: string | null }
+  | { readonly kind: 'yielded'; readonly node: FieldNode; readonly actual: Json; readonly cause: string | null }
   /** A live value that no step has declared stays. */
   | { readonly kind: 'carried'; readonly path: string }
   | { readonly kind: 'doubtful'; readonly path: string; readonly carried: readonly string[] }
@@ -109,12 +109,12 @@ export function isChanged({ findings }: Pick<Merged, 'findings'>): boolean {
   return findings.some(({ kind }) => kind === 'changed');
 }
 
-export function changed(place: FieldNode, before: Json | undefined, after: Json | undefined): Changed {
-  const fixedAt = place.field.isFixed ? place.field.path : null;
-  return { kind: 'changed', place, before: before ?? null, after: after ?? null, fixedAt, isImplied: false };
+export function changed(node: FieldNode, before: Json | undefined, after: Json | undefined): Changed {
+  const fixedAt = node.field.isFixed ? node.field.path : null;
+  return { kind: 'changed', node, before: before ?? null, after: after ?? null, fixedAt, isImplied: false };
 }
 
-export function placeIn(object: FieldNode, key: string): FieldNode {
+export function childNode(object: FieldNode, key: string): FieldNode {
   const field = object.field.at(key);
   return {
     ...object,
