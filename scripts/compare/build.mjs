@@ -50,7 +50,11 @@ async function runCommand(build, folder, argv) {
 function digestInputOf(folder, digest) {
   const stored = ['plans', 'emulator/plans'].map((plans) => join(folder, '.infra', plans, `${digest}.json`));
   const file = stored.find(existsSync);
-  return file === undefined ? null : JSON.parse(steady(readFileSync(file, 'utf8'))).digestInput;
+  if (file === undefined) return null;
+  const { digest_input: input } = JSON.parse(steady(readFileSync(file, 'utf8')));
+  // Two missing inputs would be equal, and a recording's digests are compared by nothing else.
+  if (input === undefined) throw new Error(`${file} has no digest_input.`);
+  return input;
 }
 
 /** Without ports, times, nonces and temporary files. */
