@@ -81,7 +81,7 @@ function asUpdated(resource: Resource, live: NonNullable<StepResource['live']>):
   const input = { ...mergeBehind(live).input, declared: resource.fields };
   const { next, findings } = merge(input);
   const merged = objectOf(input.conceal(next ?? {}, resource.schema));
-  const changed = ofKind(findings, 'changed').map(({ place }) => place.keys[0] ?? '');
+  const changed = ofKind(findings, 'changed').map(({ node }) => node.keys[0] ?? '');
   const unknown = Object.keys(resource.fields).filter((key) => !isKnown(resource.desired[key] ?? null));
   const written = [
     ...changed.map((key) => [key, merged[key] ?? null]),

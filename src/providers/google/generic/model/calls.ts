@@ -14,7 +14,7 @@ import type { CollectionTable, Method } from '../../tables/tables.ts';
 export type Slots = readonly (readonly [string, Json | undefined])[];
 
 interface ChangedValue {
-  readonly place: { readonly keys: readonly string[] };
+  readonly node: { readonly keys: readonly string[] };
   readonly before: Json;
   readonly after: Json;
 }
@@ -50,18 +50,18 @@ export function elementAt(resource: JsonObject, list: string, position: number):
 
 /** Sorts the changes of a top-level list of objects by element. Positions are those in the list as it will be. */
 export function elementChanges({ changes }: FieldEdit, list: string) {
-  const within = changes.filter(({ place }) => place.keys[0] === list);
-  const positionOf = ({ place }: ChangedValue) => Number(place.keys[1]);
-  const ofList = within.find(({ place }) => place.keys.length === 1);
-  const whole = within.filter(({ place }) => place.keys.length === 2);
-  const inner = within.filter(({ place }) => place.keys.length > 2);
+  const within = changes.filter(({ node }) => node.keys[0] === list);
+  const positionOf = ({ node }: ChangedValue) => Number(node.keys[1]);
+  const ofList = within.find(({ node }) => node.keys.length === 1);
+  const whole = within.filter(({ node }) => node.keys.length === 2);
+  const inner = within.filter(({ node }) => node.keys.length > 2);
   const cleared = ofList?.after === null ? listOf(ofList.before) : [];
   return {
     added: whole.filter(({ before }) => before === null).map(positionOf),
     removed: [...cleared, ...whole.map(({ before }) => before)].filter(isJsonObject),
     edited: [...groupBy(inner, positionOf)].map(([position, own]) => ({
       position,
-      members: [...new Set(own.flatMap(({ place }) => place.keys[2] ?? []))],
+      members: [...new Set(own.flatMap(({ node }) => node.keys[2] ?? []))],
       clears: own.some(({ after }) => after === null || jsonEquals(after, [])),
     })),
     isReordered: ofList !== undefined && ofList.after !== null,
@@ -100,7 +100,7 @@ export const listCalls: CallsFor = (edit, { lists, own }) => {
 
 /** Removes first, because a disk or machine may have only one policy of a sort. */
 function plainListCalls(
-  { place, before, after }: ChangedValue,
+  { node, before, after }: ChangedValue,
   { add, remove, member }: { add: string; remove: string; member?: string },
 ): MethodCall[] {
   // Google answers a link for a name that was declared without its project.
@@ -109,7 +109,7 @@ function plainListCalls(
   const calls = (method: string, list: Json, others: Json) =>
     listOf(list)
       .filter((text) => !isIn(others, text))
-      .map((text) => ({ [place.keys[0] ?? '']: [member === undefined ? text : { [member]: text }] }))
+      .map((text) => ({ [node.keys[0] ?? '']: [member === undefined ? text : { [member]: text }] }))
       .map((body) => ({ method, content: () => ({ body }) }));
   return [...calls(remove, before, after), ...calls(add, after, before)];
 }
