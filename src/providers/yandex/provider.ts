@@ -17,12 +17,12 @@ import type {
 import { BASIC_KINDS, findKind, kindOf, LISTED_KINDS } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
-import { findLostOperation } from './children/lost-operation.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
 import { withArticle } from './kind.ts';
+import { LostWrites } from './lost-writes.ts';
 import type { KindDefinition, Live } from './model.ts';
 import { Search } from './search.ts';
 import { openSession } from './session.ts';
@@ -86,12 +86,14 @@ async function partial<T>(search: () => Promise<{ found: T; notSearched: readonl
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
   const sleep = yc.sleep ?? systemSleep;
   const turns = new Turns();
+  const lostWrites = new LostWrites(yc);
   const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
     turns.take(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
     callsBeforeSend: true,
+    openSession: () => lostWrites.guard(openSession(yc)),
     write: (operations, hooks) =>
       Promise.all(
         operations.map((one) =>
@@ -104,7 +106,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
       findOperation: (target, nonce) =>
         findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
       stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
-      findLostOperation: (request) => findLostOperation(yc, request),
+      findLostOperation: (request) => lostWrites.trace(request),
       rollBack: (target, made, timeoutMs) =>
         carryOut(
           new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),

@@ -24,12 +24,11 @@ export function answer(call: Call, words: string, change: () => Change): Outcome
   const { operationPolls = 1, freshOperationMissing, services } = world.knobs;
   const fails = isAsync && services?.failingOperation === words;
   const { stored, id = stored?.id, response }: Change = fails ? {} : change();
-  const isUnlisted = services?.omitsPartOperations === true && PART_COMMAND.test(words);
   const operation: Operation = {
     id: newId(VPC_PREFIX),
     description: words,
     createdAt: new Date().toISOString(),
-    resourceId: isUnlisted ? undefined : (id ?? flags.text('cluster-id')),
+    resourceId: id ?? flags.text('cluster-id'),
     metadata: metadataOf(call, words, response),
     response: isAsync ? (response ?? {}) : {},
     ...(fails ? { error: { code: 13, message: 'Internal error' } } : {}),
@@ -66,7 +65,9 @@ export function operationsCommand(words: string, idOf: (call: Call) => string): 
       const all = Object.values(call.world.state.operations).reverse();
       const given = call.flags.text('id') ?? call.operands[0];
       const id = given !== undefined && all.some(({ resourceId }) => resourceId === given) ? given : idOf(call);
-      return { output: all.filter(({ resourceId }) => resourceId === id).map((one) => operationJson(one)) };
+      const omitsParts = call.world.knobs.services?.omitsPartOperations === true;
+      const listed = all.filter((one) => one.resourceId === id && !(omitsParts && PART_COMMAND.test(one.description)));
+      return { output: listed.map((one) => operationJson(one)) };
     },
   };
 }

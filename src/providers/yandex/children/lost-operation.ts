@@ -1,11 +1,12 @@
-// A user, a database or a grant has no place for a nonce. Its parent's operations say who wrote it, and when.
+// A user, a database or a grant has no place for a nonce, and neither has an update or a delete. The operations of the
+// resource or its parent say who wrote it, and when.
 import * as z from 'zod/mini';
 import type { WriteChange } from '../../../core/steps/resource.ts';
 import { objectOf } from '../../../core/values/value.ts';
 import type { LostRequest, TracedOperation } from '../../lifecycle-provider.ts';
-import { findKind } from '../actions.ts';
+import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
-import type { Parent } from '../model.ts';
+import type { KindDefinition, Parent } from '../model.ts';
 import { id, timestamp } from '../yc/answers.ts';
 import { operationsWords } from '../yc/commands.ts';
 import { YcError } from '../yc/errors.ts';
@@ -15,9 +16,13 @@ import { API_LIMIT } from '../yc/settings.ts';
 import { type ChildKind, isChild } from './child.ts';
 import { declaredKey, declaredParent, parseChildId } from './identity.ts';
 
-/** `yc` sends a request within seconds of its intent. A later operation is another run's, or was started by hand. */
+/**
+ * `yc` sends a request within seconds of its intent. A later operation is another run's, or was started by hand.
+ * An operation that seems older by less than this may be the request's own, if this machine's clock is ahead.
+ */
 const LATEST_START_MS = 60_000;
 
+/** Nothing of the request is under way, so a read shows all that it will ever do. */
 const NEVER_ACCEPTED: TracedOperation = { name: null, state: 'failed' };
 
 const VERBS: Partial<Record<WriteChange, string>> = { create: 'Create', update: 'Update', delete: 'Delete' };
@@ -35,18 +40,38 @@ const caller = z.union([
 
 type OperationRow = z.infer<typeof operationRows>[number];
 
-export async function findLostOperation(yc: Yc, request: LostRequest): Promise<TracedOperation | null> {
-  const definition = findKind(request.fact.resource_type);
-  if (definition === null || !isChild(definition)) return null;
-  const { apiName, isWrittenBy } = definition.child;
-  const isNewGrant = definition.isGrant === true && request.change === 'create';
-  const place = apiName !== undefined || isNewGrant ? placeOf(definition, request.fact) : null;
+/** Null if the operations don't tell. */
+export async function findLostOperation(
+  yc: Yc,
+  definition: KindDefinition,
+  request: LostRequest,
+): Promise<TracedOperation | null> {
+  const { change, fact } = request;
+  if (!isChild(definition))
+    return definition.isSlow && change === 'update' ? await findRunning(yc, definition, fact.resource_id ?? '') : null;
+  const { apiName, isWrittenBy, keyOf } = definition.child;
+  const isNewGrant = definition.isGrant === true && change === 'create';
+  const isTraceable = apiName !== undefined || isNewGrant || (change === 'delete' && keyOf !== undefined);
+  const place = isTraceable ? placeOf(definition, fact) : null;
   const listed = place && (await readOperations(yc, place.parent));
   if (place === null || listed === null) return null;
   const onChild = listed.filter(({ metadata = {} }) => isWrittenBy?.(metadata, place.key));
-  return await (apiName === undefined
-    ? disproveGrant(yc, onChild, request)
-    : traceNamed(yc, onChild, request, apiName));
+  if (apiName !== undefined) return listed.some(namesChild) ? await traceNamed(yc, onChild, request, apiName) : null;
+  const effective = onChild.filter((row) => operationOf(row)?.state !== 'failed');
+  return isNewGrant ? await proveGrant(yc, effective, request) : disproveDelete(effective, request);
+}
+
+/** Whoever has started a running operation, the update must wait for it. */
+async function findRunning(yc: Yc, kind: KindDefinition, resourceId: string): Promise<TracedOperation | null> {
+  const listed = isId(resourceId) ? await readOperations(yc, { kind, id: resourceId }) : null;
+  if (listed === null) return null;
+  const running = listed.find((row) => !isDone(row));
+  return running === undefined ? NEVER_ACCEPTED : traced(running);
+}
+
+/** A cluster may list no operations on users and databases. Only one that is listed shows that it does. */
+function namesChild({ metadata = {} }: OperationRow): boolean {
+  return CHILD_KINDS.some(({ child: { apiName } }) => apiName && `${apiName.toLowerCase()}_name` in metadata);
 }
 
 /** An operation is the request's if the same account started it for the same change, just after the intent. */
@@ -60,38 +85,53 @@ async function traceNamed(
   const isSameChange = ({ metadata }: OperationRow) =>
     String(metadata?.['@type']).endsWith(`.${VERBS[change]}${apiName}Metadata`);
   // Whoever has deleted it, the request has nothing left to do.
-  const deletions = change === 'delete' ? later.filter(isSameChange).map(operationOf) : [];
+  const deletions = change === 'delete' ? later.filter(isSameChange).map(traced) : [];
   const deletion = deletions.find((one) => one?.state === 'succeeded');
-  if (deletion) return { name: deletion.id, state: deletion.state };
+  if (deletion) return deletion;
 
   const [first, ...more] = later;
-  // If this machine's clock is ahead, the request's own operation seems older than its intent.
-  if (first === undefined) return onChild.every((row) => row['done'] === true) ? NEVER_ACCEPTED : null;
-  const operation = more.length === 0 && isSameChange(first) && isInTime(first, sentAt) ? operationOf(first) : null;
-  if (operation === null) return null;
-  const account = await ownAccount(yc);
-  return account !== undefined && account === first.created_by ? { name: operation.id, state: operation.state } : null;
+  const mayBeOurs = (row: OperationRow) => !isDone(row) || (isSameChange(row) && isInTime(row, sentAt));
+  if (first === undefined) return onChild.some(mayBeOurs) ? null : NEVER_ACCEPTED;
+  return more.length === 0 && isSameChange(first) && (await areOurs(yc, later, sentAt)) ? traced(first) : null;
 }
 
-/** No operation names its grant. One is somebody else's if the grants have changed since, but not by the request. */
-async function disproveGrant(
+/** No operation names its grant. A new grant is the request's only if nobody else can have changed the grants since. */
+async function proveGrant(
   yc: Yc,
   onGrants: readonly OperationRow[],
   { sentAt }: LostRequest,
 ): Promise<TracedOperation | null> {
-  if (onGrants.every(({ created_at }) => latestMs(created_at) < sentAt)) return null;
-  const account = await ownAccount(yc);
-  const mayBeOurs = (row: OperationRow) =>
-    isInTime(row, sentAt) && (account === undefined || (row.created_by ?? account) === account);
-  return onGrants.some(mayBeOurs) ? null : NEVER_ACCEPTED;
+  const later = onGrants.filter(({ created_at }) => latestMs(created_at) >= sentAt);
+  const operation = later.find((row) => !isDone(row)) ?? later[0];
+  return operation !== undefined && (await areOurs(yc, later, sentAt)) ? traced(operation) : null;
+}
+
+/** No operation names its grant or record set. One is surely the old one only if none of its kind was written since. */
+function disproveDelete(onKind: readonly OperationRow[], { sentAt }: LostRequest): TracedOperation | null {
+  const isQuiet = onKind.every((row) => isDone(row) && latestMs(row.created_at) < sentAt);
+  // To delete it and make it again takes two operations.
+  const mayBeMadeAgain = onKind.filter((row) => isInTime(row, sentAt)).length > 1;
+  // A list that lacks even its create leaves this kind out.
+  return onKind.length > 0 && isQuiet && !mayBeMadeAgain ? NEVER_ACCEPTED : null;
+}
+
+async function areOurs(yc: Yc, rows: readonly OperationRow[], sentAt: number): Promise<boolean> {
+  if (!rows.every((row) => isInTime(row, sentAt))) return false;
+  const account = caller.safeParse(await readOrNull(yc, ['iam', 'whoami'])).data;
+  return account !== undefined && rows.every(({ created_by }) => created_by === account);
+}
+
+function traced(row: OperationRow): TracedOperation | null {
+  const operation = operationOf(row);
+  return operation && { name: operation.id, state: operation.state };
+}
+
+function isDone(row: OperationRow): boolean {
+  return row['done'] === true;
 }
 
 function isInTime({ created_at }: OperationRow, sentAt: number): boolean {
   return Math.abs(Date.parse(created_at) - sentAt) <= LATEST_START_MS;
-}
-
-async function ownAccount(yc: Yc): Promise<string | undefined> {
-  return caller.safeParse(await readOrNull(yc, ['iam', 'whoami'])).data;
 }
 
 /** A time without a fraction may stand for any moment of its second. */
@@ -107,7 +147,7 @@ function placeOf(definition: ChildKind, fact: LostRequest['fact']): { parent: Pa
 }
 
 /** Null unless the list is whole. An empty one is not, because it lacks the parent's own create. */
-async function readOperations(yc: Yc, parent: Parent): Promise<readonly OperationRow[] | null> {
+async function readOperations(yc: Yc, parent: Omit<Parent, 'field'>): Promise<readonly OperationRow[] | null> {
   if (parent.kind.lacksOperations) return null;
   const words = [...operationsWords(parent.kind, parent.id), '--limit', String(API_LIMIT)];
   const { data = [] } = operationRows.safeParse(await readOrNull(yc, words));

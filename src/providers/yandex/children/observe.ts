@@ -188,7 +188,7 @@ function appliedValues({ child }: ChildKind, target: ChildTarget, item: Item): J
   return isFromFact ? displayObject(desired) : objectOf(recorded);
 }
 
-/** Without a marker, only its operation proves that this run made a user or a database. A grant counts unless disproved. */
+/** Without a marker, only its operation proves that this run made a user, a database or a grant. */
 export async function findCreatedChild(
   definition: ChildKind,
   target: ChildTarget,
@@ -197,14 +197,13 @@ export async function findCreatedChild(
 ): Promise<OperationFinding> {
   const desired = objectOf(target.interrupted?.desired ?? displayObject(target.desired));
   const found = await findChild(definition, { ...target, desired, resourceId: null }, reads);
-  const { isMarked, isIdempotent, isRepeatable = false } = definition.child;
+  const { isMarked, isRepeatable = false } = definition.child;
   if (found === null) return { kind: 'not_found', isRepeatable };
   if (isMarked && markerOf(found.item)?.nonce !== nonce) return { kind: 'not_found' };
   const { resource } = await describeChild(definition, target, reads, found);
   const finding = { kind: 'found', id: childId(found.parent, found.item.key), resource } as const;
   const isOurOperation = target.operationState === 'succeeded' || target.operationState === 'running';
-  const isOurGrant = isIdempotent && target.operationState !== 'failed';
-  if (isMarked || isOurGrant || isOurOperation) return finding;
+  if (isMarked || isOurOperation) return finding;
   return { ...finding, unproven: { unreadFields: unreadFieldsOf(definition) } };
 }
 

@@ -115,6 +115,9 @@ describe('a user whose create lost its answer', () => {
     const cloud = await lost('before', { unknownCommand: 'managed-postgresql cluster list-operations' });
     expect(await changes(cloud)).toEqual({ owner: 'blocked' });
     cloud.fake.setKnobs({ services: {} });
+    // Only an operation on another user shows that the cluster lists them.
+    expect(await changes(cloud)).toEqual({ owner: 'blocked' });
+    await cloud.yc(...'managed-postgresql user create other --cluster-name pg --generate-password'.split(' '));
     expect(await changes(cloud)).toEqual({ owner: 'create' });
   });
 });

@@ -58,7 +58,7 @@ const LAST_WRITES = [
   'managed-postgresql user delete app',
 ];
 
-/** `yc` lists no operation that would show whether one of these creates has arrived. */
+/** `yc` lists no operation that would show whether one of these creates has arrived. A rotation is one too. */
 const UNPROVABLE = [
   'network',
   'gateway',
@@ -69,6 +69,8 @@ const UNPROVABLE = [
   'db-cluster',
   'db-secret',
   'db-password',
+  'db-password',
+  'db-user',
   'app-account',
   'app-container',
   'files',

@@ -40,18 +40,23 @@ test.each([
 });
 
 test.each([
-  ['before', 1],
-  ['after', 0],
-] as const)('a grant whose write failed %s it arrived leaves %d after a rollback', async (when, left) => {
-  const secret = only(EVERYTHING, 'kms', 'secret');
-  const cloud = await cloudWith(secret);
-  const [role, subject] = ['viewer', 'userAccount:ajeann00000000000001'];
-  declare(cloud, { ...secret, viewer: ['iam.grant', { role, subject, lockbox_dependency: 'secret' }] });
-  cloud.fake.addFaults({ match: 'lockbox secret add-access-binding', action: { kind: 'exit', when } });
-  expectExit(await cloud.converge(), 7);
-  const { id } = theOne(cloud, 'lockbox secret');
-  await asColleague(cloud, 'lockbox', 'secret', 'add-access-binding', '--id', id, '--role', role, '--subject', subject);
+  ['before', 'a colleague', 1],
+  ['after', 'a colleague', 1],
+  ['after', 'nobody', 0],
+] as const)(
+  'a grant whose write failed %s it arrived, and that %s adds, leaves %d after a rollback',
+  async (when, who, left) => {
+    const secret = only(EVERYTHING, 'kms', 'secret');
+    const cloud = await cloudWith(secret);
+    const [role, subject] = ['viewer', 'userAccount:ajeann00000000000001'];
+    declare(cloud, { ...secret, viewer: ['iam.grant', { role, subject, lockbox_dependency: 'secret' }] });
+    cloud.fake.addFaults({ match: 'lockbox secret add-access-binding', action: { kind: 'exit', when } });
+    expectExit(await cloud.converge(), 7);
+    const { id } = theOne(cloud, 'lockbox secret');
+    const binding = ['--id', id, '--role', role, '--subject', subject];
+    if (who === 'a colleague') await asColleague(cloud, 'lockbox', 'secret', 'add-access-binding', ...binding);
 
-  expectExit(await cloud.recover('--credential', 'sandbox', '--rollback'), 0);
-  expect(census(cloud)['grants'] ?? 0).toBe(left);
-});
+    expectExit(await cloud.recover('--credential', 'sandbox', '--rollback'), 0);
+    expect(census(cloud)['grants'] ?? 0).toBe(left);
+  },
+);

@@ -1,0 +1,73 @@
+// An update or delete whose answer was lost is planned again if a read does not show it. For some writes, that proves nothing.
+import { advice, infra } from '../../core/advice.ts';
+import { driftFrom, withCleared } from '../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
+import { displayObject, objectOf } from '../../core/values/value.ts';
+import type { LostRequest, ReadSession, Target, TracedOperation } from '../lifecycle-provider.ts';
+import { findKind, kindOf } from './actions.ts';
+import { findLostOperation } from './children/lost-operation.ts';
+import type { KindDefinition } from './model.ts';
+import type { Yc } from './yc/reads.ts';
+
+/** Keeps such a write's intent open, until a read shows its effect or the user abandons it. */
+export class LostWrites {
+  readonly #yc: Yc;
+  /** By URN. The engine asks for a lost request's operation before it reads the resource. */
+  readonly #untraced = new Map<string, LostRequest>();
+
+  constructor(yc: Yc) {
+    this.#yc = yc;
+  }
+
+  async trace(request: LostRequest): Promise<TracedOperation | null> {
+    const definition = findKind(request.fact.resource_type);
+    if (definition === null) return null;
+    const found = await findLostOperation(this.#yc, definition, request);
+    if (found === null && needsOperation(definition, request)) this.#untraced.set(request.fact.urn, request);
+    else this.#untraced.delete(request.fact.urn);
+    return found;
+  }
+
+  guard(session: ReadSession): ReadSession {
+    return { ...session, observe: async (target) => this.#judge(target, await session.observe(target)) };
+  }
+
+  #judge(target: Target, seen: ComparedObservation): ComparedObservation {
+    const lost = this.#untraced.get(target.declaration.urn ?? '');
+    if (lost === undefined || seen.kind === 'unreadable') return seen;
+    if (seen.kind === 'present' && (lost.change === 'delete' || !showsUpdate(seen, lost, target)))
+      return { kind: 'unreadable', why: undecided(lost) };
+    this.#untraced.delete(lost.fact.urn);
+    return seen;
+  }
+}
+
+/** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
+function needsOperation({ child, isSlow = false }: KindDefinition, { change }: LostRequest): boolean {
+  const isIssued = child !== undefined && child.keyOf === undefined;
+  // A slow one may still run, or have set a password. One of a version or key makes a new item, which may still appear.
+  if (change === 'update') return isSlow || isIssued;
+  // Without an id from the server, one that somebody has made again looks like the old one.
+  return change === 'delete' && child !== undefined && !isIssued;
+}
+
+/** The derived fields follow from later commands, so they don't say whether the first one has arrived. */
+function showsUpdate(seen: ComparedResource, { fact }: LostRequest, { declaration }: Target): boolean {
+  const derived = kindOf(fact.resource_type).child?.derived ?? [];
+  const intended = displayObject(withCleared(objectOf(fact.desired), seen.change));
+  return Object.keys(driftFrom(intended, seen, declaration.fields)).every((key) => derived.includes(key));
+}
+
+function undecided({ change, fact: { urn, resource_type } }: LostRequest): Diagnostic {
+  const { noun } = kindOf(resource_type);
+  const abandon = infra('recover', '--abandon', urn);
+  if (change === 'delete') {
+    const detail = `The ${noun} exists. Nothing shows whether its delete never arrived, or somebody has made it again.`;
+    const hint = advice`Run \`${abandon}\`, and the next plan deletes it. To keep it, then run \`${infra('forget', urn)}\`.`;
+    return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });
+  }
+  const detail = `No read shows the update of the ${noun}, and no list of operations shows whether it arrived.`;
+  const hint = advice`It may still be running. To have the next apply send it again, run \`${abandon}\`.`;
+  return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });
+}
