@@ -6,7 +6,7 @@ import { kindOf, LISTED_KINDS } from './actions.ts';
 import { childrenOfDeleted } from './children/observe.ts';
 import { emptyingWarnings } from './emptying.ts';
 import { canUse } from './kind.ts';
-import type { Live } from './model.ts';
+import type { Live } from './live.ts';
 import { ownerOf, standingOf, urnOfLive } from './ownership.ts';
 import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
 import { listAll, openReads, type Reads, type Yc } from './yc/reads.ts';

@@ -2,7 +2,8 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { kindOf } from './actions.ts';
-import type { KindTraits, Live, Words } from './model.ts';
+import type { Live } from './live.ts';
+import type { KindTraits, Words } from './model.ts';
 
 function emptyingOf({ action, isDisposable }: Declaration): KindTraits['emptying'] {
   return isDisposable === true ? kindOf(action.resourceType).emptying : undefined;

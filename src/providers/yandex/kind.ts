@@ -15,15 +15,8 @@ import { type InputField, mapField, problem, textField } from '../kit/inputs.ts'
 import { setField } from './inputs/fields.ts';
 import { descriptionRule, idRule, nameRule, zoneRule } from './inputs/formats.ts';
 import { readLabels } from './inputs/labels.ts';
-import {
-  CHANGES,
-  type Field,
-  type KindDefinition,
-  type KindSpec,
-  type KindTraits,
-  type LinkedStep,
-  type Live,
-} from './model.ts';
+import type { Live } from './live.ts';
+import { CHANGES, type Field, type KindDefinition, type KindSpec, type KindTraits, type LinkedStep } from './model.ts';
 import type { BaseRow } from './yc/answers.ts';
 
 /** The cloud can make these changes in place, so they never call for a replacement. */

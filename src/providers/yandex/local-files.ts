@@ -55,14 +55,15 @@ export async function fileProblems(step: FileStep, place: FilePlace | null): Pro
 
 /** Puts the paths in place of their placeholders, after another check of the files. Throws FileError. */
 export async function withFiles(words: Words, step: FileStep, place: FilePlace): Promise<Words> {
-  const inputAt = (index: number) =>
-    kindOf(step.action.resourceType).fields.find((field) => {
-      const [flag, placeholder] = fileFlag(field);
-      return flag !== undefined && words[index - 1] === flag && words[index] === placeholder;
-    })?.input.key;
-  if (words.every((_, index) => inputAt(index) === undefined)) return words;
+  const flags = kindOf(step.action.resourceType).fields.flatMap((field) =>
+    field.file === undefined ? [] : { key: field.input.key, words: fileFlag(field) },
+  );
+  const inputs = words.map(
+    (word, index) => flags.find(({ words: [flag, value] }) => words[index - 1] === flag && word === value)?.key,
+  );
+  if (inputs.every((key) => key === undefined)) return words;
   const paths = await checkedPaths(step, place);
-  return words.map((word, index) => paths.get(inputAt(index) ?? '') ?? word);
+  return words.map((word, index) => paths.get(inputs[index] ?? '') ?? word);
 }
 
 function filesOf({ action, options }: FileStep): readonly WantedFile[] {

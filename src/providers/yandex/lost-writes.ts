@@ -44,10 +44,10 @@ export class LostWrites {
 }
 
 /** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
-function needsOperation({ child, isSlow = false }: KindDefinition, { change }: LostRequest): boolean {
+function needsOperation({ child, isSlow }: KindDefinition, { change }: LostRequest): boolean {
   const isIssued = child !== undefined && child.keyOf === undefined;
   // A slow one may still run, or have set a password. One of a version or key makes a new item, which may still appear.
-  if (change === 'update') return isSlow || isIssued;
+  if (change === 'update') return isSlow === true || isIssued;
   // Without an id from the server, one that somebody has made again looks like the old one.
   return change === 'delete' && child !== undefined && !isIssued;
 }

@@ -9,7 +9,7 @@ import { discovery } from '../kit/reading.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { sendsUserData } from './kind.ts';
-import type { Live } from './model.ts';
+import type { Live } from './live.ts';
 import { getWords } from './yc/commands.ts';
 import { readDocument, type Yc } from './yc/reads.ts';
 

@@ -5,48 +5,10 @@ import type { Step } from '../../core/steps/step.ts';
 import type { Json, JsonObject, ValueObject } from '../../core/values/value.ts';
 import type { DangerRules } from '../kit/dangers.ts';
 import type { InputField, Rule } from '../kit/inputs.ts';
-
-export type Labels = Readonly<Record<string, string>>;
+import type { Labels, Live, LiveRule } from './live.ts';
 
 /** Arguments of `yc`. */
 export type Words = readonly string[];
-
-/** A live rule of a security group; `content` has the playbook's keys. */
-export interface LiveRule {
-  readonly id: string;
-  readonly content: JsonObject;
-}
-
-/** A live resource. All other output of `yc` is discarded. */
-export interface Live {
-  readonly kind: string;
-  readonly id: string;
-  readonly folderId: string;
-  readonly name: string;
-  readonly status: string;
-  readonly zoneId: string | null;
-  readonly labels: Labels;
-  readonly publicAddresses: readonly string[];
-  /** The live values of the kind's fields. */
-  readonly fields: JsonObject;
-  /** The outline that `metadata.ts` makes. It enters only the baseline. */
-  readonly metadata?: JsonObject | undefined;
-  /** Ids of the resources that this one depends on. */
-  readonly uses: readonly string[];
-  readonly rules: readonly LiveRule[];
-  /** The cloud creates and deletes it together with another resource. */
-  readonly isBuiltIn: boolean;
-  /** Comments for its step in an imported playbook. */
-  readonly importNotes: readonly string[];
-  /** The kind's own members of a step's result. */
-  readonly outputs: JsonObject;
-  /** About its state, for plans and drift. */
-  readonly warnings: readonly Diagnostic[];
-  /** Its deletion was accepted, and it can be read until it is purged. */
-  readonly isDeleted: boolean;
-  /** Why the cloud would refuse to delete it. `isUse`: because another resource uses it. */
-  readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
-}
 
 /** The ways in which a field changes. A refusal continues a sentence that starts with the field's name. */
 export const CHANGES = {
@@ -253,6 +215,8 @@ export interface KindTraits {
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
   /** Flags of `create` that combine several fields. They follow the fields' own flags. */
   readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
+  /** For a create that the real `yc` may refuse: what it would then lack, and the command that has it. */
+  readonly ifRefused?: { readonly complaint: string; readonly words: (create: Words) => Words };
   /** Notes that a plan shows with a create. */
   readonly createNotes?: (desired: ValueObject) => readonly Diagnostic[];
   /** All commands of an update, for a kind with changes that `update` can't make. */

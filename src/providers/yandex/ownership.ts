@@ -2,7 +2,8 @@ import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { type JsonObject, listAt, mapAt, textAt, type ValueObject } from '../../core/values/value.ts';
 import { kindOf } from './actions.ts';
-import type { KindDefinition, Labels, Live } from './model.ts';
+import type { Labels, Live } from './live.ts';
+import type { KindDefinition } from './model.ts';
 
 /** The parts of a resource's URN and ownership labels. */
 export interface Owner {

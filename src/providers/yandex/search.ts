@@ -3,7 +3,8 @@ import { withoutKeys } from '../../core/steps/address.ts';
 import { isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
-import type { KindDefinition, Live } from './model.ts';
+import type { Live } from './live.ts';
+import type { KindDefinition } from './model.ts';
 import {
   lacksLabels,
   mayManage,

@@ -23,7 +23,8 @@ import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { fieldKey } from './kind.ts';
-import type { Field, KindDefinition, Labels, Live } from './model.ts';
+import type { Labels, Live } from './live.ts';
+import type { Field, KindDefinition } from './model.ts';
 import { managedLabels, SPEC_LABEL } from './ownership.ts';
 
 const DIGITS = 40;

@@ -40,6 +40,8 @@ const CLUSTER: Service = {
     environment: choice('environment', ['production', 'prestable'], 'create'),
     'network-id': idOf('network', 'network_id', 'create'),
     host: { type: 'repeat', path: 'health', value: () => 'ALIVE', only: 'create' },
+    user: { type: 'repeat', path: 'health', value: () => 'ALIVE', only: 'create' },
+    database: { type: 'repeat', path: 'health', value: () => 'ALIVE', only: 'create' },
     'postgresql-version': { type: 'string', path: 'config.version' },
     'resource-preset': { type: 'string', path: 'config.resources.resource_preset_id' },
     'disk-size': bytes('config.resources.disk_size'),
@@ -51,7 +53,12 @@ const CLUSTER: Service = {
   },
   defaults: { 'config.resources.disk_type_id': 'network-ssd', 'config.backup_retain_period_days': '7' },
   created(call, cluster) {
-    if (call.world.knobs.services?.clusterNeedsUser) throw invalidField('user_specs', 'At least one user is required');
+    for (const user of each(call, 'user', ['name', 'generate-password']))
+      partOf(cluster, 'user').push({ ...USER.defaults, name: user.text('name'), password_sha256: 'generated' });
+    for (const one of each(call, 'database', ['name', 'owner']))
+      partOf(cluster, 'database').push({ ...DATABASE.defaults, name: one.text('name'), owner: one.text('owner') });
+    if (call.world.knobs.services?.clusterNeedsUser && cluster.parts['user'] === undefined)
+      throw invalidField('user_specs', 'At least one user is required');
     cluster.parts['hosts'] = each(call, 'host', ['zone-id', 'subnet-id', 'assign-public-ip']).map((host, index) => {
       const subnet = byId(call, 'subnet', host.text('subnet-id'));
       if (subnet.zoneId !== host.text('zone-id') || subnet.networkId !== cluster.row['network_id'])

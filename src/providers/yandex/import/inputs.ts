@@ -2,7 +2,8 @@ import { isMap, type Json, type JsonObject, listAt, omit } from '../../../core/v
 import { type InputField, type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { kindOf } from '../actions.ts';
 import { checkValues, fieldKey } from '../kind.ts';
-import type { KindDefinition, Live } from '../model.ts';
+import type { Live } from '../live.ts';
+import type { KindDefinition } from '../model.ts';
 import { SPEC_LABEL } from '../ownership.ts';
 import { specDigest } from '../spec.ts';
 

@@ -5,7 +5,8 @@ import { type ChildKind, isChild } from '../children/child.ts';
 import { childId, parentsOf } from '../children/identity.ts';
 import { LABEL_LENGTH } from '../inputs/formats.ts';
 import { liveOf } from '../kind.ts';
-import type { Item, KindDefinition, Live, Parent } from '../model.ts';
+import type { Live } from '../live.ts';
+import type { Item, KindDefinition, Parent } from '../model.ts';
 import { listAll, type Reads } from '../yc/reads.ts';
 
 const HASH_DIGITS = 8;

@@ -4,7 +4,7 @@ import { compareText, groupBy } from '../../../core/graph.ts';
 import { objectOf, sha256Hex } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import { LABEL_LENGTH, labelRule, logicalIdRule } from '../inputs/formats.ts';
-import type { Live } from '../model.ts';
+import type { Live } from '../live.ts';
 import { claimOf, type Owner, RESOURCE_LABEL } from '../ownership.ts';
 
 export type Claim = Pick<Owner, 'project' | 'stack' | 'owner'>;

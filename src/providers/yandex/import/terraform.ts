@@ -8,7 +8,7 @@ import { textsIn } from '../../kit/terraform/json.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
 import { BASIC_KINDS, kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
-import type { Live } from '../model.ts';
+import type { Live } from '../live.ts';
 import { listAll, openReads, type Yc } from '../yc/reads.ts';
 import { asLive, wholeLives } from './lives.ts';
 import { givenOwner } from './owner.ts';

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
 import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../kind.ts';
-import type { Live } from '../model.ts';
+import type { Live } from '../live.ts';
 import { base, bool, ipv4, word } from '../yc/answers.ts';
 
 const row = z.object({

@@ -122,6 +122,17 @@ export const postgresqlCluster = defineKind({
     },
   ],
   updateCommands: (change) => [...change.update, ...settingCommands(change)],
+  // infra can't add these itself: no step would own the user and the database.
+  ifRefused: {
+    complaint: 'asks for a user or a database',
+    words: (create) => [
+      ...create,
+      '--user',
+      'name=initial,generate-password=true',
+      '--database',
+      'name=initial,owner=initial',
+    ],
+  },
   peers: { list: 'hosts', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },
   defaults: () => ({ environment: 'production' }),
   row,

@@ -23,6 +23,11 @@ export const registry = defineKind({
     { input: choiceField('registry_type', ['local']), change: 'replace', flag: '--registry-type' },
   ],
   defaults: () => ({ registry_type: 'local' }),
+  ifRefused: {
+    complaint: 'refuses the kind or the type',
+    words: (create) =>
+      create.map((word, at) => (create[at - 1]?.startsWith('--registry-') ? word.toUpperCase() : word)),
+  },
   row: z.object({ ...anyBase, status: z.optional(word), kind: z._default(word, ''), type: z._default(word, '') }),
   live: ({ description, status, kind, type }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING']),

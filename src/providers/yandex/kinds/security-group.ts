@@ -26,7 +26,8 @@ import {
 import { sorted } from '../inputs/fields.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, dependency } from '../kind.ts';
-import type { LiveRule, Update, Words } from '../model.ts';
+import type { LiveRule } from '../live.ts';
+import type { Update, Words } from '../model.ts';
 import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 

@@ -13,7 +13,8 @@ import {
   wordsField,
 } from '../inputs/serverless.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import type { Live, Update, Words } from '../model.ts';
+import type { Live } from '../live.ts';
+import type { Update, Words } from '../model.ts';
 import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';

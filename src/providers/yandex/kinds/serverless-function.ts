@@ -14,7 +14,8 @@ import {
   variables,
 } from '../inputs/serverless.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
-import type { Live, Update, Words } from '../model.ts';
+import type { Live } from '../live.ts';
+import type { Update, Words } from '../model.ts';
 import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 import { serviceAccount } from './service-account.ts';

@@ -2,8 +2,9 @@ import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { sendsUserData } from '../kind.ts';
+import type { Live } from '../live.ts';
 import { sentMetadata } from '../metadata.ts';
-import type { KindDefinition, Live, Words } from '../model.ts';
+import type { KindDefinition, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';
 import { isInOtherZone, Search } from '../search.ts';
 import { resourceOf, specOf, undeclaredOf } from '../spec.ts';

@@ -2,7 +2,7 @@ import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/di
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import { emptyingWords } from '../emptying.ts';
-import type { Live } from '../model.ts';
+import type { Live } from '../live.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
 import { kindsAndIds } from '../search.ts';
 import { deleteWords } from '../yc/commands.ts';

@@ -1,7 +1,8 @@
 import { failure } from '../../../core/diagnostics.ts';
 import { displayObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
-import type { Live, Words } from '../model.ts';
+import type { Live } from '../live.ts';
+import type { Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
 import { compare, resourceOf, undeclaredOf } from '../spec.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';

@@ -1,12 +1,13 @@
-import { advice, infra } from '../../../core/advice.ts';
+import { advice, type Hint, infra, onRealCloud, quoteArgument } from '../../../core/advice.ts';
 import { causeOf, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import type { CommandResult } from '../../command-runner.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
+import type { Live } from '../live.ts';
 import { type FilePlace, withFiles } from '../local-files.ts';
-import type { KindDefinition, Live, Words } from '../model.ts';
+import type { KindDefinition, Words } from '../model.ts';
 import { type Owner, ownerOf } from '../ownership.ts';
 import { oneDocument, operationInAnswer } from '../yc/answers.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
@@ -131,7 +132,21 @@ export class Write {
     if (result.isSuccess) return result;
     const reason = failureOf(result, words);
     if (reason.isDefinite) throw new YcError('The command was not sent', reason);
-    throw this.uncertain(`${reason.detail.replace(/\.$/, '')} (${reason.code}).`, operationInError(result));
+    const remedy = result.end === 'exited' ? this.#createByHand(command) : '';
+    throw this.uncertain(`${reason.detail.replace(/\.$/, '')} (${reason.code}).`, operationInError(result), remedy);
+  }
+
+  /** The command carries this write's labels, so the next plan finds its result by the nonce. */
+  #createByHand(command: Words): Hint {
+    const { ifRefused } = this.definition;
+    if (ifRefused === undefined || this.operation.change !== 'create' || this.#hasSent) return '';
+    const words = [
+      ...ifRefused.words(command.filter((word) => word !== '--async')),
+      '--folder-id',
+      this.owner.folderId,
+    ];
+    const byHand = onRealCloud(`yc ${words.map(quoteArgument).join(' ')}`);
+    return advice` If the log of yc ${ifRefused.complaint}, run \`${byHand}\`, and apply again.`;
   }
 
   async #await(id: string): Promise<unknown> {
@@ -173,14 +188,14 @@ export class Write {
     return read.catch((error: unknown) => Promise.reject(error instanceof YcError ? this.uncertain(reason) : error));
   }
 
-  uncertain(reason: string, operation: string | null = null): DiagnosticError {
+  uncertain(reason: string, operation: string | null = null, remedy: Hint = ''): DiagnosticError {
     const { definition, owner } = this;
     const { declaration, change, nonce, id, isRollback } = this.operation;
     const seconds = (this.#elapsedMs / 1000).toFixed(1);
     const detail = `It is not known whether the ${change} of the ${definition.kind} in the folder ${owner.folderId} happened; after ${seconds} s: ${reason} Nothing is sent again.`;
     const look = lookupCommands(declaration, { change, nonce, resourceId: id, operation });
     const next = change === 'create' ? NEXT_STEP.create : NEXT_STEP.change;
-    const hint = advice`To look: ${look}. ${isRollback ? NEXT_STEP.rollback : next}`;
+    const hint = advice`To look: ${look}. ${isRollback ? NEXT_STEP.rollback : next}${remedy}`;
     return new DiagnosticError([diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation })]);
   }
 }

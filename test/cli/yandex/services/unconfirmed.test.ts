@@ -1,7 +1,7 @@
 // Answers of `yc` that no document confirms. guards.test.ts has those that leave a write uncertain.
 import { expect, test } from 'vitest';
 import type { FakeYcFaultAction, FakeYcKnobs } from '../../../../src/emulator/yc/options.ts';
-import { expectExit } from '../../../support/e2e/cloud.ts';
+import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { outcomes } from '../../../support/e2e/yandex.ts';
 import {
   census,
@@ -10,6 +10,7 @@ import {
   declare,
   destroy,
   EVERYTHING,
+  edited,
   only,
   openCloud,
   settled,
@@ -38,6 +39,37 @@ test('a yc without the v0 tree stops the plan of a registry', async () => {
   expect((await cloud.plan()).plan.steps).toMatchObject([
     { change: 'blocked', diagnostics: [{ code: 'UNSUPPORTED' }] },
   ]);
+});
+
+test('a cluster that yc refuses without a user is made by hand as the error says', async () => {
+  const network = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub');
+  const cloud = await cloudWith(network, { services: { clusterNeedsUser: true } });
+  declare(cloud, { ...network, ...only(EVERYTHING, 'pg') });
+  const hint = String(stepAt((await cloud.converge()).report, 'pg').diagnostics[0]?.hint);
+  const [, command = ''] = /`yc (.*) --folder-id \w+`/.exec(hint) ?? [];
+  expect(command).toMatch(/cluster create .* --user name=\w+,generate-password=true --database /);
+  await cloud.yc(...command.split(' '));
+  cloud.fake.clearCommands();
+  await settled(cloud);
+  expect(writesOf(cloud)).toEqual([]);
+});
+
+test('a registry whose kind yc spells otherwise has a command to make it by hand', async () => {
+  const cloud = await openCloud({ services: { upperCaseRegistry: true } });
+  declare(cloud, only(EVERYTHING, 'registry'));
+  expect(stepAt((await cloud.converge()).report, 'registry').diagnostics[0]?.hint).toContain(
+    '--registry-kind DOCKER --registry-type LOCAL',
+  );
+});
+
+test('an update whose flag yc does not know fails, and leaves nothing open', async () => {
+  const steps = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'targets');
+  const cloud = await cloudWith(steps);
+  declare(cloud, edited(steps, { targets: { description: 'Web' } }));
+  const stderr = 'ERROR: unknown flag: --description';
+  cloud.fake.addFaults({ match: 'load-balancer target-group update', action: { kind: 'exit', stderr } });
+  expect(outcomes(await cloud.converge())).toMatchObject({ targets: 'failed' });
+  expect((await cloud.recover('--credential', 'sandbox')).document).toMatchObject({ resolved: [], unresolved: [] });
 });
 
 test.each([null, { a: 'b' }])('a bucket whose tags are shown as %j is not taken for ours', async (tags) => {

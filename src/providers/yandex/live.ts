@@ -1,0 +1,41 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+
+export type Labels = Readonly<Record<string, string>>;
+
+/** A live rule of a security group; `content` has the playbook's keys. */
+export interface LiveRule {
+  readonly id: string;
+  readonly content: JsonObject;
+}
+
+/** A live resource. All other output of `yc` is discarded. */
+export interface Live {
+  readonly kind: string;
+  readonly id: string;
+  readonly folderId: string;
+  readonly name: string;
+  readonly status: string;
+  readonly zoneId: string | null;
+  readonly labels: Labels;
+  readonly publicAddresses: readonly string[];
+  /** The live values of the kind's fields. */
+  readonly fields: JsonObject;
+  /** The outline that `metadata.ts` makes. It enters only the baseline. */
+  readonly metadata?: JsonObject | undefined;
+  /** Ids of the resources that this one depends on. */
+  readonly uses: readonly string[];
+  readonly rules: readonly LiveRule[];
+  /** The cloud creates and deletes it together with another resource. */
+  readonly isBuiltIn: boolean;
+  /** Comments for its step in an imported playbook. */
+  readonly importNotes: readonly string[];
+  /** The kind's own members of a step's result. */
+  readonly outputs: JsonObject;
+  /** About its state, for plans and drift. */
+  readonly warnings: readonly Diagnostic[];
+  /** Its deletion was accepted, and it can be read until it is purged. */
+  readonly isDeleted: boolean;
+  /** Why the cloud would refuse to delete it. `isUse`: because another resource uses it. */
+  readonly deletionObstacle: { readonly detail: string; readonly isUse: boolean } | null;
+}
