@@ -57,11 +57,6 @@ export const yandexCatalogue: ProviderCatalogue = {
       Object.entries(objectOf(objectOf(desired)['labels'])).filter(([key]) => !isReservedLabel(key)),
     ),
   }),
-  digestLabelOf: (resourceType, field) => {
-    const definition = findKind(resourceType);
-    if (definition === null || isChild(definition)) return null;
-    return ['labels', ...definition.unspecified].includes(field) ? null : SPEC_LABEL;
-  },
   identifiers: ['name', 'id', 'url', 'host', 'port', 'zone', 'challenge_cname'],
   findAction: (action) => ACTIONS.get(action)?.spec ?? null,
   actionNames: () => [...ACTIONS.keys()],

@@ -65,13 +65,16 @@ export function withSpec(
   return digest === null ? desired : { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: digest } };
 }
 
-type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestarting'>;
+type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestarting' | 'history'> & {
+  /** The plan knew the digest, so `recorded` has the live label only if the hidden inputs are unchanged. */
+  readonly isPlanned?: boolean;
+};
 
 /** The fields of a live resource and its change, with warnings about what no diff can show. */
 export function compare(
   live: Live,
   target: Compared,
-): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared'> {
+): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded'> {
   const { declaration, desired } = target;
   const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
   const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
@@ -85,7 +88,8 @@ export function compare(
     labels: comparedLabels(live, target),
   };
   const normalized = keepsLabel ? { ...actual, labels: { ...actual.labels, [SPEC_LABEL]: specOf(desired) } } : actual;
-  const change = changeOfFields({ declaration, desired }, actual, normalized);
+  const adopted = asAdopted(target, actual);
+  const change = adopted?.change ?? changeOfFields({ declaration, desired }, actual, normalized);
   const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
   const restart = restartOf(live, target, Object.keys(change.diff));
   const warnings: string[] = [];
@@ -110,7 +114,28 @@ export function compare(
       ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
     ],
     ...(restart === null ? {} : { restart }),
+    ...(adopted && { asRecorded: adopted.recorded }),
   };
+}
+
+/**
+ * An adoption writes nothing to the cloud, so `infra-spec` keeps the digest of the former inputs. That is no change
+ * while the step, the log and the resource agree on everything else.
+ */
+function asAdopted(target: Compared, actual: JsonObject) {
+  const { declaration, desired } = target;
+  const recorded = objectOf(target.recorded);
+  const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
+  if (!isOutdated || !hasBaseline(target)) return null;
+  const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
+  if (!jsonEquals(relabelled, recorded)) return null;
+  const change = changeOfFields({ declaration, desired: relabelled }, actual);
+  return change.kind === 'none' ? { change, recorded } : null;
+}
+
+/** An older fact has none. A plan that was stored beside it goes by the label alone, and must still apply. */
+function hasBaseline({ history }: Compared): boolean {
+  return history?.memory?.baseline !== undefined;
 }
 
 /** For the baseline: the fields that a step can set, other people's labels, and a machine's metadata. */
@@ -204,7 +229,12 @@ function restartWarning({ publicAddresses }: Live, desired: ValueObject): Diagno
 type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
 
 /** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
-function hiddenState(live: Live, { declaration: { options }, desired, recorded }: Compared): HiddenState {
+function hiddenState(live: Live, target: Compared): HiddenState {
+  const {
+    declaration: { options },
+    desired,
+    recorded,
+  } = target;
   const definition = kindOf(live.kind);
   const label = live.labels[SPEC_LABEL];
   if (!definition.hidden.some((key) => key in desired)) {
@@ -219,11 +249,12 @@ function hiddenState(live: Live, { declaration: { options }, desired, recorded }
   const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
   const matches = (spec: ValueObject) =>
     logicalIdHistory(options).some((ids) => specDigest(definition, spec, omit(ids, moved)) === label);
-  // An interrupted update has changed the fields, but not the label yet.
+  // An interrupted update or an adoption has changed the fields, but not the label yet.
   const applied = objectOf(recorded);
   const isAsApplied =
     specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
-  if (matches(shown) || (isAsApplied && options['allow_restart'] === true)) return 'same';
+  const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
+  if (matches(shown) || (isAsApplied && trustsLog)) return 'same';
   return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
 }
 

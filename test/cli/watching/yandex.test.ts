@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { changes, cloudWith, EVERYTHING, edited, MACHINE, only } from '../yandex/services/support.ts';
+import { cloudWith, EVERYTHING, edited, MACHINE, only, settled, writesOf } from '../yandex/services/support.ts';
 import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
@@ -97,14 +97,23 @@ test('adopt --write edits a label, and lists the rules that it leaves alone with
   expect(cloud.readText('playbook.yaml')).toBe(before.replace('"web"', '"data"'));
 });
 
-test('adopt --write says that the next plan updates the digest of a grown disk', async () => {
-  const cloud = await cloudWith(only(MACHINE, 'logs'));
-  await cloud.yc(...'compute disk update --name logs --size 30'.split(' '));
+test('after adopt --write the plan is clean, and the next update renews the digest of the inputs', async () => {
+  const family = { image_id: undefined, image_family: 'ubuntu-2404-lts' };
+  const cloud = await cloudWith(edited(only(MACHINE, 'logs', 'boot'), { boot: family }));
+  for (const name of ['logs', 'boot']) await cloud.yc('compute', 'disk', 'update', '--name', name, '--size', '30');
   const adopt = (...flags: string[]) => cloud.run(['adopt', 'playbook.yaml', '--write', ...flags]);
   const done = await adopt('--confirm', JSON.parse((await adopt('--format', 'json')).stdout).digest);
   expectExit(done, 0);
-  expect(done.stdout).toContain('update the label infra-spec of logs');
-  expect(await changes(cloud)).toEqual({ logs: 'update' });
+  expect(done.stdout).not.toContain('infra-spec');
+  const clean = { change: 'none', record: null, diagnostics: [] };
+  expect((await cloud.plan()).plan.steps).toMatchObject([clean, clean]);
+  expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
+
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replaceAll('"size_gib": 30', '"size_gib": 40'));
+  cloud.fake.clearCommands();
+  await settled(cloud);
+  expect(writesOf(cloud).filter((words) => words.endsWith('add-labels'))).toHaveLength(2);
+  expect((await cloud.plan()).plan.steps).toMatchObject([clean, clean]);
 });
 
 test('drift watches the settings of a cluster beside the declared ones', async () => {

@@ -4,7 +4,7 @@ import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
-import { compare, resourceOf, undeclaredOf } from '../spec.ts';
+import { compare, resourceOf, specOf, undeclaredOf } from '../spec.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole } from '../yc/reads.ts';
 import type { Write } from './write.ts';
@@ -19,8 +19,9 @@ export async function update(write: Write): Promise<WriteResult> {
   const unshown = definition.isBasic ? planned?.actual : {};
   // If the plan has found the hidden inputs unchanged, they still are once the other fields have moved.
   const recorded = { ...displayObject(desired), labels: planned?.change.normalized['labels'] ?? {} };
+  const isPlanned = specOf(planned?.change.after ?? {}) === specOf(desired);
   const changeOf = (live: Live) =>
-    compare({ ...live, fields: { ...unshown, ...live.fields } }, { declaration, desired, recorded }).change;
+    compare({ ...live, fields: { ...unshown, ...live.fields } }, { declaration, desired, recorded, isPlanned }).change;
   const restarts = planned?.restart !== undefined;
   const commandsFrom = (live: Live) =>
     updateWords(declaration, desired, { ...live, restarts, actual: changeOf(live).normalized });

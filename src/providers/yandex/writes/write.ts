@@ -146,7 +146,7 @@ export class Write {
       this.owner.folderId,
     ];
     const byHand = onRealCloud(`yc ${words.map(quoteArgument).join(' ')}`);
-    return advice` If the log of yc ${ifRefused.complaint}, run \`${byHand}\`, and apply again.`;
+    return advice` If the error in yc's log ${ifRefused.complaint}, run \`${byHand}\`, and apply again.`;
   }
 
   async #await(id: string): Promise<unknown> {
