@@ -54,21 +54,29 @@ export interface Read extends Comparison {
 type Scope = ReadonlyMap<string, Path | null>;
 
 export function readsOf(root: Expression): readonly Read[] {
-  return readsIn(root, new Map());
+  const reads: Read[] = [];
+  const visit = (node: Expression, scope: Scope, comparison = NO_COMPARISON): void => {
+    const path = pathOf(node, scope);
+    if (path !== null) {
+      const { literals, sought } = node.kind === 'field' && node.isTest ? NO_COMPARISON : comparison;
+      reads.push({ path, literals, sought });
+      if (isPlainField(node)) return;
+    }
+    if (node.kind !== 'loop') {
+      for (const [at, child] of childrenOf(node).entries())
+        if (child.kind !== 'literal') visit(child, scope, comparisonOf(node, at));
+      return;
+    }
+    visit(node.over, scope);
+    visit(node.step, scopeIn(node, scope));
+  };
+  visit(root, new Map());
+  return reads;
 }
 
-function readsIn(node: Expression, scope: Scope, comparison = NO_COMPARISON): readonly Read[] {
-  const path = pathOf(node, scope);
-  const isTest = node.kind === 'field' && node.isTest;
-  const own = path === null ? [] : [{ path, ...(isTest ? NO_COMPARISON : comparison) }];
-  // The path of `a.b.c` covers that of `a.b`.
-  const coversChild = path !== null && node.kind === 'field' && node.of.kind === 'field';
-  return coversChild ? own : [...own, ...readsOfChildren(node, scope)];
-}
-
-function readsOfChildren(node: Expression, scope: Scope): readonly Read[] {
-  if (node.kind === 'loop') return [...readsIn(node.over, scope), ...readsIn(node.step, scopeIn(node, scope))];
-  return childrenOf(node).flatMap((child, at) => readsIn(child, scope, comparisonOf(node, at)));
+/** The path of `a.b.c` covers that of `a.b`. In `a.filter(x, x.b)[0].c`, the loop has reads of its own. */
+function isPlainField(node: Expression): boolean {
+  return node.kind === 'name' || (node.kind === 'field' && isPlainField(node.of));
 }
 
 /** For the operand at this position. */
@@ -94,8 +102,24 @@ export function decidingKeys(root: Expression): readonly string[] | null {
 }
 
 function scopeIn(loop: Loop, outer: Scope): Scope {
-  const list = pathOfList(loop.over, outer);
-  return new Map([...outer, [loop.name, list && [...list, ELEMENT]], [RESULT, null]]);
+  return new Map(outer).set(loop.name, pathOfElement(loop.over, outer)).set(RESULT, null);
+}
+
+/** Null if the list's elements are no field, or not all the same one. */
+function pathOfElement(list: Expression, scope: Scope): Path | null {
+  if (list.kind === 'loop') {
+    const added = addedBy(list);
+    return added === undefined ? null : pathOf(added, scopeIn(list, scope));
+  }
+  if (list.kind === 'call' && list.name === '_+_')
+    return list.args.map((part) => pathOfElement(part, scope)).find((path) => path !== null) ?? null;
+  if (list.kind === 'list') {
+    const paths = list.items.map((item) => pathOf(item, scope));
+    const fields = new Set(paths.map((path) => path?.join('.').replace(/^oldResource/, 'resource')));
+    return fields.size === 1 ? (paths[0] ?? null) : null;
+  }
+  const path = pathOf(list, scope);
+  return path && [...path, ELEMENT];
 }
 
 /** The lists of `a + b` count as lists of one type. */
@@ -106,23 +130,28 @@ function pathOfList(node: Expression, scope: Scope): Path | null {
 
 function pathOf(node: Expression, scope: Scope): Path | null {
   if (node.kind === 'name') return scope.has(node.name) ? (scope.get(node.name) ?? null) : [node.name];
-  const within = (of: Expression | undefined, key: string) => {
-    const outer = of === undefined ? null : pathOf(of, scope);
-    return outer && [...outer, key];
-  };
-  if (node.kind === 'field') return within(node.of, node.key);
-  if (node.kind === 'loop') return isFilter(node.step, node.name) ? pathOfList(node.over, scope) : null;
-  if (node.kind !== 'call' || node.name !== '_[_]') return null;
-  const [of, key] = node.args;
-  return within(of, key?.kind === 'literal' && typeof key.value === 'string' ? key.value : ELEMENT);
+  if (node.kind === 'field') return pathOfMember(node.of, node.key, scope);
+  if (node.kind === 'loop') {
+    const added = addedBy(node);
+    const isFilter = added?.kind === 'name' && added.name === node.name;
+    return isFilter ? pathOfList(node.over, scope) : null;
+  }
+  const [of, key] = node.kind === 'call' && node.name === '_[_]' ? node.args : [];
+  if (of === undefined) return null;
+  const isNamed = key?.kind === 'literal' && typeof key.value === 'string';
+  return isNamed ? pathOfMember(of, String(key.value), scope) : pathOfElement(of, scope);
 }
 
-/** The step of `filter` is `test ? result + [element] : result`. */
-function isFilter(step: Expression, element: string): boolean {
-  const adding = step.kind === 'call' && step.name === '_?_:_' ? step.args[1] : undefined;
-  const added = adding?.kind === 'call' ? adding.args[1] : undefined;
-  const item = added?.kind === 'list' ? added.items[0] : undefined;
-  return item?.kind === 'name' && item.name === element;
+function pathOfMember(of: Expression, key: string, scope: Scope): Path | null {
+  const outer = pathOf(of, scope);
+  return outer && [...outer, key];
+}
+
+/** The step of `map` is `result + [added]`. That of `filter` is `test ? result + [added] : result`. */
+function addedBy({ step }: Loop): Expression | undefined {
+  const adding = step.kind === 'call' && step.name === '_?_:_' ? step.args[1] : step;
+  const list = adding?.kind === 'call' && adding.name === '_+_' ? adding.args[1] : undefined;
+  return list?.kind === 'list' ? list.items[0] : undefined;
 }
 
 function literalsIn(node: Expression): readonly Scalar[] {
