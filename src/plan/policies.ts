@@ -35,7 +35,9 @@ export function judgeStep(
   isHeld = run.held !== null,
 ): readonly Diagnostic[] {
   if (policies === undefined || run.kind === 'read') return [];
-  const found = distinct(subjectsOf(run).flatMap((subject) => policies.judge(subject).map(findingDiagnostic)));
+  const all: Diagnostic[] = [];
+  for (const subject of subjectsOf(run)) all.push(...policies.judge(subject).map(findingDiagnostic));
+  const found = distinct(all);
   if (!isHeld && run.change !== 'adopt') return found;
   return found.map((one) => (isPolicyError(one) ? { ...one, severity: 'warning' } : one));
 }
@@ -101,7 +103,7 @@ function subjectOf(run: StepRun): PolicySubject {
 }
 
 function distinct(found: readonly Diagnostic[]): readonly Diagnostic[] {
-  if (found.length < 2) return found;
+  if (found.length < 2 || new Set(found.map(({ detail }) => detail)).size === found.length) return found;
   return [...new Map(found.map((one) => [keyOf(one), one])).values()];
 }
 

@@ -29,13 +29,17 @@ export interface RunPolicies {
 interface Rule {
   readonly policy: Policy;
   readonly targets: Targets;
+  readonly exemptions: readonly Exemption[];
   compiled(): { readonly evaluate: Evaluate; readonly keys: readonly string[] | null };
+  /** The finding of every violation that is not exempt. */
+  violation(): PolicyFinding;
   /** The resource that it judged last, and its answer. */
-  lastResource: Fields | null;
+  lastJudged: SubjectValues | null;
   lastAnswer: Answer | null;
 }
 
 type Answer = Pick<PolicyFinding, 'verdict' | 'why'>;
+const VIOLATED: Answer = { verdict: 'violated', why: null };
 
 /** Bounds the memory that findings take. */
 const STEPS_PER_FINDING = 500;
@@ -50,11 +54,13 @@ export class Judge implements Policies {
     (policy: Policy): Rule => ({
       policy,
       targets: new Targets(policy, [...this.#run.catalogues.values()]),
+      exemptions: this.#run.ofCaller.includes(policy) ? [] : this.#run.exemptions,
       compiled: lazily(() => ({
         evaluate: new Compiler(this.#budget, this.#functions).compile(policy.expression),
         keys: decidingKeys(policy.expression),
       })),
-      lastResource: null,
+      violation: lazily(() => findingOf(policy, VIOLATED, null)),
+      lastJudged: null,
       lastAnswer: null,
     }),
   );
@@ -100,27 +106,27 @@ export class Judge implements Policies {
     const view = catalogue.viewOf(subject, subject.change === 'replace');
     const values = new SubjectValues(subject, kinds[0], view, this.#functions);
     const findings: PolicyFinding[] = [];
-    for (const rule of own) {
+    own.forEach((rule) => {
       const answer = this.#answerOnce(rule, view, values);
-      if (answer !== null) findings.push(...this.#finding(rule.policy, subject, answer));
-    }
+      if (answer !== null) this.#report(rule, subject, answer, findings);
+    });
     for (const rule of ofHolder) {
       const answer = holder && this.#answer(rule, holder, values.inHolder(holder));
       // The holder's other fields are for its own step to answer for.
       if (answer !== null && (answer.verdict !== 'deferred' || values.hasUnknowns))
-        findings.push(...this.#finding(rule.policy, subject, answer));
+        this.#report(rule, subject, answer, findings);
     }
     return findings;
   }
 
   /** The resources of a loop mostly agree in the fields that a policy reads. They then share its answer. */
   #answerOnce(rule: Rule, view: KindFields, values: SubjectValues): Answer | null {
-    const { lastResource, policy } = rule;
+    const { lastJudged, policy } = rule;
     const { keys } = rule.compiled();
-    const isRepeat = lastResource !== null && keys !== null && values.agreesWith(lastResource, keys);
+    const isRepeat = lastJudged !== null && keys !== null && values.agreesWith(lastJudged, keys);
     this.#budget.spendOfRun(1 + (keys?.length ?? 0));
     if (!isRepeat || this.#budget.isUsedUp) rule.lastAnswer = this.#answer(rule, view, values.variables(policy));
-    rule.lastResource = values.resource;
+    rule.lastJudged = values;
     return rule.lastAnswer;
   }
 
@@ -135,7 +141,7 @@ export class Judge implements Policies {
     const value = mismatch === null ? this.#evaluate(rule, variables) : new Failure(mismatch);
     if (value === UNKNOWN) return { verdict: 'deferred', why: null };
     if (typeof value === 'boolean')
-      return value === (rule.policy.actionType === 'DENY') ? { verdict: 'violated', why: null } : null;
+      return value === (rule.policy.actionType === 'DENY') ? VIOLATED : null;
     return {
       verdict: 'undecided',
       why: value instanceof Failure ? value.why : 'its result is neither true nor false.',
@@ -153,15 +159,19 @@ export class Judge implements Policies {
     }
   }
 
-  #finding(policy: Policy, { urn }: PolicySubject, answer: Answer): readonly PolicyFinding[] {
-    const { name, description, severity, places } = policy;
-    const exemptions = this.#run.ofCaller.includes(policy) ? [] : this.#run.exemptions;
-    this.#budget.spendOfRun(STEPS_PER_FINDING + description.length + exemptions.length);
-    const exempted = exemptions.find((one) => one.policy === name && matchesPattern(one.urn, urn))?.reason ?? null;
-    if (exempted !== null && answer.verdict === 'deferred') return [];
-    const place = `${places.name.file}:${places.name.line}`;
-    return [{ policy: name, description, severity, verdict: answer.verdict, why: answer.why, exempted, place }];
+  #report(rule: Rule, { urn }: PolicySubject, answer: Answer, findings: PolicyFinding[]): void {
+    const { policy, exemptions } = rule;
+    this.#budget.spendOfRun(STEPS_PER_FINDING + policy.description.length + exemptions.length);
+    const exempted = exemptions.find((one) => one.policy === policy.name && matchesPattern(one.urn, urn))?.reason;
+    if (exempted === undefined) findings.push(answer === VIOLATED ? rule.violation() : findingOf(policy, answer, null));
+    else if (answer.verdict !== 'deferred') findings.push(findingOf(policy, answer, exempted));
   }
+}
+
+function findingOf(policy: Policy, { verdict, why }: Answer, exempted: string | null): PolicyFinding {
+  const { name, description, severity, places } = policy;
+  const place = `${places.name.file}:${places.name.line}`;
+  return { policy: name, description, severity, verdict, why, exempted, place };
 }
 
 function appliesTo(policy: Policy, methods: readonly string[]): boolean {
@@ -176,9 +186,14 @@ class SubjectValues {
   readonly #view: ResourceView;
   readonly #functions: Functions;
   readonly resource: Fields;
-  readonly #others = once((name: string) => this.#variable(name));
-  readonly #shared: Variables = (name) => (name === 'resource' ? this.resource : this.#others(name));
-  readonly #agreement = once((other: Fields) => once((key: string) => this.resource.hasSame(key, other)));
+  #others: Variables | undefined;
+  readonly #shared: Variables = (name) => {
+    if (name === 'resource') return this.resource;
+    this.#others ??= once((other: string) => this.#variable(other));
+    return this.#others(name);
+  };
+  /** Null if the resource has unknown parts, and so agrees with no other. */
+  readonly #fingerprints: Map<string, string> | null;
 
   constructor(subject: PolicySubject, kind: string, view: ResourceView, functions: Functions) {
     this.hasUnknowns = !isKnown(subject.desired);
@@ -190,10 +205,21 @@ class SubjectValues {
     this.resource = isAsItIs
       ? this.#fields(view.before ?? view.after, view, view.before === null && subject.isUnread)
       : this.#fields(view.after, view, false);
+    this.#fingerprints = this.resource.isKnown ? new Map() : null;
   }
 
-  agreesWith(other: Fields, keys: readonly string[]): boolean {
-    return keys.every(this.#agreement(other));
+  agreesWith(other: SubjectValues, keys: readonly string[]): boolean {
+    if (other.#view.shape !== this.#view.shape || this.#fingerprints === null || other.#fingerprints === null)
+      return false;
+    return keys.every((key) => this.#fingerprintOf(key) === other.#fingerprintOf(key));
+  }
+
+  #fingerprintOf(key: string): string {
+    const known = this.#fingerprints?.get(key);
+    if (known !== undefined) return known;
+    const made = this.resource.fingerprintOf(key);
+    this.#fingerprints?.set(key, made);
+    return made;
   }
 
   /** A step that was not read counts as a create. For a policy of updates alone, its old resource is unknown. */

@@ -60,7 +60,18 @@ export function policyErrorsOf(
   return steps.flatMap(({ diagnostics }) => diagnostics.filter(isPolicyError));
 }
 
+const worded = new WeakMap<PolicyFinding, Diagnostic>();
+
+/** The steps that violate one policy share its finding, and so its texts. */
 export function findingDiagnostic(finding: PolicyFinding): Diagnostic {
+  const known = worded.get(finding);
+  if (known !== undefined) return known;
+  const made = inWords(finding);
+  worded.set(finding, made);
+  return made;
+}
+
+function inWords(finding: PolicyFinding): Diagnostic {
   const { policy, description, verdict, severity, why, exempted, place } = finding;
   const named =
     description === '' ? `${policy}.` : `${policy}: ${description}${'.!?'.includes(description.slice(-1)) ? '' : '.'}`;

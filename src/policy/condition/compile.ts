@@ -41,11 +41,8 @@ export class Compiler {
         return () => node.value;
       case 'name':
         return variable(node.name, scope);
-      case 'field': {
-        const of = this.compile(node.of, scope);
-        return (variables) =>
-          node.isTest ? hasMember(of(variables), node.key) : this.#member(of(variables), node.key);
-      }
+      case 'field':
+        return this.#field(node, scope);
       case 'list':
         return this.#list(node.items, scope);
       case 'map':
@@ -55,6 +52,16 @@ export class Compiler {
       case 'call':
         return this.#call(node, scope);
     }
+  }
+
+  #field({ of: node, key, isTest }: Expression & { kind: 'field' }, scope: Scope): Evaluate {
+    const [of, budget] = [this.compile(node, scope), this.#budget];
+    if (isTest) return (variables) => hasMember(of(variables), key);
+    return (variables) => {
+      const value = of(variables);
+      budget.spend(1);
+      return value instanceof Fields ? value.get(key) : this.#member(value, key);
+    };
   }
 
   #all(nodes: readonly Expression[], scope: Scope): (variables: Variables) => Value[] {
@@ -77,11 +84,11 @@ export class Compiler {
   }
 
   #call({ name, args, isMethod }: Expression & { kind: 'call' }, scope: Scope): Evaluate {
-    const compiled = () => args.map((arg) => this.compile(arg, scope));
-    if (isChain({ name })) return this.#logic(compiled(), name === '_||_');
+    const compiled = (nodes = args) => nodes.map((arg) => this.compile(arg, scope));
+    if (isChain({ name })) return this.#logic(compiled(sidesOf(name, args)), name === '_||_');
     if (name === '_?_:_') return choice(compiled());
     if (name === '!_') return this.#negation(compiled());
-    if (name === '_[_]') return this.#binary(compiled(), (of, key) => this.#member(of, key));
+    if (name === '_[_]') return this.#binary(compiled(), (of, key) => this.#element(of, key));
     if (args.length === 2) return this.#binary(compiled(), this.#functions.binary(name, isMethod));
     return strict(this.#all(args, scope), this.#functions.named(name, isMethod));
   }
@@ -101,18 +108,21 @@ export class Compiler {
       this.#budget.spend(3);
       const a = left(variables);
       const b = right(variables);
-      if (a instanceof Failure) return a;
-      return b instanceof Failure ? b : operation(a, b);
+      if (typeof a === 'object' && a instanceof Failure) return a;
+      return typeof b === 'object' && b instanceof Failure ? b : operation(a, b);
     };
   }
 
   /** One side that has the deciding value is enough, whatever becomes of the others. */
   #logic(sides: readonly Evaluate[], deciding: boolean): Evaluate {
     return (variables) => {
-      this.#budget.spend(sides.length);
       let result: Value = !deciding;
-      for (let at = 0; at < sides.length && result !== deciding; at += 1)
-        result = joined(result, sides[at]?.(variables) ?? null, deciding);
+      let at = 0;
+      while (at < sides.length && result !== deciding) {
+        const side = sides[at++]?.(variables) ?? null;
+        if (side !== !deciding) result = joined(result, side, deciding);
+      }
+      this.#budget.spend(2 * at);
       return result;
     };
   }
@@ -154,8 +164,12 @@ export class Compiler {
     };
   }
 
-  #member(of: Value, key: Value): Value {
+  #element(of: Value, key: Value): Value {
     this.#budget.spend(1);
+    return this.#member(of, key);
+  }
+
+  #member(of: Value, key: Value): Value {
     if (of instanceof Failure) return of;
     if (of instanceof Fields && typeof key === 'string') return of.get(key);
     if (of === null) return new Failure('it reads a field of null.');
@@ -190,6 +204,14 @@ function strict(args: (variables: Variables) => Value[], operation: (values: Val
 
 function isChain({ name }: { readonly name: string }): boolean {
   return name === '_&&_' || name === '_||_';
+}
+
+/** The parser nests a chain in pairs. */
+function sidesOf(operator: string, args: readonly Expression[], sides: Expression[] = []): readonly Expression[] {
+  for (const arg of args)
+    if (arg.kind === 'call' && arg.name === operator) sidesOf(operator, arg.args, sides);
+    else sides.push(arg);
+  return sides;
 }
 
 /** One more side of `&&` or `||`. An unknown side may still decide, so it outweighs a failure. */

@@ -54,6 +54,7 @@ export class Functions {
   readonly #budget: Budget;
   readonly #own: Readonly<Record<string, PolicyFunction>>;
   readonly #patterns: Patterns;
+  readonly #binaries = new Map<string, BinaryOperation>();
 
   constructor(budget: Budget, own: Readonly<Record<string, PolicyFunction>>) {
     this.#budget = budget;
@@ -68,9 +69,13 @@ export class Functions {
   }
 
   binary(name: string, isMethod: boolean): BinaryOperation {
-    const usual = this.named(name, isMethod);
-    const shortcut = this.#shortcut(name);
-    return (a, b) => shortcut?.(a, b) ?? usual([a, b]);
+    const key = isMethod ? `.${name}` : name;
+    const known = this.#binaries.get(key);
+    if (known !== undefined) return known;
+    const operation = this.named(name, isMethod);
+    const made = this.#withShortcut(name, (a, b) => operation([a, b]));
+    this.#binaries.set(key, made);
+    return made;
   }
 
   readonly convert = (type: 'duration' | 'timestamp', text: string): Value => this.#callStandard(type, false, [text]);
@@ -85,27 +90,30 @@ export class Functions {
     return celMap(new Map(entries));
   }
 
-  /** The common cases, and those in which a part may be unknown. Undefined leaves the call to the library. */
-  #shortcut(name: string): ((a: Value, b: Value) => Value | undefined) | null {
+  /** The common cases, and those in which a part may be unknown, do without the library. */
+  #withShortcut(name: string, usual: BinaryOperation): BinaryOperation {
+    const budget = this.#budget;
     const ofTexts = (test: (a: string, b: string) => Value) => (a: Value, b: Value) => {
-      if (typeof a !== 'string' || typeof b !== 'string') return undefined;
-      this.#budget.spendOnText(a.length + b.length);
+      if (typeof a !== 'string' || typeof b !== 'string') return usual(a, b);
+      budget.spendOnText(a.length + b.length);
       return test(a, b);
     };
+    const ofIntegers = (test: (a: bigint, b: bigint) => boolean) => (a: Value, b: Value) =>
+      typeof a === 'bigint' && typeof b === 'bigint' ? test(a, b) : usual(a, b);
     switch (name) {
       case '_==_':
-        return (a, b) => this.#quickEquals(a, b);
+        return (a, b) => this.#quickEquals(a, b) ?? usual(a, b);
       case '_!=_':
         return (a, b) => {
           const isEqual = this.#quickEquals(a, b);
-          return isEqual === undefined ? undefined : !isEqual;
+          return isEqual === undefined ? usual(a, b) : !isEqual;
         };
       case '@in':
-        return (a, b) => this.#isIn(a, b);
+        return (a, b) => this.#isIn(a, b) ?? usual(a, b);
       case '_+_':
         return (a, b) => {
-          if (!Array.isArray(a) || !Array.isArray(b)) return undefined;
-          this.#budget.spend((a.length + b.length) / 4);
+          if (!Array.isArray(a) || !Array.isArray(b)) return usual(a, b);
+          budget.spend((a.length + b.length) / 4);
           return a.concat(b);
         };
       case '_<_':
@@ -125,7 +133,7 @@ export class Functions {
       case 'matches':
         return ofTexts((text, pattern) => this.#patterns.matches(text, pattern));
       default:
-        return null;
+        return usual;
     }
   }
 
@@ -224,13 +232,14 @@ export class Functions {
     if (value instanceof Failure) return undefined;
     if (typeof value === 'bigint') return Number(value);
     if (!Array.isArray(value)) return typeof value === 'object' ? null : value;
-    const items = value.map((item) => this.#toJson(item));
-    return items.includes(undefined) ? undefined : (items as Json[]);
+    const items: Json[] = [];
+    for (let at = 0; at < value.length; at += 1) {
+      const item = this.#toJson(value[at]);
+      if (item === undefined) return undefined;
+      items.push(item);
+    }
+    return items;
   }
-}
-
-function ofIntegers(test: (a: bigint, b: bigint) => boolean) {
-  return (a: Value, b: Value) => (typeof a === 'bigint' && typeof b === 'bigint' ? test(a, b) : undefined);
 }
 
 function lengthOf(value: Value | undefined): number {

@@ -81,14 +81,10 @@ export class Fields {
     return value;
   }
 
-  /** Whether no condition can tell this member from that of another resource. */
-  hasSame(key: string, other: Fields): boolean {
-    if (other.#shape !== this.#shape || !this.isKnown || !other.isKnown) return false;
+  /** Equal for two resources of one shape if no condition can tell their members apart. The order of keys counts. */
+  fingerprintOf(key: string): string {
     const own = this.#own(key);
-    if (!isSameJson(own, other.#own(key))) return false;
-    if (own !== undefined) return true;
-    const member = this.#shape.at(key);
-    return isSameJson(this.#defaultOf(member), other.#defaultOf(member));
+    return own === undefined ? `default ${JSON.stringify(this.#defaultOf(this.#shape.at(key)))}` : JSON.stringify(own);
   }
 
   /** As in Google's APIs, an empty text or list is no value. */
@@ -116,11 +112,6 @@ export class Fields {
     const rule = Object.hasOwn(defaults, path) ? defaults[path] : undefined;
     return typeof rule === 'function' ? rule(this.json) : rule;
   }
-}
-
-/** The order of keys counts, because a loop over a map shows it. */
-function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
-  return a === b || (typeof a === 'object' && JSON.stringify(a) === JSON.stringify(b));
 }
 
 const ZEROS: Readonly<Record<FieldShape['type'], Json>> = {

@@ -59,6 +59,7 @@ export class Field {
   #members: Readonly<Record<string, string>> | undefined;
   /** The members that the table knows, once they are asked for. The keys of a map have no limit, and stay out. */
   #memberFields: Map<string, Field> | undefined;
+  #item: Field | undefined;
 
   /** The field of the resource itself, which all resources of the collection share. */
   static of(collection: Collection): Field {
@@ -198,7 +199,8 @@ export class Field {
 
   /** A list's element. */
   get item(): Field {
-    return new Field(this.#collection, this.type === 'list' ? this.#detail : '?', this.path);
+    this.#item ??= new Field(this.#collection, this.type === 'list' ? this.#detail : '?', this.path);
+    return this.#item;
   }
 
   /** A member of an object or map. One that the table does not know has the type `any`. */
