@@ -140,8 +140,7 @@ export class Judge implements Policies {
     const mismatch = rule.targets.mismatchWith(shape);
     const value = mismatch === null ? this.#evaluate(rule, variables) : new Failure(mismatch);
     if (value === UNKNOWN) return { verdict: 'deferred', why: null };
-    if (typeof value === 'boolean')
-      return value === (rule.policy.actionType === 'DENY') ? VIOLATED : null;
+    if (typeof value === 'boolean') return value === (rule.policy.actionType === 'DENY') ? VIOLATED : null;
     return {
       verdict: 'undecided',
       why: value instanceof Failure ? value.why : 'its result is neither true nor false.',

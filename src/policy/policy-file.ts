@@ -120,7 +120,7 @@ function entriesOf(map: MapNode, findings: Findings): ReadonlyMap<string, Entry>
 
 /** A text says what is wrong. */
 function parseCondition(condition: string): Expression | string {
-  if (nestingOf(condition) > DEEPEST_NESTING) return `its brackets nest more than ${DEEPEST_NESTING} deep`;
+  if (nestsTooDeep(condition)) return `its brackets nest more than ${DEEPEST_NESTING} deep`;
   try {
     return parseExpression(condition);
   } catch (error) {
@@ -129,11 +129,12 @@ function parseCondition(condition: string): Expression | string {
   }
 }
 
-function nestingOf(condition: string): number {
-  let [depth, deepest] = [0, 0];
-  for (const [bracket] of condition.matchAll(/[()[\]{}]/g)) {
+function nestsTooDeep(condition: string): boolean {
+  const brackets = condition.match(/[()[\]{}]/g) ?? [];
+  if (brackets.length <= DEEPEST_NESTING) return false;
+  let depth = 0;
+  return brackets.some((bracket) => {
     depth = Math.max(0, depth + ('([{'.includes(bracket) ? 1 : -1));
-    deepest = Math.max(deepest, depth);
-  }
-  return deepest;
+    return depth > DEEPEST_NESTING;
+  });
 }

@@ -33,7 +33,7 @@ export class PolicySources {
   async ofPath(given: string): Promise<readonly Policy[]> {
     if (given === BASELINE) return this.#parse(BASELINE, BASELINE, baseline);
     const path = resolve(this.#cwd, given);
-    if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFile(path, () => null);
+    if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFile(path);
     const files = await filesIn(path, '.', (link) => followed(join(path, link)));
     if (files.length === 0) throw failure('POLICY_INVALID', `The folder ${given} has no .yaml, .yml or .json file.`);
     return this.#ofFiles(files.map((file) => join(path, file)));
@@ -60,13 +60,16 @@ export class PolicySources {
 
   async #ofFiles(regularFiles: readonly string[]): Promise<readonly Policy[]> {
     const policies: Policy[] = [];
-    for (const path of regularFiles) policies.push(...(await this.#ofFile(path, smallText)));
+    for (const path of regularFiles) {
+      const text = this.#read.has(path) ? null : smallText(path);
+      policies.push(...(text === null ? await this.#ofFile(path) : this.#parse(path, relative(this.#cwd, path), text)));
+    }
     return policies;
   }
 
-  async #ofFile(path: string, readQuickly: typeof smallText): Promise<readonly Policy[]> {
+  async #ofFile(path: string): Promise<readonly Policy[]> {
     const shown = relative(this.#cwd, path);
-    return this.#read.get(path) ?? this.#parse(path, shown, readQuickly(path) ?? (await textOf(path, shown)));
+    return this.#read.get(path) ?? this.#parse(path, shown, await textOf(path, shown));
   }
 
   #parse(key: string, shown: string, text: string): readonly Policy[] {
@@ -99,8 +102,11 @@ function smallText(regularFile: string): string | null {
     const bytes = SMALL_FILE();
     const length = readSync(descriptor, bytes);
     const isWhole = length < bytes.length && readSync(descriptor, bytes, length, 1, null) === 0;
-    const decoded = isWhole ? decodeText(bytes.subarray(0, length)) : null;
-    return decoded?.kind === 'text' ? decoded.text : null;
+    if (!isWhole) return null;
+    const ascii = bytes.toString('latin1', 0, length);
+    if (!/[^\n -~]/.test(ascii)) return ascii;
+    const decoded = decodeText(bytes.subarray(0, length));
+    return decoded.kind === 'text' ? decoded.text : null;
   } catch {
     return null;
   } finally {

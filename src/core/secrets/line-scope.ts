@@ -19,13 +19,12 @@ function hasSign(text: string): boolean {
   return [...new Set(text.split(/\s+/))].some(isCredentialText);
 }
 
-let lastSearch = { text: '', hasSign: false };
-
-/** The errors of a file share one search of its text. A program that uses the library keeps no earlier texts. */
-function fileHasSign(text: string): boolean {
-  if (text !== lastSearch.text) lastSearch = { text, hasSign: hasSign(text) };
-  return lastSearch.hasSign;
-}
+/** The errors of a file share its lines, and one search of it. A program that uses the library keeps no earlier texts. */
+let lastFile: { text: string; lines: readonly string[]; hasSign: boolean | null } = {
+  text: '',
+  lines: [''],
+  hasSign: null,
+};
 
 /** No template reads a value of these root keys. It can make a secret of any other, such as a variable of `workload`. */
 const UNREAD_BY_TEMPLATES = /^(apiVersion|kind|metadata|defaults|workflow):/;
@@ -40,7 +39,10 @@ const STARTS_WITH_KEY = /^[\s-]*[\w$@][\w./$@-]*:(\s|$)/;
 
 /** `isParsed`: the text is valid YAML, so its indentation tells which value a line belongs to. */
 export function mayHoldSecret(text: string, line: number, isParsed: boolean): boolean {
-  return isNearSecret(text.split('\n'), line, isParsed) && fileHasSign(text);
+  if (text !== lastFile.text) lastFile = { text, lines: text.split('\n'), hasSign: null };
+  if (!isNearSecret(lastFile.lines, line, isParsed)) return false;
+  lastFile.hasSign ??= hasSign(text);
+  return lastFile.hasSign;
 }
 
 /** Whether the line's own scope has a sign of a secret, or reaches parts of the file that may have one. */

@@ -1,4 +1,5 @@
 import { Findings } from './findings.ts';
+import { readFlat } from './flat.ts';
 import { FullReader } from './full-reader.ts';
 import { readLargeJson } from './large-json.ts';
 import { warnOfLookAlikes } from './look-alikes.ts';
@@ -18,12 +19,15 @@ export function readYaml(text: string, file: string, findings: Findings): TreeNo
 
 /** Reads a file of several documents, without the empty ones and those that can't be read. */
 export function readDocuments(text: string, file: string, findings: Findings): readonly TreeNode[] {
-  const read = pieceReader(openText(text, file, findings), findings);
+  const origin = openText(text, file, findings);
+  const read = pieceReader(origin, findings);
   let offset = 0;
   // At the start of a line, the marker ends a document even inside a text.
   return text.split(/^---(?=\s|$)/m).flatMap((piece) => {
     const start = offset;
     offset += piece.length + '---'.length;
+    const flat = readFlat(piece, { origin, offset: start });
+    if (flat !== null) return flat;
     const isEmpty = piece.split('\n').every((line) => /^\s*(#|$)/.test(line));
     return isEmpty ? [] : (read(piece, start) ?? []);
   });

@@ -29,8 +29,10 @@ class NotOrdinary extends Error {}
 /** Null if the text is not ordinary. */
 export function parseOrdinary(text: string): Expression | null {
   try {
-    const tree = new Parser(text.match(TOKEN) ?? []).whole();
-    return isWithinDepth(tree, DEEPEST) ? tree : null;
+    const tokens = text.match(TOKEN) ?? [];
+    const tree = new Parser(tokens).whole();
+    // Each level takes a token.
+    return tokens.length <= DEEPEST || isWithinDepth(tree, DEEPEST) ? tree : null;
   } catch (error) {
     if (error instanceof NotOrdinary) return null;
     throw error;
@@ -65,13 +67,15 @@ class Parser {
   }
 
   #either(): Expression {
-    return this.#chain('||', () => this.#chain('&&', () => this.#operation(0)));
+    const sides = [this.#both()];
+    while (this.#skips('||')) sides.push(this.#both());
+    return balanced('_||_', sides);
   }
 
-  #chain(sign: string, side: () => Expression): Expression {
-    const sides = [side()];
-    while (this.#skips(sign)) sides.push(side());
-    return balanced(`_${sign}_`, sides);
+  #both(): Expression {
+    const sides = [this.#operation(0)];
+    while (this.#skips('&&')) sides.push(this.#operation(0));
+    return balanced('_&&_', sides);
   }
 
   #operation(loosest: number): Expression {
@@ -101,7 +105,7 @@ class Parser {
     if (token === '(') return this.#closedBy(')');
     if (token === '[') return { kind: 'list', items: this.#items(']') };
     if (token.length > 1 && (token[0] === "'" || token[0] === '"'))
-      return literal(token.slice(1, -1).replace(/\\(.)/g, '$1'));
+      return literal(token.includes('\\') ? token.slice(1, -1).replace(/\\(.)/g, '$1') : token.slice(1, -1));
     if (CONSTANTS.has(token)) return literal(CONSTANTS.get(token) ?? null);
     if (INTEGER.test(token) && this.#tokens[this.#at] !== '.') return literal(BigInt(token));
     const name = nameOf(token);
