@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { differences } from './compare.ts';
 import { json, leftFolder, released } from './left-folder.ts';
@@ -12,6 +13,14 @@ test.each(['modules', 'machine'])('what 0.3.0 made of %s.yaml plans no change, a
   const addresses = (list: readonly { address: string }[]) => list.map(({ address }) => address);
   expect(addresses(plan.document.steps)).toEqual(addresses(steps));
   expect((await json(cwd, 'drift', `${name}.yaml`, '--emulator')).code).toBe(0);
+});
+
+test('the fixture has each module that loops once or never, and a newer module uses `enabled`', () => {
+  const read = (path: string) => readFileSync(path, 'utf8');
+  const pinned = ['modules', 'machine'].map((name) => read(`fixtures/released/${FIXTURE}/${name}.yaml`)).join('');
+  const shipped = 'src/playbook/modules/shipped';
+  const looping = readdirSync(shipped).filter((file) => read(`${shipped}/${file}`).includes('iterator: once'));
+  expect(looping.filter((file) => !pinned.includes(`use: infra/${file.replace('.yaml', '')}`))).toEqual([]);
 });
 
 test.each([

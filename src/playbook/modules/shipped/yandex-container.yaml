@@ -39,20 +39,19 @@ workload:
     DB_PORT: "6432"
     DB_NAME: "{{ workload.database.name }}"
     DB_USER: "{{ workload.database.user }}"
-# An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: account
     action: yandex.iam.service_account.ensure
     input: { name: "{{ workload.name }}" }
   - step: reader
-    loop: { in: "{{ [] if workload.database is none else ['password'] }}", iterator: once }
+    enabled: "{{ workload.database is not none }}"
     action: yandex.iam.grant.ensure
     input:
       role: lockbox.payloadViewer
       service_account_dependency: account
       lockbox_id: "{{ workload.database.lockbox_id }}"
   - step: puller
-    loop: { in: "{{ [] if workload.registry_id is none else ['registry'] }}", iterator: once }
+    enabled: "{{ workload.registry_id is not none }}"
     action: yandex.iam.grant.ensure
     input:
       role: cloud-registry.artifacts.puller
@@ -78,7 +77,7 @@ workflow:
             version_id: "{{ workload.database.version_id }}"
             key: password
   - step: invokers
-    loop: { in: "{{ ['public'] if workload.public else [] }}", iterator: once }
+    enabled: "{{ workload.public }}"
     action: yandex.iam.grant.ensure
     input: { role: serverless-containers.containerInvoker, subject: "system:allUsers", container_dependency: container }
 outputs:
