@@ -168,6 +168,27 @@ describe('options', () => {
   });
 });
 
+it("holds to infra.yaml's policies and to the option `policy`, also with a stored plan", async () => {
+  const { cwd, infra } = await open();
+  const playbooks = ['shop.json'];
+  const rule = { resourceTypes: ['google.pubsub.topics'], condition: "step.address == 'mails'", actionType: 'DENY' };
+  writeFileSync(join(cwd, 'rule.json'), JSON.stringify({ name: 'no-mails', ...rule }));
+  writeFileSync(join(cwd, 'keep.json'), JSON.stringify({ name: 'keep', ...rule, methodTypes: ['DELETE'] }));
+  const violated = [{ code: 'POLICY_VIOLATED', address: 'mails' }];
+
+  const { digest } = await infra.plan({ playbooks });
+  const judged = await infra.plan({ playbooks, policy: 'rule.json' });
+  expect(judged.steps.flatMap(({ diagnostics }) => diagnostics)).toMatchObject(violated);
+  const refused = await rejection(infra.apply({ confirm: digest, policy: 'rule.json' }));
+  expect(refused).toMatchObject({ exitCode: 5, diagnostics: violated });
+  expect((await infra.apply({ confirm: digest })).summary.changed).toBe(2);
+
+  writeFileSync(join(cwd, 'infra.yaml'), 'policies: [rule.json, keep.json]\n');
+  expect((await infra.drift({ playbooks })).violations).toMatchObject([{ policy: 'no-mails' }]);
+  const removal = await infra.destroy({ playbooks });
+  expect((await rejection(infra.destroy({ playbooks, confirm: removal.digest }))).diagnostics).toMatchObject(violated);
+});
+
 it('rejects a stale digest with the exit code and the differences', async () => {
   const { infra } = await open();
   const { digest } = await infra.plan({ playbooks: [SHOP] });
