@@ -76,7 +76,10 @@ test.each(FORGES)('%s: a pull request gets its preview and one comment, until it
 
   forge.merge(pull);
   edit(cwd, 'playbook.yaml', / {2}# A step that uses.*/s, '');
+  // A merge that calls prod ephemeral gains nothing by it.
+  edit(cwd, 'infra.yaml', 'envs/prod.yaml]', 'envs/prod.yaml], ephemeral: true');
   expect(await close(pull)).toMatchObject(ended(0, '2 deleted'));
+  expect(await status('admin', 'GET', '/v1/projects/acme-shop/topics/events-prod')).toBe(200);
   expect(pull.comments).toMatchObject([{ body: expect.stringContaining('`pr-1` is destroyed') }]);
   expect(await push(pull)).toMatchObject(ended(0, 'nothing is applied'));
   expect(await status('admin', 'GET', `/v1/${topic}`)).toBe(404);
@@ -112,15 +115,25 @@ test.each(FORGES)('%s: a fork gets nothing, and no other job has the identity or
   expect(admits(provider, claims('4711', 'pull_request_target', 'trigger'))).toBe(false);
 });
 
-test.each(FORGES)('%s: a preview takes policies and ephemeral from the protected branch', async (kind) => {
-  const { forge, cwd, push, status } = await bootstrapped(kind);
-  const pull = forge.open();
-  writeFileSync(join(cwd, '.infra-rules/nothing.yaml'), policy('nothing', '*', 'true'));
+test.each(FORGES)('%s: a preview and its destroy take their rules from the protected branch', async (kind) => {
+  const { forge, cwd, push, close, status } = await bootstrapped(kind);
+  const [standing, pull] = [forge.open(), forge.open()];
+  const topicOf = (stack: string) => status('admin', 'GET', `/v1/projects/acme-shop-preview/topics/events-${stack}`);
+  expect(await push(standing)).toMatchObject({ code: 0 });
+  const nothing = policy('nothing', '*', 'true', { methodTypes: ['CREATE', 'DELETE'] });
+  writeFileSync(join(cwd, '.infra-rules/nothing.yaml'), nothing);
   edit(cwd, '.infra-rules/infra.yaml', /$/, '\npolicies: [nothing.yaml]\n');
+  edit(cwd, 'infra.yaml', /$/, '\nexempt: [{ policy: nothing, urn: "*", reason: Mine. }]\n');
   expect(await push(pull)).toMatchObject(ended(5, 'POLICY_VIOLATED'));
+  forge.merge(standing);
+  expect(await close(standing)).toMatchObject(ended(5, 'POLICY_VIOLATED'));
+
   edit(cwd, '.infra-rules/infra.yaml', ', ephemeral: true', '');
-  expect(await push(pull)).toMatchObject(ended(0, 'Previews start once'));
-  expect(await status('admin', 'GET', '/v1/projects/acme-shop-preview/topics/events-pr-1')).toBe(404);
+  const first = forge.open();
+  expect(await push(first)).toMatchObject(ended(0, 'Previews start once'));
+  expect(await close(first)).toMatchObject(ended(0, 'Nothing is destroyed'));
+  expect(await close(standing)).toMatchObject(ended(3, 'does not call the stack pr-1 ephemeral'));
+  expect(await Promise.all(['pr-1', 'pr-2', 'pr-3'].map(topicOf))).toEqual([200, 404, 404]);
 });
 
 test("the previews' identity is refused on prod's project, log and accounts", async () => {

@@ -1,7 +1,7 @@
 // `infra ci preview` and `infra ci destroy`: the ephemeral stack of a pull request, applied without a review.
 import { failure } from '../../core/diagnostics.ts';
 import type { Forge, PullRequest } from '../../forge/forge.ts';
-import { publishPreview } from '../../forge/preview-comment.ts';
+import { previewComment, publishPreview } from '../../forge/preview-comment.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { readConfiguration } from '../../library/workspace/configuration.ts';
 import type { Invocation } from '../command.ts';
@@ -36,7 +36,12 @@ export async function applyPreview(job: PreviewJob): Promise<ExitCode> {
 
 export async function destroyPreview(job: PreviewJob): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
-  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) throw notEphemeral('The protected branch', stack);
+  if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
+    if ((await previewComment(job.forge, pull.number)) !== undefined) throw notEphemeral('The protected branch', stack);
+    // The pull request that brings previews has had none.
+    job.host.stderr.write(`Nothing is destroyed. The protected branch did not call ${stack} ephemeral.\n`);
+    return EXIT.done;
+  }
   const { code, markdown } = await planAndConfirm(job, ['destroy', 'destroy'], [...job.words, '--stack', stack]);
   const isGone = code === EXIT.done;
   const text = `The preview \`${stack}\` ${isGone ? 'is destroyed' : 'is not wholly destroyed'}.\n\n${markdown}`;

@@ -128,6 +128,8 @@ function gitlabJobs(repository: string, forge: FakeForge, event: CiEvent): Job[]
 export function argumentsOf({ script, env }: Job): readonly string[] {
   const bin = temporaryFolder();
   writeFileSync(join(bin, 'infra'), `#!/bin/sh\nprintf '%s\\n' "$@"\n`, { mode: 0o755 });
+  // The test's own `.infra-rules` stands for the script's checkout.
+  writeFileSync(join(bin, 'git'), '#!/bin/sh\n', { mode: 0o755 });
   const options = { env: { ...env, PATH: `${bin}:${process.env['PATH']}` }, encoding: 'utf8' } as const;
   return execFileSync('bash', ['--norc', '-ec', script], options).trimEnd().split('\n');
 }

@@ -47,10 +47,16 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false, ref: "__branch__" }
+      # After a merge, the protected branch has the pull request's own rules. Those before it count.
+      - uses: actions/checkout@v5
+        with:
+          ref: ${{ github.event.pull_request.merged && github.event.pull_request.base.sha || github.base_ref }}
+          path: .infra-rules
+          persist-credentials: false
       - uses: ./.github/actions/infra
         with:
           command: destroy
-          args: --lock-timeout 30m
+          args: --lock-timeout 30m --rules-from .infra-rules/infra.yaml
           source: ${{ env.INFRA_SOURCE }}
           identity-provider: ${{ env.INFRA_POOL }}/providers/preview
           service-account: infra-preview-__repositoryId__@__project__.iam.gserviceaccount.com

@@ -35,4 +35,13 @@ infra-preview-destroy:
       when: manual
       allow_failure: true
   script:
+    # After a merge, the protected branch has the merge request's own rules. Those at the start of its pipeline count.
+    - |
+      git fetch --quiet --depth 10000 origin "$INFRA_RULES_REF"
+      rules=$(git rev-list -1 --first-parent --before="$CI_PIPELINE_CREATED_AT" FETCH_HEAD)
+      # A fast-forward keeps the dates of its commits.
+      if git merge-base --is-ancestor "${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-$CI_COMMIT_SHA}" "$rules"; then
+        rules=$CI_MERGE_REQUEST_DIFF_BASE_SHA
+      fi
+      git -C .infra-rules checkout --quiet --detach "$rules"
     - infra ci destroy -- --lock-timeout 30m --rules-from .infra-rules/infra.yaml
