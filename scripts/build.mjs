@@ -205,7 +205,7 @@ function warmCodeCache() {
     spawnSync(process.execPath, [...flags, join(dist, 'entry.cjs'), ...command], options).stdout;
   const playbook = join(root, 'scripts/warm-up.yaml');
   const emulated = [playbook, '--emulator', '--set', 'action=apply'];
-  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/warm-up-policies.yaml'));
+  infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', join(root, 'scripts/warm-up-policies'));
   const [digest = ''] = /\b[0-9a-f]{64}\b/.exec(infra([], 'plan', ...emulated)) ?? [];
   infra(preload, 'apply', ...emulated, '--confirm', digest);
   infra(preload, 'drift', '--emulator');

@@ -95,6 +95,7 @@ export class Judge implements Policies {
     const { forKinds, naming } = this.#ofStack(subject.stack);
     const own = forKinds(kinds.join(' '))(subject.methods.join(' '));
     const holder = subject.methods.includes('DELETE') ? null : (catalogue.holderOf?.(subject) ?? null);
+    if (own.length === 0 && holder === null) return [];
     const ofHolder = (holder === null ? [] : naming(holder.kind)).filter(
       (rule) =>
         !own.includes(rule) &&
@@ -258,7 +259,7 @@ class SubjectValues {
 
   #step(change: string): Fields {
     const { address, stack, dangers } = this.#subject;
-    const { project, location } = this.#view;
+    const { project, location } = this.#view.place();
     const more = this.hasUnknowns ? [MORE_DANGERS] : [];
     const json = { address, stack, kind: this.#kind, change, project, location, dangers: [...dangers(), ...more] };
     return this.#fields(json, { shape: STEP_SHAPE, defaults: {} }, false);

@@ -64,9 +64,8 @@ export interface StepResource {
 
 /** A step's resource. Secrets are redacted, and unknown values have their placeholders. */
 export interface ResourceView extends KindFields {
-  readonly project: string;
-  /** In lower case; '' if it has none. */
-  readonly location: string;
+  /** Few conditions ask for it. The location is in lower case; '' if it has none. */
+  place(): { readonly project: string; readonly location: string };
   /** Null without a live resource. */
   readonly before: JsonObject | null;
   /** Without a live resource: as a create would make it. */

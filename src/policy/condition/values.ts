@@ -84,7 +84,8 @@ export class Fields {
   /** Equal for two resources of one shape if no condition can tell their members apart. The order of keys counts. */
   fingerprintOf(key: string): string {
     const own = this.#own(key);
-    return own === undefined ? `default ${JSON.stringify(this.#defaultOf(this.#shape.at(key)))}` : JSON.stringify(own);
+    if (own === undefined) return `default ${JSON.stringify(this.#defaultOf(this.#shape.at(key)))}`;
+    return typeof own === 'object' ? JSON.stringify(own) : `${typeof own} ${own}`;
   }
 
   /** As in Google's APIs, an empty text or list is no value. */

@@ -37,8 +37,10 @@ export const yandexPolicies: PolicyCatalogue = {
     return {
       shape: shapeOfKind(kindOf(declaration.action.resourceType)),
       defaults: {},
-      project: textAt(declaration.options, 'folder_id'),
-      location: textAt({ ...before, ...after }, 'zone_id'),
+      place: () => ({
+        project: textAt(declaration.options, 'folder_id'),
+        location: textAt({ ...before, ...after }, 'zone_id'),
+      }),
       before,
       after:
         isKnown(desired['labels'] ?? null) || typeof shown['labels'] !== 'string'

@@ -44,12 +44,18 @@ const holderOfType = once((resourceType: string) => {
 
 /** A step may reach a kind under another name, and two actions can make the same grant. */
 function kindsOf({ action, urn }: Declaration): readonly [string, ...string[]] {
+  if (action.isGrant !== true) return ownKindOf(action.name);
   const kind = kindOfAction(action.name);
-  if (action.isGrant !== true || !isGrant(kind)) return [kindNamed(kind)[0] ?? kind];
+  if (!isGrant(kind)) return ownKindOf(action.name);
   if (kind !== ANY_GRANT) return [kind, ANY_GRANT];
   const ofUrn = urn === null ? null : definitionOf(action.resourceType, urn);
   return [kind, kindOfAction((ofUrn && actionOf(ofUrn, 'ensure')?.name) ?? action.name)];
 }
+
+const ownKindOf = once((action: string): readonly [string] => {
+  const kind = kindOfAction(action);
+  return [kindNamed(kind)[0] ?? kind];
+});
 
 function isGrant(kind: string): boolean {
   return WRITTEN.get(kind)?.type === WRITTEN.get(ANY_GRANT)?.type;
@@ -91,15 +97,20 @@ const typesOfService = once((service: string): ReadonlyMap<string, readonly stri
   const versions = versionsOf(service);
   for (const version of versions.some(isStable) ? versions.filter(isStable) : versions)
     for (const [path, { type }] of Object.entries(tableOf(service, version).collections)) {
-      const [kind = ''] = kindsOfPath(path);
       if (type === undefined) continue;
-      for (const name of [type.replace(/^Google\w*?V\d+/, ''), singular(kind.replace(/.*\./, ''))])
-        add(name, `${PREFIX}${service}.${kind}`);
+      const own = kindsOfPath(path)[0] ?? '';
+      const kind = `${PREFIX}${service}.${own}`;
+      add(type.replace(/^Google\w*?V\d+/, ''), kind);
+      add(singular(lastWordOf(own)), kind);
     }
   for (const kind of WRITTEN.keys())
-    if (kind.startsWith(`${PREFIX}${service}.`) && !isGrant(kind)) add(singular(kind.replace(/.*\./, '')), kind);
+    if (kind.startsWith(`${PREFIX}${service}.`) && !isGrant(kind)) add(singular(lastWordOf(kind)), kind);
   return types;
 });
+
+function lastWordOf(kind: string): string {
+  return kind.slice(kind.lastIndexOf('.') + 1);
+}
 
 function* shapesOf(kind: string): Generator<FieldShape> {
   const written = WRITTEN.get(kind);

@@ -46,8 +46,11 @@ function genericView(resource: Resource, { live, declaration }: StepResource, is
   const before = live && objectOf(live.resource);
   const named = locationIn(resource.collectionName);
   const defaults = defaultsIn(named);
-  const location = named || locationOf(isDelete ? (before ?? after) : after, defaults);
-  return { shape: resource.schema, defaults, project: resource.project, location, before, after };
+  const place = () => ({
+    project: resource.project,
+    location: named || locationOf(isDelete ? (before ?? after) : after, defaults),
+  });
+  return { shape: resource.schema, defaults, place, before, after };
 }
 
 const policiesOf = once(({ service, kind }: Collection) => {
@@ -109,21 +112,24 @@ function locationOf(fields: JsonObject, defaults: FieldDefaults): string {
 function writtenView(kind: ResourceDefinition, { desired, live }: StepResource, isNew: boolean): ResourceView {
   const shown = displayObject(desired);
   const shape = shapeOfWritten(kind);
-  const target = relativeName(textAt(shown, 'resource') || textAt(shown, 'name') || textAt(shown, 'secret'));
-  const project = kind.order.project?.(shown) || projectOf(target).replace(/^_$/, '');
-  const place = { shape, defaults: {}, project, location: locationIn(target) };
+  const place = () => {
+    const target = relativeName(textAt(shown, 'resource') || textAt(shown, 'name') || textAt(shown, 'secret'));
+    const project = kind.order.project?.(shown) || projectOf(target).replace(/^_$/, '');
+    return { project, location: locationIn(target) };
+  };
+  const view = (before: JsonObject | null, after: JsonObject) => ({ shape, defaults: {}, place, before, after });
   if (shape === ALLOW_POLICY) {
     const { resource = null, role = null, member = null, condition = null } = shown;
     const policy = { resource, bindings: [{ role, members: [member], condition }] };
-    return { ...place, before: live && policy, after: policy };
+    return view(live && policy, policy);
   }
   const before = live && { ...inCamelCase(live.actual), ...objectOf(live.resource) };
   // A merged map keeps the keys that others have set. Any other field is written whole.
-  if (isNew) return { ...place, before, after: inCamelCase(shown) };
+  if (isNew) return view(before, inCamelCase(shown));
   const changed = live === null ? shown : pick(live.change.after, Object.keys(live.change.diff));
   const late = Object.keys(shown).filter((key) => !isKnown(desired[key] ?? null) || key in changed);
   const after = mergePatch({ ...before, ...inCamelCase(changed) }, inCamelCase(pick(shown, late)));
-  return { ...place, before, after };
+  return view(before, after);
 }
 
 function pick(fields: JsonObject, keys: readonly string[]): JsonObject {
