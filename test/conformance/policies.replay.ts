@@ -1,7 +1,13 @@
 // Loads a library of Google's custom constraints as it is, and runs each one on a resource of its kinds.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, inject, test } from 'vitest';
 import type { FieldShape } from '../../src/core/policies/catalogue.ts';
 import type { Json, JsonObject } from '../../src/core/values/value.ts';
+import { Findings } from '../../src/playbook/yaml/findings.ts';
+import { FullReader } from '../../src/playbook/yaml/full-reader.ts';
+import { readDocuments } from '../../src/playbook/yaml/read.ts';
+import { Origin } from '../../src/playbook/yaml/tree.ts';
 import { Budget } from '../../src/policy/condition/budget.ts';
 import { Compiler } from '../../src/policy/condition/compile.ts';
 import { Functions } from '../../src/policy/condition/functions.ts';
@@ -35,6 +41,12 @@ test('every file loads', () => {
   process.stdout.write(
     `${policies.length - undecided.length} of ${policies.length} policies can be decided. The others:${reasons}\n`,
   );
+});
+
+test.each(policies)("$name has the full YAML reader's tree", ({ places: { name } }) => {
+  const text = readFileSync(join(inject('policies'), name.file), 'utf8');
+  const full = new FullReader(new Origin(name.file, text), new Findings()).read(text, 0);
+  expect(readDocuments(text, name.file, new Findings())).toEqual([full]);
 });
 
 test.each(policies)('$name needs no parser of the library, and has its tree', ({ condition }) => {

@@ -141,7 +141,7 @@ it.each([
     'resource.ranges.map(x, resource.allowed).exists(y, y.exists(z, has(z.port)))',
     'has(resource.ranges.map(x, has(resource.allowed[0].port), resource)[0].backup.enabled)',
     '[resource, oldResource].exists(x, has(x.allowed[0].port))',
-  ].map((condition) => [condition, 'resource.allowed[] has no field "port"; did you mean "ports"?']),
+  ].map((condition): [string, string] => [condition, 'resource.allowed[] has no field "port"; did you mean "ports"?']),
   [
     'resource.allowed.map(x, x.IPProtocol).exists(y, y == 6)',
     'resource.allowed[].IPProtocol is never 6: it is a text.',
