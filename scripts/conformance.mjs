@@ -24,7 +24,7 @@ const chosen = prefixes.length === 0 ? recordings : [...new Set(google.flatMap(s
 
 await startVitest('test', [], {
   root: fileURLToPath(new URL('..', import.meta.url)),
-  config: false,
+  config: 'test/conformance/vitest.config.ts',
   watch: false,
   include: [
     ...(chosen.length > 0 ? ['test/conformance/recordings.replay.ts'] : []),
@@ -32,7 +32,6 @@ await startVitest('test', [], {
     ...(checksPolicies ? ['test/conformance/policies.replay.ts'] : []),
   ],
   provide: { recordings: chosen, ycReference, policies },
-  testTimeout: 60_000,
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
 

@@ -59,6 +59,65 @@ export const PROVIDER_EXCEPTIONS: Readonly<Record<string, readonly [stage: strin
   'workflows.workflows': ['create', "the recorder's mock answers another service account, which is no spelling"],
 };
 
+/** Kinds that no step can declare, so that drift never meets them. */
+export const NEVER_OWNED: Readonly<Record<string, string>> = {
+  'firestore.databases.documents': 'documents have no table',
+  'speech.customClasses': 'v2 has no discovery document',
+  'speech.phraseSets': 'v2 has no discovery document',
+};
+
+/** Kinds that infra cannot edit, by reason. Drift is checked on them untouched. */
+export const NEVER_EDITED: Readonly<Record<string, readonly string[]>> = {
+  'the API table has no update and no setter': [
+    'aiplatform.metadataStores',
+    'apigee.endpointAttachments',
+    'apigee.envgroups.attachments',
+    'apigee.instances.attachments',
+    'apphub.serviceProjectAttachments',
+    'backupdr.managementServers',
+    'batch.jobs',
+    'biglake.catalogs',
+    'cloudkms.keyHandles',
+    'cloudkms.keyRings',
+    'cloudkms.keyRings.importJobs',
+    'compute.instanceTemplates',
+    'compute.nodeTemplates',
+    'compute.regionNetworkEndpointGroups',
+    'compute.regionSslCertificates',
+    'compute.regionTargetTcpProxies',
+    'compute.routes',
+    'compute.sslCertificates',
+    'dataproc.batches',
+    'dataproc.sessions',
+    'datastream.privateConnections',
+    'datastream.privateConnections.routes',
+    'dns.changes',
+    'eventarc.channelConnections',
+    'firestore.databases.collectionGroups.indexes',
+    'logging.buckets.links',
+    'metastore.services.backups',
+    'networkconnectivity.regionalEndpoints',
+    'notebooks.environments',
+    'securesourcemanager.instances',
+    'storage.folders',
+    'storage.notifications',
+    'workflowexecutions.workflows.executions',
+  ],
+  'Google changes it by a method that infra does not call': [
+    'cloudidentity.groups.memberships',
+    'dlp.storedInfoTypes',
+    'pubsub.schemas',
+  ],
+};
+
+/** Kinds with a sample whose later reads show a real change. */
+export const UNRECORDED_WRITES: Readonly<Record<string, string>> = {
+  'analyticshub.dataExchanges': 'the update is missing',
+  'compute.autoscalers': 'the update is missing',
+  'dns.changes': 'several changes share one id',
+  'iam.policies': 'the update is missing',
+};
+
 /** Kinds whose recordings the emulator does not repeat, with the reason. */
 export const EMULATOR_EXCEPTIONS: Readonly<Record<string, string>> = {
   'aiplatform.exampleStores': 'the name is spelled differently',

@@ -30,6 +30,8 @@ export class Recording implements GoogleClient {
   position = -1;
   /** Reads get the last answer before the next write, instead of the first. */
   isLater = false;
+  /** The resource after a write that was not recorded. */
+  edited: JsonObject | null = null;
 
   constructor(service: string, { trace }: Sample) {
     this.trace = withOneId(trace.filter(({ status }) => status < 300));
@@ -68,8 +70,31 @@ export class Recording implements GoogleClient {
     return omit(objectOf(mapLeaves(schema.writablePart(flat), schema, hide)), ['name']);
   }
 
+  get createdFields(): JsonObject {
+    return this.declared(this.first('create').body, this.collection.create?.wrapper);
+  }
+
+  get id(): string {
+    return this.name.replace(/.*\/(?=.)|@.*/g, '');
+  }
+
+  /** The step that asks for the recorded create. */
+  get step(): { readonly input: JsonObject; readonly options: JsonObject } {
+    const { name, id, collection } = this;
+    const recorded = this.first('create');
+    const query = queryOf(recorded);
+    const isNamed =
+      collection.create?.carries !== undefined && JSON.stringify([pathOf(recorded), query, recorded.body]).includes(id);
+    const parent = name.split('/').slice(0, -2).join('/');
+    return {
+      input: { ...this.createdFields, ...(isNamed ? { name } : parent === '' ? {} : { parent }) },
+      options: Object.fromEntries(Object.entries(query).filter(([, value]) => value !== id)),
+    };
+  }
+
   /** The resource after the last replayed write. */
   get live(): JsonObject | null {
+    if (this.edited !== null) return this.edited;
     if (this.position < 0 || this.trace[this.position]?.role === 'delete') return null;
     const later = this.isLater ? this.#following('get').at(-1) : undefined;
     const read = later ?? this.trace.slice(this.position).find(({ role }) => role === 'get');

@@ -32,7 +32,7 @@ const NO_WAITING = { now: () => 0, sleep: async () => {}, random: () => 0 };
  */
 export async function replayProvider(kind: string, sample: Sample): Promise<void> {
   const recording = new Recording(kind.replace(/\..*/, ''), sample);
-  const fields = recording.declared(recording.first('create').body, recording.collection.create?.wrapper);
+  const fields = recording.createdFields;
   await checkCreate(recording, fields);
   await checkChangedFields(recording, fields);
   await checkUpdate(recording);
@@ -41,15 +41,10 @@ export async function replayProvider(kind: string, sample: Sample): Promise<void
 }
 
 async function checkCreate(recording: Recording, fields: JsonObject): Promise<void> {
-  const { name, collection } = recording;
+  const { id, collection } = recording;
   const recorded = recording.first('create');
   const query = queryOf(recorded);
-  const id = name.replace(/.*\/(?=.)|@.*/g, '');
-  const isNamed =
-    collection.create?.carries !== undefined && JSON.stringify([pathOf(recorded), query, recorded.body]).includes(id);
-  const parent = name.split('/').slice(0, -2).join('/');
-  const input = { ...fields, ...(isNamed ? { name } : parent === '' ? {} : { parent }) };
-  const options = Object.fromEntries(Object.entries(query).filter(([, value]) => value !== id));
+  const { input, options } = recording.step;
   await (await plan(recording, 'ensure', input, options)).write('create');
 
   const [sent] = recording.writes;
