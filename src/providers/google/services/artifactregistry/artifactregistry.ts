@@ -37,6 +37,7 @@ export const refinement = [
       ),
       cleanupPolicyDryRun: protects(),
       'dockerConfig.immutableTags': protects(),
+      'platformLogsConfig.loggingState': protects('ENABLED'),
     },
     replacement: { contents: ['packages'], needs: ['format'] },
   }),

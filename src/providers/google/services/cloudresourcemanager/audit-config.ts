@@ -9,7 +9,7 @@ import {
   textAt,
   type Value,
 } from '../../../../core/values/value.ts';
-import { protects } from '../../../kit/dangers.ts';
+import { exempts, protects } from '../../../kit/dangers.ts';
 import { accepted, choiceField, listField, objectField, textField } from '../../../kit/inputs.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
@@ -50,7 +50,10 @@ const logsField = listField(
 
 /** The data access logs of one service: an entry of `auditConfigs` in an IAM policy. */
 export const kind: ResourceDefinition = {
-  dangers: { 'auditLogConfigs.logType': ['ADMIN_READ', 'DATA_READ', 'DATA_WRITE'].map((type) => protects(type)) },
+  dangers: {
+    'auditLogConfigs.logType': ['ADMIN_READ', 'DATA_READ', 'DATA_WRITE'].map((type) => protects(type)),
+    'auditLogConfigs.exemptedMembers': exempts,
+  },
   ...policyEntry('resourcemanager.<collection>', observe),
   type: 'auditConfigs',
   noun: 'audit configuration',

@@ -8,6 +8,7 @@ const healthCheck = refine('compute.healthChecks', {
   changes: { knownInDepth: true },
   choices: { alternatives: [PROTOCOLS.map((protocol) => `${protocol}HealthCheck`)] },
   deletion: { refused: { users: usersAmong(['backendServices', 'instanceGroupManagers']) } },
+  dangers: { 'logConfig.enable': protects() },
 });
 
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);

@@ -144,6 +144,7 @@ const machine = refine('compute.instances', {
     'networkInterfaces.ipv6AccessConfigs': externalAddress,
     'shieldedInstanceConfig.enableSecureBoot': protects(),
     'shieldedInstanceConfig.enableIntegrityMonitoring': protects(),
+    'shieldedInstanceConfig.enableVtpm': protects(),
   },
   deletion: {
     guard: 'deletionProtection',

@@ -46,6 +46,7 @@ export const refinement = refine('compute.securityPolicies', {
     'rules.networkMatch.srcIpRanges': OPEN_SOURCES,
     'rules.action': DENIES_BY_PRIORITY,
     'adaptiveProtectionConfig.layer7DdosDefenseConfig.enable': protects(),
+    'ddosProtectionConfig.ddosProtection': protects('ADVANCED'),
   },
   deletion: { refused: { users: usersAmong(['backendBuckets', 'backendServices']) } },
 });

@@ -1,5 +1,6 @@
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
@@ -39,6 +40,7 @@ export const refinement = refine('iam.serviceAccounts', {
     ...usualPermissions('iam.serviceAccounts'),
     update: ['update', 'disable', 'enable'].map((verb) => `iam.serviceAccounts.${verb}`),
   },
+  dangers: { disabled: protects() },
 });
 
 function check(desired: ValueObject): readonly LinkProblem[] {

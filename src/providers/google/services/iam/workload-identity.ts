@@ -1,5 +1,5 @@
 import { canonicalJson } from '../../../../core/values/value.ts';
-import { restricts } from '../../../kit/dangers.ts';
+import { protects, restricts } from '../../../kit/dangers.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 
 const POOLS = 'projects/{project}/locations/global/workloadIdentityPools';
@@ -12,6 +12,7 @@ const pool = refine('iam.workloadIdentityPools', {
   deletion: { retention },
   import: { locations: ['global'], isBuiltIn: ({ name }) => String(name).endsWith('.goog') },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPools'),
+  dangers: { disabled: protects() },
 });
 
 const provider = refine('iam.workloadIdentityPools.providers', {
@@ -27,7 +28,7 @@ const provider = refine('iam.workloadIdentityPools.providers', {
   naming: { templates: [`${POOLS}/{pool}/providers/{name}`, '{pool}/providers/{name}'] },
   changes: { knownInDepth: true },
   compare: { same: { 'oidc.jwksJson': (declared, live) => normalJson(String(declared)) === normalJson(String(live)) } },
-  dangers: { attributeCondition: restricts() },
+  dangers: { attributeCondition: restricts(), disabled: protects() },
   deletion: { retention },
   permissions: usualPermissions('iam.googleapis.com/workloadIdentityPoolProviders'),
 });

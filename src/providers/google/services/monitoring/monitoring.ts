@@ -1,4 +1,5 @@
 import { objectOf } from '../../../../core/values/value.ts';
+import { protects, turnsOff } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -18,6 +19,7 @@ const alertPolicy = refine('monitoring.alertPolicies', {
     },
   },
   lock: { per: 'projects' },
+  dangers: { enabled: protects() },
 });
 
 const CREDENTIALS = within('labels', ['auth_token', 'password', 'service_key']);
@@ -31,6 +33,7 @@ const channel = refine('monitoring.notificationChannels', {
   secrets: { mayBeLiteral: CREDENTIALS },
   deletion: { refused: { users: { kinds: ['monitoring.alertPolicies'] }, option: 'force' } },
   lock: { per: 'projects', with: 'alertPolicies' },
+  dangers: { enabled: protects() },
 });
 
 const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
@@ -40,6 +43,7 @@ const uptimeCheck = refine('monitoring.uptimeCheckConfigs', {
   },
   compare: { same: { 'httpCheck.path': (declared, live) => live === `/${declared}` } },
   lock: { per: 'projects', with: 'alertPolicies' },
+  dangers: { disabled: turnsOff },
 });
 
 export const refinement = [

@@ -1,3 +1,4 @@
+import { protects } from '../../../kit/dangers.ts';
 import { refine, trimmed } from '../../generic/model/refine.ts';
 
 export const refinement = refine('orgpolicy.customConstraints', {
@@ -14,4 +15,5 @@ export const refinement = refine('orgpolicy.customConstraints', {
   compare: { same: { condition: trimmed } },
   lists: { sets: ['resourceTypes', 'methodTypes'] },
   update: { replacesWhole: true },
+  dangers: { actionType: protects('DENY') },
 });

@@ -1,5 +1,5 @@
 import { textAt } from '../../../../core/values/value.ts';
-import { expiresAfter, protects } from '../../../kit/dangers.ts';
+import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
@@ -17,7 +17,7 @@ const topic = refine('pubsub.topics', {
   lists: { sets: ['messageStoragePolicy.allowedPersistenceRegions'] },
   create: { refusesDuplicate: true, answersAsRead: true },
   deletion: { alsoDeletes: 'its link to its subscriptions, which a new topic of that name does not get back' },
-  dangers: { kmsKeyName: protects() },
+  dangers: { kmsKeyName: protects(), messageRetentionDuration: keepsFor },
 });
 
 const subscription = refine('pubsub.subscriptions', {
@@ -42,7 +42,7 @@ const subscription = refine('pubsub.subscriptions', {
   },
   choices: { alternatives: [['pushConfig', 'bigqueryConfig', 'bigtableConfig', 'cloudStorageConfig']] },
   deletion: { alsoDeletes: 'the messages that it has not delivered', losesData: true },
-  dangers: { 'expirationPolicy.ttl': expiresAfter },
+  dangers: { 'expirationPolicy.ttl': expiresAfter, messageRetentionDuration: keepsFor },
 });
 
 export const refinement = [topic, subscription, refine('pubsub.snapshots', { import: { reported: ['.expireTime'] } })];

@@ -22,6 +22,7 @@ export const refinement = refine('secretmanager.secrets', {
     expireTime: expiresAfter,
     versionDestroyTtl: protects(),
     'replication.automatic.customerManagedEncryption.kmsKeyName': protects(),
+    'customerManagedEncryption.kmsKeyName': protects(),
   },
   replacement: { contents: ['versions'], isNoLoss: ({ state }) => state === 'DESTROYED' },
   order: {

@@ -1,5 +1,6 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
+import { protects } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
@@ -36,6 +37,7 @@ const instance = refine('spanner.instances', {
       ],
     },
   },
+  dangers: { defaultBackupScheduleType: protects('AUTOMATIC') },
 });
 
 const UPDATE_DDL = { verb: 'PATCH', path: 'projects/*/instances/*/databases/*/ddl', operation: true } as const;

@@ -112,6 +112,7 @@ const instance = refine('sqladmin.instances', {
     'settings.finalBackupConfig.enabled': protects(),
     'settings.backupConfiguration.backupRetentionSettings.retainedBackups': keepsFor,
     'settings.backupConfiguration.transactionLogRetentionDays': keepsFor,
+    'settings.finalBackupConfig.retentionDays': keepsFor,
   },
   deletion: {
     holdsData: true,
@@ -167,6 +168,7 @@ const user = refine('sqladmin.instances.users', {
     deletedAfter: 'sqladmin.instances.databases',
     stoppedBy,
   },
+  dangers: { 'passwordPolicy.enableFailedAttemptsCheck': protects() },
 });
 
 export const refinement = [

@@ -1,7 +1,7 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import type { Occupant } from '../../../../core/steps/occupants.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { deletesData, keepsFor, opensWith, protects, restricts } from '../../../kit/dangers.ts';
+import { deletesData, keepsFor, opensToInternet, opensWith, protects, restricts } from '../../../kit/dangers.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 import { occupantNamed } from '../../generic/model/refused-delete.ts';
 import type { Live } from '../../generic/model/requests.ts';
@@ -56,6 +56,7 @@ export const refinement = refine('storage.buckets', {
     'lifecycle.rule': deletesData((rule) => (objectOf(objectOf(rule)['action'])['type'] === 'Delete' ? [rule] : [])),
     'ipFilter.mode': restricts('Enabled'),
     defaultEventBasedHold: protects(),
+    'ipFilter.publicNetworkSource.allowedIpCidrRanges': opensToInternet(),
   },
   grants: { lists: ['acl', 'defaultObjectAcl'], member: ['entity', 'domain'] },
   deletion: {
