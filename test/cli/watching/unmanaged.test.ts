@@ -178,7 +178,10 @@ test('import --unmanaged writes exactly those resources, and after adopt none is
   expect(new Set(all).size).toBe(all.length);
   for (const verb of ['inventory', 'import'])
     expect((await cloud.run([verb, ...reach.split(' ')])).stdout).toContain('covers only some kinds');
-  expect((await report(cloud, `import ${reach} --kind all`)).playbook).toContain('gpu-1');
+  await byHand(cloud, 'ann', `POST serviceusage v1/${SHOP}/services/iam.googleapis.com:enable`);
+  const whole = (await report(cloud, `import ${reach} --kind all`)).playbook;
+  expect(whole).toMatch(/iam\.googleapis\.com[\s\S]*gpu-1/);
+  expect(whole).not.toContain('enabled APIs');
 });
 
 test('a whole service that was just applied has nothing unmanaged, and no unrecorded grant', async () => {

@@ -3,6 +3,7 @@ import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import type { ScopeNames } from './scope-names.ts';
+import type { Asset } from './spellings.ts';
 
 /** The part of a kind in `inventory` and `import`. */
 export interface Listing {
@@ -21,7 +22,10 @@ export interface Finder {
 
 export interface Listed {
   readonly resources: readonly (Pick<ProviderResource, 'id' | 'name'> &
-    Partial<Pick<ProviderResource, 'status' | 'labels'>>)[];
+    Partial<Pick<ProviderResource, 'status' | 'labels'>> & {
+      /** Its name in a search, if its kind and id do not spell that. */
+      readonly asset?: Pick<Asset, 'service' | 'name'>;
+    })[];
   readonly steps: readonly (ListedStep | Omission)[];
 }
 

@@ -16,7 +16,9 @@ export async function listUnmanaged(
   query: UnmanagedQuery,
   known: readonly ListedKind[],
 ): Promise<Searched> {
-  const listed = known.flatMap(({ kind, resources }) => resources.map(({ id }) => ({ kind, id })));
+  const listed = known.flatMap(({ kind, resources }) =>
+    resources.map(({ id, asset }) => asset ?? { service: kind.replace(/\..*/, ''), name: id }),
+  );
   const { resources, leftOut, notSearched, warnings } = await searchScope(scope, survey, query, listed);
   const byKind = groupBy(resources, ({ kind, asset }) => kind ?? asset.type);
   // `--kind all` searches the same way, but for the caller's own resources too.

@@ -44,14 +44,14 @@ export async function searchScope(
   scope: string,
   survey: Survey,
   query: UnmanagedQuery,
-  listed: readonly { readonly kind: string; readonly id: string }[] = [],
+  listed: readonly Pick<Asset, 'service' | 'name'>[] = [],
 ): Promise<ScopeSearch> {
   const { assets: seen, notSearched, warnings } = await assetsOf(scope, survey);
   // Some resources are listed under two types.
   const assets = new Map(seen.map((asset) => [keyOf(asset.service, asset.name), asset]));
   const judge = new Judge(survey, query, assets);
   const withId = projectIds(survey);
-  const known = new Set(listed.map(({ kind, id }) => keyOf(kind.replace(/\..*/, ''), withId(id))));
+  const known = new Set(listed.map(({ service, name }) => keyOf(service, withId(name))));
   const sorted = [...assets]
     .filter(([key]) => !known.has(key))
     .sort(([a], [b]) => compareText(a, b))

@@ -206,7 +206,12 @@ async function list({ projectIds, reads }: Survey): Promise<Listed> {
     const enabled = given(await enabledServices(id, reads), `The list of services of ${id}`);
     const names = [...enabled.keys()].sort();
     const services = names.filter((name) => serviceNameFormat(name) === null);
-    const resources = names.map((name) => ({ id: `${id}/${name}`, name, status: 'ENABLED' }));
+    const resources = names.map((name) => ({
+      id: `${id}/${name}`,
+      name,
+      status: 'ENABLED',
+      asset: { service: 'serviceusage', name: `projects/${id}/services/${name}` },
+    }));
     const odd = resources.flatMap((one) => (services.includes(one.name) ? [] : { why: UNDECLARABLE, what: one.id }));
     const step = {
       key: `services:${id}`,
