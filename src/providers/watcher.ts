@@ -1,9 +1,10 @@
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { hintOf } from '../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { FoundGrants } from '../core/documents/reports.ts';
 import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
-import type { Owned } from '../core/log/fold.ts';
+import type { Owned, OwnershipModel } from '../core/log/fold.ts';
 import type { Identified } from '../core/steps/resource.ts';
 
 /** The thing whose changes are asked for. */
@@ -36,8 +37,9 @@ export interface GrantsQuery {
   /** These resources are checked, and so are the resources of the grants among them. */
   readonly mine: readonly Owned[];
   /** Of all stacks: a grant that any of them owns is covered. */
-  readonly all: readonly Owned[];
-  readonly isLeftOut: (member: string) => boolean;
+  readonly all: OwnershipModel;
+  /** Patterns of members whose grants are left out. Null: the cloud's own agents. */
+  readonly leaveOut: readonly string[] | null;
 }
 
 /** The reads of `--who`, `--unmanaged` and `--grants`. A cloud's failure is a result, not an exception. */
@@ -47,8 +49,8 @@ export interface Watcher {
   /** Answers in the order of the questions. */
   findAuthors(questions: readonly AuthorQuestion[]): Promise<readonly AuthorAnswer[]>;
   findUnmanaged(place: SearchPlace, query: UnmanagedQuery): Promise<UnmanagedSearch>;
-  /** For a cloud whose providers are opened on one folder each. */
-  findGrants?(query: GrantsQuery): Promise<FoundGrants>;
+  /** An unreadable policy is reported, and the others are still checked. */
+  findGrants(query: GrantsQuery): Promise<FoundGrants>;
 }
 
 export const IGNORED = 'resources that infra.yaml ignores';
@@ -57,6 +59,13 @@ export const IGNORED = 'resources that infra.yaml ignores';
 export function failedSearch(scope: string, why: Diagnostic): UnmanagedSearch {
   const diagnostics = [{ ...why, severity: 'error' as const }];
   return { resources: [], managed: 0, leftOut: [], notSearched: [scope], diagnostics };
+}
+
+/** An error where the stack manages access. Elsewhere the caller may well lack the permission. */
+export function uncheckedGrants(resource: string, why: Diagnostic, isRequired: boolean): FoundGrants {
+  const detail = `The grants on ${resource} are unchecked: ${why.detail}`;
+  const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(why) });
+  return { grants: [], diagnostics: [isRequired ? { ...why, severity: 'error', detail } : warning] };
 }
 
 export function joinSearches(searches: readonly UnmanagedSearch[]): UnmanagedSearch {

@@ -32,7 +32,7 @@ export interface OrphansRequest extends ReportRequest {
   /** `--plan-destroy`: also reads the cloud's own deletion protection. */
   readonly forCleanUp?: boolean;
   /** `--grants`: finds the grants on the stack's resources that no stack owns. */
-  readonly grants: ((mine: OwnershipModel, all: OwnershipModel) => Promise<FoundGrants>) | null;
+  readonly grants: ((mine: readonly Owned[], all: OwnershipModel) => Promise<FoundGrants>) | null;
 }
 
 /** The report, and what a clean-up needs. */
@@ -73,7 +73,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word)));
   const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word)));
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
-  const found = await request.grants?.(forStack(model, stack), model);
+  const found = await request.grants?.([...forStack(model, stack).owned.values()], model);
   const notice = stackNotice(model, request.isStackGiven ? stack : null);
   const report: OrphansReport = {
     format_version: FORMAT_VERSION,

@@ -1,16 +1,15 @@
 import { hintOf } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, diagnosticsOf, isError } from '../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../core/diagnostics.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
 import type { DriftReport, FoundGrants } from '../core/documents/reports.ts';
 import type { UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
 import { forStack, type Owned, type OwnershipModel } from '../core/log/fold.ts';
-import { matchesPattern } from '../core/text/pattern.ts';
 import type { JsonObject } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type CloudAccess, type OpenedReader, providerRequest } from '../ownership/readers.ts';
-import { failedSearch, joinSearches, type SearchPlace } from '../providers/watcher.ts';
+import { failedSearch, type GrantsQuery, joinSearches, type SearchPlace } from '../providers/watcher.ts';
 import type { Inquiry } from './authors.ts';
 import { type DriftRequest, ignoredOf } from './drift.ts';
 import type { ReportRequest } from './owned.ts';
@@ -93,59 +92,44 @@ function byReader(request: CloudRequest, stack: string, resources: readonly Owne
   );
 }
 
-interface GrantsSearch {
-  readonly stack: string;
-  readonly mine: OwnershipModel;
-  readonly all: OwnershipModel;
-  /** Patterns of members. */
-  readonly leaveOut: readonly string[] | null;
-}
-
-/** The search of a cloud whose watcher has none. */
-interface OwnSearch {
-  readonly provider: string;
-  search(): Promise<FoundGrants>;
-}
-
-/** `--grants`, on every cloud. */
-export async function findGrants(
-  request: CloudRequest,
-  { stack, mine, all, leaveOut }: GrantsSearch,
-  own: OwnSearch,
-): Promise<FoundGrants> {
-  const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
-  const others = [...mine.owned.values()].filter(({ provider }) => provider !== own.provider);
-  const groups = byReader(request, stack, others);
-  const searches = groups.map(async ({ owned, reader }): Promise<FoundGrants> => {
-    const opened = await reader;
-    if (opened.kind === 'unusable') return { grants: [], diagnostics: [{ ...opened.why, severity: 'error' }] };
-    const found = await opened.provider.watcher?.findGrants?.({ mine: owned, all: [...all.owned.values()], isLeftOut });
+/** `--grants`, on every cloud. Throws DiagnosticError if none of them can be asked. */
+export async function findGrants(request: CloudRequest, stack: string, query: GrantsQuery): Promise<FoundGrants> {
+  const groups = await Promise.all(
+    byReader(request, stack, query.mine).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
+  );
+  const refusals = groups.flatMap(({ opened }) =>
+    opened.kind === 'unusable' ? { ...opened.why, severity: 'error' as const } : [],
+  );
+  if (refusals.length > 0 && refusals.length === groups.length) throw new DiagnosticError(refusals);
+  const searches = groups.map(async ({ owned, opened }): Promise<FoundGrants> => {
+    if (opened.kind === 'unusable') return { grants: [], diagnostics: [] };
+    const found = await opened.provider.watcher?.findGrants({ ...query, mine: owned });
     return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
   });
-  const found = await Promise.all([...(others.length < mine.owned.size ? [own.search()] : []), ...searches]);
-  const ofUnknownKinds = others.length - groups.flatMap(({ owned }) => owned).length;
+  const found = await Promise.all(searches);
+  const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
   return {
     grants: found.flatMap(({ grants }) => grants),
-    diagnostics: found.flatMap(({ diagnostics }) => diagnostics),
+    diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
   };
 }
 
-export function unreadGrants(error: unknown): FoundGrants {
+function unreadGrants(error: unknown): FoundGrants {
   return { grants: [], diagnostics: diagnosticsOf(error) };
 }
 
 /** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
 export async function withGrants(
-  request: Pick<ReportRequest, 'state'> & Ignores,
+  request: CloudRequest & Ignores,
   report: DriftReport,
-  search: (stack: string, mine: OwnershipModel) => Promise<FoundGrants>,
+  leaveOut: GrantsQuery['leaveOut'],
 ): Promise<DriftReport> {
   const { model } = request.state;
   const checked = report.resources.flatMap(({ urn }) => model.owned.get(urn) ?? []);
   const found = await Promise.all(
     [...groupBy(checked, ({ stack }) => stack)].map(([stack, owned]) =>
-      search(stack, { ...model, owned: new Map(owned.map((one) => [one.urn, one])) }).catch(unreadGrants),
+      findGrants(request, stack, { mine: owned, all: model, leaveOut }).catch(unreadGrants),
     ),
   );
   const grants = new Map(found.flatMap((one) => one.grants).map((grant) => [grant.urn, grant]));

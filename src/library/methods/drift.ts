@@ -5,7 +5,7 @@ import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withDriftAuthors } from '../../verbs/authors.ts';
 import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
-import { findGrants, unreadGrants, withGrants } from '../../verbs/unmanaged.ts';
+import { withGrants } from '../../verbs/unmanaged.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView } from '../../views/model/verbs/drift.ts';
@@ -19,7 +19,7 @@ import { authorityAt } from '../run/log-target.ts';
 import { otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
-import { type Readers, withReaders } from '../wiring/providers.ts';
+import { withReaders } from '../wiring/providers.ts';
 import { withEphemeralStacks } from '../workspace/configuration.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
@@ -53,7 +53,7 @@ async function drift(call: Call): Promise<ExitCode> {
     stack === null ? [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack)) : [stack];
   const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
   const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
-    checkDrift(call, readers, {
+    checkDrift(call, {
       ...otherPlaybooksPort(call, loaded),
       state: withEphemeralStacks(state, workspace.config),
       catalogues,
@@ -92,21 +92,9 @@ async function drift(call: Call): Promise<ExitCode> {
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
 }
 
-async function checkDrift({ flags }: Call, readers: Readers, request: DriftRequest): Promise<DriftReport> {
+async function checkDrift({ flags }: Call, request: DriftRequest): Promise<DriftReport> {
   const compared = await findDrift(request);
-  const asked = { all: request.state.model, leaveOut: flags.leaveOut.length === 0 ? null : flags.leaveOut };
-  const report = flags.grants
-    ? await withGrants(request, compared, (stack, mine) =>
-        findGrants(
-          request,
-          { ...asked, stack, mine },
-          {
-            provider: 'google',
-            search: () =>
-              readers.google.findGrants(request.authOf(stack, 'google'), { ...asked, mine }).catch(unreadGrants),
-          },
-        ),
-      )
-    : compared;
+  const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const report = flags.grants ? await withGrants(request, compared, leaveOut) : compared;
   return flags.who ? withDriftAuthors(request, report) : report;
 }

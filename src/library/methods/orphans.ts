@@ -76,15 +76,7 @@ async function listOrphans(call: Call): Promise<ExitCode> {
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
         grants: flags.grants
-          ? (mine, all) =>
-              findGrants(
-                { ...authority, state, catalogues, readers },
-                { stack, mine, all, leaveOut },
-                {
-                  provider: 'google',
-                  search: () => readers.google.findGrants(authority.authOf(stack), { mine, all, leaveOut }),
-                },
-              )
+          ? (mine, all) => findGrants({ ...authority, state, catalogues, readers }, stack, { mine, all, leaveOut })
           : null,
       }),
     );

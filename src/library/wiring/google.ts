@@ -1,11 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { DiagnosticError } from '../../core/diagnostics.ts';
-import type { FoundGrants } from '../../core/documents/reports.ts';
 import { allServicesAt } from '../../core/steps/services.ts';
 import { once } from '../../core/values/value.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
-import type { GrantsRequest } from '../../providers/google/live/uncovered-grants.ts';
 import type { Setup } from '../../providers/google/preflight/setup.ts';
 import type { GoogleClient } from '../../providers/google/transport/client.ts';
 import type { Tape } from '../../providers/tape.ts';
@@ -29,8 +26,6 @@ export interface GoogleCloud extends Cloud {
   connect(authority: OwnAuthority): Promise<Connection | Unusable>;
   /** For `doctor`. Null without usable auth. */
   checkSetup(authority: OwnAuthority, scope: string | null): Promise<Setup | null>;
-  /** Finds grants on a stack's resources that the log does not record. Throws DiagnosticError without usable auth. */
-  findGrants(authority: OwnAuthority, request: GrantsRequest): Promise<FoundGrants>;
 }
 
 /** Google's APIs: one client for each distinct auth and endpoint. The emulator ignores both. */
@@ -75,12 +70,6 @@ export function googleCloud(context: CloudContext): GoogleCloud {
       if (opened.kind === 'unusable') return null;
       const { checkSetup } = await import('../../providers/google/preflight/setup.ts');
       return checkSetup(opened.client, opened.about.quotaProject, scope);
-    },
-    findGrants: async (authority, request) => {
-      const opened = await connect(authority);
-      if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
-      const { findUncoveredGrants } = await import('../../providers/google/live/uncovered-grants.ts');
-      return findUncoveredGrants(opened.client, request);
     },
     close: async () => {
       for (const result of await Promise.allSettled(connections.values()))

@@ -1,12 +1,11 @@
 // `--grants`: the access bindings that no stack owns.
-import { hintOf } from '../../core/advice.ts';
-import { diagnostic } from '../../core/diagnostics.ts';
 import type { FoundGrants, UncoveredGrant } from '../../core/documents/reports.ts';
 import { compareText } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { matchesPattern } from '../../core/text/pattern.ts';
 import { textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
-import type { GrantsQuery } from '../watcher.ts';
+import { type GrantsQuery, uncheckedGrants } from '../watcher.ts';
 import { CHILD_KINDS, findKind } from './actions.ts';
 import type { ChildKind } from './children/child.ts';
 import { childId, parentsOf, parseChildId } from './children/identity.ts';
@@ -21,7 +20,7 @@ interface Policy {
   readonly stack: string;
   /** The URN of the resource, if the stack owns it. */
   readonly holder: string | null;
-  /** The stack grants there, so a failed read is an error. Elsewhere the caller may well lack the permission. */
+  /** The stack grants there. */
   readonly isRequired: boolean;
 }
 
@@ -31,10 +30,10 @@ export function grantKind(): ChildKind {
   return found;
 }
 
-/** An unreadable policy is reported, and the others are still checked. */
-export async function findUncoveredGrants(yc: Yc, { mine, all, isLeftOut }: GrantsQuery): Promise<FoundGrants> {
+export async function findUncoveredGrants(yc: Yc, { mine, all, leaveOut }: GrantsQuery): Promise<FoundGrants> {
   const reads = openReads(yc);
-  const covered = new Set(all.map(({ resourceId }) => resourceId));
+  const covered = new Set([...all.owned.values()].map(({ resourceId }) => resourceId));
+  const isLeftOut = (member: string) => leaveOut?.some((pattern) => matchesPattern(pattern, member)) ?? false;
   const results = await Promise.all(policiesOf(mine).map((policy) => liveGrants(policy, reads, covered)));
   const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
   return {
@@ -74,11 +73,7 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
   const read = await discovery(async () =>
     (await readParent(parent, reads)) === null ? [] : await reads.items(grantKind(), parent),
   );
-  if (read.kind === 'failed') {
-    const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
-    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(read.why) });
-    return { grants: [], diagnostics: [isRequired ? { ...read.why, severity: 'error', detail } : warning] };
-  }
+  if (read.kind === 'failed') return uncheckedGrants(resource, read.why, isRequired);
   const grants = read.found
     .filter(({ key }) => !covered.has(childId(parent, key)))
     .sort((a, b) => compareText(a.key, b.key))

@@ -26,6 +26,7 @@ test("Yandex's operations name the author, and its lists find what no stack owns
   ]);
   cloud.fake.change((state) => Object.assign(state.knobs, { logins: { ajefakeuser000000001: 'ann' } }));
   expect(await changed()).toMatchObject([{ who: 'ann' }]);
+  expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toMatch(/by ann\b.*\(Update subnet\)/);
   const { unmanaged } = await json('orphans playbook.yaml --unmanaged --who');
   expect(unmanaged).toMatchObject([
     { name: 'stray', kind: 'subnet', changed_by: [{ who: 'ann', method: 'Create subnet' }] },

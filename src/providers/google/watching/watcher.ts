@@ -2,11 +2,12 @@ import type { Watcher } from '../../watcher.ts';
 import type { Reads } from '../reads/reads.ts';
 import { LOG_READER_ROLE } from '../services/logging/activity-log.ts';
 
-/** Its code is loaded only under `--who` and `--unmanaged`. */
+/** Its code is loaded only under `--who`, `--unmanaged` and `--grants`. */
 export function googleWatcher(open: () => Reads): Watcher {
   return {
     historyRole: LOG_READER_ROLE,
     findAuthors: async (questions) => (await import('./authors.ts')).findAuthors(questions, open),
     findUnmanaged: async (place, query) => (await import('./search-places.ts')).findUnmanaged(place, query, open()),
+    findGrants: async (query) => (await import('./uncovered-grants.ts')).findUncoveredGrants(query, open()),
   };
 }

@@ -1,10 +1,9 @@
-import { hintOf } from '../../../core/advice.ts';
-import { diagnostic } from '../../../core/diagnostics.ts';
 import type { FoundGrants, UncoveredGrant } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
-import { type Owned, type OwnershipModel, urnsByResourceId } from '../../../core/log/fold.ts';
+import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
+import { type GrantsQuery, uncheckedGrants } from '../../watcher.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
@@ -12,25 +11,13 @@ import { memberMatcher, SERVICE_AGENTS } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, splitFullName, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
-import { Reads } from '../reads/reads.ts';
+import type { Reads } from '../reads/reads.ts';
 import { bindingUrn, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import type { GoogleClient } from '../transport/client.ts';
-import { isContents, spellingsOf } from '../watching/services.ts';
-import { subjectOfFact } from '../watching/subjects.ts';
-import { readOnlyClient } from './reader.ts';
+import { isContents, spellingsOf } from './services.ts';
+import { subjectOfFact } from './subjects.ts';
 
-export interface GrantsRequest {
-  /** The stack whose resources, and the resources of whose grants, are checked. */
-  readonly mine: OwnershipModel;
-  /** All stacks: a grant that any of them owns is covered. */
-  readonly all: OwnershipModel;
-  /** Patterns of members that are left out; null: Google's service agents (`SERVICE_AGENTS`). */
-  readonly leaveOut: readonly string[] | null;
-}
-
-/** Finds the live grants that no stack owns. An unreadable policy is reported, and the others are still checked. */
-export async function findUncoveredGrants(client: GoogleClient, request: GrantsRequest): Promise<FoundGrants> {
-  const reads = new Reads(readOnlyClient(client));
+/** Finds the live grants that no stack owns. */
+export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {
   const urns = urnsByResourceId(request.all);
   const withProjectId = (name: string) =>
     name.replace(/(?<=(?:^|\/)projects\/)\d+(?=\/|$)/, (number) => projectIdOf(number, (id) => urns.get(id) ?? []));
@@ -42,7 +29,7 @@ export async function findUncoveredGrants(client: GoogleClient, request: GrantsR
   }
   const isLeftOut = memberMatcher(request.leaveOut ?? SERVICE_AGENTS);
   const policies = new Map<string, Policy>();
-  for (const owned of request.mine.owned.values()) {
+  for (const owned of request.mine) {
     const { name, isOwn, isRequired } = policyOf(owned);
     const resource = withProjectId(name);
     if (!(/^[a-zA-Z]+\/[^/]+$/.test(resource) || takesGrants(resource))) continue;
@@ -69,7 +56,7 @@ interface Policy {
   readonly stack: string;
   /** The resource itself, if the stack owns it. */
   readonly holder: Owned | undefined;
-  /** The stack manages access there, so a failed read is an error. Elsewhere the caller may well lack the permission. */
+  /** The stack manages access there. */
   readonly isRequired: boolean;
 }
 
@@ -92,11 +79,7 @@ async function liveGrants({ resource, stack, holder, isRequired }: Policy, reads
   // `drift` reports a resource that is gone.
   if (policy.kind === 'failed' && policy.status === 404 && !isRequired) return { grants: [], diagnostics: [] };
   const read = policy.kind === 'failed' ? policy : await discovery(async () => grantsIn(resource, policy));
-  if (read.kind === 'failed') {
-    const detail = `The grants on ${resource} are unchecked: ${read.why.detail}`;
-    const warning = diagnostic('GRANTS_UNCHECKED', detail, { hint: hintOf(read.why) });
-    return { grants: [], diagnostics: [isRequired ? { ...read.why, severity: 'error', detail } : warning] };
-  }
+  if (read.kind === 'failed') return uncheckedGrants(resource, read.why, isRequired);
   const { coversGrant } = spellingsOf(splitFullName(resource)?.service ?? '');
   const grants = read.found
     .filter((grant) => grant.condition !== null || coversGrant?.(grant, objectOf(holder?.lastDesired)) !== true)
