@@ -25,8 +25,6 @@ export interface PlaybookEdit {
     readonly path: string;
     readonly texts: { readonly before: string; readonly after: string } | null;
   }[];
-  /** The labels that have a digest of an edited value. An adoption writes nothing to the cloud, so they are outdated. */
-  readonly outdatedLabels: readonly { readonly address: string; readonly label: string }[];
   /** False in a review. */
   readonly isWritten: boolean;
 }

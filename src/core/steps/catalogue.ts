@@ -57,8 +57,6 @@ export interface OwnershipCatalogue {
   readonly marks?: readonly string[];
   /** Recorded values without the keys that the provider generated inside its `marks`. */
   withoutMarks?(desired: Json): Json;
-  /** The label that has a digest of this field, and that an edit of the field outdates. Null if there is none. */
-  digestLabelOf?(resourceType: string, field: string): string | null;
   /** Null for reads, and while the URN depends on an unknown value. */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /**

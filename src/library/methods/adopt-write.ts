@@ -67,19 +67,8 @@ async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promis
       path,
       texts: hasTexts(loaded.source) ? { before: text, after: spliced(text, splices) } : null,
     })),
-    outdatedLabels: values.flatMap(({ step, path, obstacle }) =>
-      obstacle === null ? outdatedLabel(run, step, path) : [],
-    ),
     isWritten: isConfirmed,
   };
-}
-
-function outdatedLabel({ catalogues }: PlaybookRun, { address, provider, action }: Step, path: string) {
-  const catalogue = catalogues.get(provider);
-  if (catalogue?.digestLabelOf === undefined) return [];
-  const [field = ''] = path.split(/[.[]/);
-  const label = catalogue.digestLabelOf(catalogue.findAction(action, null)?.resourceType ?? '', field);
-  return label === null ? [] : [{ address, label }];
 }
 
 /**

@@ -1,9 +1,7 @@
 // The edit of `adopt --write`, for people and as JSON.
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { dangerNames, ranked } from '../../core/changes/dangers.ts';
-import { shortList } from '../../core/diagnostics.ts';
 import type { EditedValue, EditObstacle, PlaybookEdit } from '../../core/documents/playbook-edit.ts';
-import { groupBy } from '../../core/graph.ts';
 import { count, escapeText, position } from '../text.ts';
 import { valueText } from './values.ts';
 import { type Entry, entry, type Line, type Section, type View } from './view.ts';
@@ -62,22 +60,16 @@ function dangerLines({ address, source, dangers }: EditedValue): View['dangers']
   return dangers.map(({ kind, text }) => ({ kind, name, text: `accepts: ${escapeText(text)}`, parts: [name], source }));
 }
 
-function closingLines({ files, isWritten, outdatedLabels }: PlaybookEdit, leftAlone: number): readonly Line[] {
+function closingLines({ files, isWritten }: PlaybookEdit, leftAlone: number): readonly Line[] {
   const paths = files.map(({ path }) => escapeText(path)).join(', ');
   const hidesLines = files.some(({ texts }) => texts === null);
   return [
     ...(files.length === 0 ? [] : [isWritten ? `Edited ${paths}.` : `The confirmation edits ${paths}.`]),
     ...(hidesLines ? ['The edited lines are not shown, because the playbook may hold a secret.'] : []),
-    ...[...groupBy(outdatedLabels, ({ label }) => label)].map(([label, steps]) => outdatedLine(label, steps)),
     ...(leftAlone === 0
       ? []
       : [{ warning: `${count(leftAlone, 'value')} left alone: edit by hand, or the next apply reverts the cloud.` }]),
   ];
-}
-
-function outdatedLine(label: string, steps: PlaybookEdit['outdatedLabels']): string {
-  const names = escapeText(shortList([...new Set(steps.map(({ address }) => address))]));
-  return `The next plan may still update the label ${label} of ${names}: it is a digest of the inputs, and adopt writes nothing to the cloud.`;
 }
 
 /** A unified diff without context. */

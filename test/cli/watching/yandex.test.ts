@@ -94,7 +94,6 @@ test('adopt --write edits a label, and lists the rules that it leaves alone with
   ]);
   const { stdout } = await adopt('--confirm', digest);
   expect(stdout).toMatch(/Left alone[\s\S]*0\.0\.0\.0\/0[\s\S]*1 value left alone: edit by hand/);
-  expect(stdout).not.toContain('may still update the label');
   expect(cloud.readText('playbook.yaml')).toBe(before.replace('"web"', '"data"'));
 });
 
