@@ -25,6 +25,8 @@ export interface Settlement {
    * - `unresolved`: the resource could not be read.
    */
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
+  /** The provider's reason for `unresolved`, with its way out. */
+  readonly doubt?: Diagnostic;
   /** The facts to record for `done`. */
   readonly facts: readonly ProviderFact[];
 }

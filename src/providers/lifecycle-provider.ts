@@ -246,6 +246,8 @@ export interface LostRequest {
   readonly fact: ProviderFact;
   /** The time of its intent, in milliseconds. */
   readonly sentAt: number;
+  /** The log has a successful operation of this write, so only a further command can be lost. */
+  readonly isFollowUp: boolean;
 }
 
 /** The operation that a request started. One that the cloud never accepted has no name, and counts as failed. */

@@ -8,7 +8,7 @@ import type { Ownership } from '../ownership/identity.ts';
 import { readOwned } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Planning } from '../plan/context.ts';
-import { fulfilledFact, searchCreate, settleIntent } from '../plan/decide/open-intents.ts';
+import { fulfilledFact, searchWrite, settleIntent } from '../plan/decide/open-intents.ts';
 import { pruneSteps } from '../plan/deletion/prune.ts';
 import { findUndeclared } from '../plan/deletion/undeclared.ts';
 import { linkRemovals, type PreparedStep } from '../plan/prepare/link.ts';
@@ -75,9 +75,10 @@ async function settleByReading(planning: Planning, open: OpenIntent): Promise<Se
   const opened = await planning.open(removal.item);
   if (opened.kind === 'unusable') throw unsettled(open);
   const run = new StepRun({ ...removal.item, spec: declaration.action, declaration }, planning.ownership);
-  const search = await searchCreate(open, opened.provider, run.target);
-  const seen = await readOwned(planning.ownership, { owned: removal.owned, open: async () => opened }, readSessions());
-  const settlement = seen && settleIntent(run, open, { seen, ...search });
+  const search = await searchWrite(open, opened.provider, run);
+  const reader = { owned: removal.owned, open: async () => opened };
+  const seen = search.seen ?? (await readOwned(planning.ownership, reader, readSessions()));
+  const settlement = seen && settleIntent(run, open, { ...search, seen });
   if (settlement === null || settlement.verdict === 'pending' || settlement.verdict === 'unresolved')
     throw unsettled(open);
   return settlement;

@@ -1,4 +1,4 @@
-import { advice, type Hint, infra } from '../../core/advice.ts';
+import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
 import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
@@ -6,6 +6,7 @@ import type { ComparedObservation, Declaration } from '../../core/steps/resource
 import { displayObject, isJsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity.ts';
+import { recordedTarget } from '../../ownership/readers.ts';
 import type {
   LifecycleProvider,
   OperationFinding,
@@ -37,11 +38,15 @@ export async function traceOperation(
   open: OpenIntent | undefined,
   { recovery }: LifecycleProvider,
 ): Promise<OperationTrace> {
-  if (open?.operationName != null) return { operationState: (await recovery?.stateOf?.(open.operationName)) ?? null };
-  if (open?.loggedAt == null) return {};
+  if (open === undefined) return {};
+  const { operationName, loggedAt: sentAt } = open;
+  const logged = operationName === null ? {} : { operationState: (await recovery?.stateOf?.(operationName)) ?? null };
+  // After a successful operation, the write may have sent a further command.
+  const isFollowUp = logged.operationState === 'succeeded';
+  if (sentAt == null || (operationName !== null && !isFollowUp)) return logged;
   const { operation: change, provider_fact: fact } = open.intent;
-  const found = await recovery?.findLostOperation?.({ change, fact, sentAt: open.loggedAt });
-  if (found == null) return {};
+  const found = await recovery?.findLostOperation?.({ change, fact, sentAt, isFollowUp });
+  if (found == null || (isFollowUp && found.state !== 'running')) return logged;
   const pendingCreate = change === 'create' ? found.name : null;
   return { operationState: found.state, lostOperation: found.name, pendingCreate };
 }
@@ -52,16 +57,38 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
   return await recovery.findOperation({ ...target, interrupted: open.intent.provider_fact }, open.intent.operation_id);
 }
 
-/** The evidence on a create for a destroy, which goes on with a resource that is found even while its create runs. */
-export async function searchCreate(
+/** The evidence on a write for a destroy. It lacks `seen` if the destroy's own read will do. */
+export async function searchWrite(
   open: OpenIntent,
   provider: LifecycleProvider,
-  target: Target,
-): Promise<Omit<IntentEvidence, 'seen'>> {
-  if (open.intent.operation !== 'create') return { finding: null };
+  run: StepRun,
+): Promise<Omit<IntentEvidence, 'seen'> & Partial<IntentEvidence>> {
+  if (open.intent.operation !== 'create') return (await searchUpdate(open, provider, run)) ?? { finding: null };
   const { operationState } = await traceOperation(open, provider);
-  const finding = await findByNonce(open, provider, { ...target, operationState });
+  const finding = await findByNonce(open, provider, { ...run.target, operationState });
+  // A destroy goes on with a resource that is found even while its create runs.
   return operationState === 'running' ? { finding } : { finding, operationState };
+}
+
+/** A destroy may keep the resource, so it needs the same evidence as an apply. Null if the cloud has only reads. */
+async function searchUpdate(
+  open: OpenIntent,
+  provider: LifecycleProvider,
+  { item, ownership }: StepRun,
+): Promise<IntentEvidence | null> {
+  if (provider.recovery === undefined) return null;
+  const { urn, provider_fact: fact } = open.intent;
+  const declaration = item.catalogue.declarationOf(fact.resource_type, urn, fact.desired);
+  if (declaration === null) return null;
+  const trace = await traceOperation(open, provider);
+  // A session of its own, because a shared read may be older than the trace.
+  const seen = await provider.openSession().observe({
+    ...recordedTarget(declaration, fact.resource_id ?? null, fact.memory),
+    recorded: ownership.model.owned.get(urn)?.lastDesired,
+    interrupted: fact,
+    ...trace,
+  });
+  return { seen, finding: null, ...trace };
 }
 
 export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {
@@ -77,7 +104,8 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
     unproven === undefined
       ? fulfilled
       : { ...fulfilled, origin: 'found', desired: omit(objectOf(fulfilled.desired), unproven.unreadFields) };
-  return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [] };
+  const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
+  return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
 }
 
 /** The interrupted run never saw how the cloud spells the texts that it sent. */
@@ -161,11 +189,11 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
 /** Why the step can't be decided until its open intent is settled; null if it can. */
 export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
   if (settlement === null) return null;
-  const { open, verdict } = settlement;
+  const { open, verdict, doubt } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
     const detail = 'an earlier run was interrupted here, and a read does not show whether its request succeeded.';
-    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: abandonHint(item, open) ?? hint });
+    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
   const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;

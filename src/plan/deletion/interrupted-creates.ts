@@ -2,7 +2,7 @@ import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
-import { searchCreate, settleIntent } from '../decide/open-intents.ts';
+import { searchWrite, settleIntent } from '../decide/open-intents.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 
 /** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
@@ -12,10 +12,10 @@ export async function resolveInterruptedCreates(planning: Planning): Promise<Rea
   const resolve = async (run: StepRun, open: OpenIntent): Promise<Settlement> => {
     const opened = await planning.open(run.item);
     if (opened.kind === 'unusable') return { open, verdict: 'unresolved', facts: [] };
-    const search = await searchCreate(open, opened.provider, run.target);
-    const seen =
-      search.finding === null ? (await readAsDeclared(planning, run.address)).seen : ({ kind: 'absent' } as const);
-    return settleIntent(run, open, { seen, ...search });
+    const search = await searchWrite(open, opened.provider, run);
+    const read = async () => (await readAsDeclared(planning, run.address)).seen;
+    const seen = search.seen ?? (search.finding === null ? await read() : ({ kind: 'absent' } as const));
+    return settleIntent(run, open, { ...search, seen });
   };
   const settling = [...prepared.steps].flatMap(([address, item]) => {
     if (item.spec.kind !== 'ensure' || item.held !== null) return [];

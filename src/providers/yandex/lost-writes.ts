@@ -4,11 +4,12 @@ import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
-import type { LostRequest, ReadSession, Target, TracedOperation } from '../lifecycle-provider.ts';
+import type { LostRequest, OperationFinding, ReadSession, Target, TracedOperation } from '../lifecycle-provider.ts';
 import { findKind, kindOf } from './actions.ts';
-import { findLostOperation } from './children/lost-operation.ts';
+import { findLostOperation, findRunning } from './children/lost-operation.ts';
 import type { KindDefinition } from './model.ts';
-import type { Yc } from './yc/reads.ts';
+import { completionWords, setAfterCreate } from './yc/commands.ts';
+import { readWhole, type Yc } from './yc/reads.ts';
 
 /** Keeps such a write's intent open, until a read shows its effect or the user abandons it. */
 export class LostWrites {
@@ -22,7 +23,7 @@ export class LostWrites {
 
   async trace(request: LostRequest): Promise<TracedOperation | null> {
     const definition = findKind(request.fact.resource_type);
-    if (definition === null) return null;
+    if (definition === null || (request.isFollowUp && !hasFollowUps(definition, request))) return null;
     const found = await findLostOperation(this.#yc, definition, request);
     if (found === null && needsOperation(definition, request)) this.#untraced.set(request.fact.urn, request);
     else this.#untraced.delete(request.fact.urn);
@@ -43,6 +44,24 @@ export class LostWrites {
   }
 }
 
+/** A slow child has one command, and a delete ends with its only slow one. `unlessCompleting` sees to a create. */
+function hasFollowUps({ child }: KindDefinition, { change }: LostRequest): boolean {
+  return child === undefined && change === 'update';
+}
+
+/** The nonce proves a slow create, but says nothing of its next command, such as a container's first deployment. */
+export async function unlessCompleting(yc: Yc, target: Target, finding: OperationFinding): Promise<OperationFinding> {
+  const { declaration, interrupted: fact, operationState } = target;
+  if (finding.kind !== 'found' || operationState !== 'succeeded' || fact === undefined) return finding;
+  const [definition, desired] = [kindOf(fact.resource_type), objectOf(fact.desired)];
+  if (setAfterCreate(definition, desired).length === 0) return finding;
+  const operation = await findRunning(yc, definition, finding.id);
+  if (operation?.state === 'failed') return finding;
+  const { fields } = await readWhole(yc, definition, finding.id);
+  if (completionWords(declaration, desired, finding.id, fields).length === 0) return finding;
+  return { kind: 'unreadable', why: undecided({ change: 'create', fact }) };
+}
+
 /** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
 function needsOperation({ child, isSlow }: KindDefinition, { change }: LostRequest): boolean {
   const isIssued = child !== undefined && child.keyOf === undefined;
@@ -59,7 +78,7 @@ function showsUpdate(seen: ComparedResource, { fact }: LostRequest, { declaratio
   return Object.keys(driftFrom(intended, seen, declaration.fields)).every((key) => derived.includes(key));
 }
 
-function undecided({ change, fact: { urn, resource_type } }: LostRequest): Diagnostic {
+function undecided({ change, fact: { urn, resource_type } }: Pick<LostRequest, 'change' | 'fact'>): Diagnostic {
   const { noun } = kindOf(resource_type);
   const abandon = infra('recover', '--abandon', urn);
   if (change === 'delete') {
@@ -67,7 +86,8 @@ function undecided({ change, fact: { urn, resource_type } }: LostRequest): Diagn
     const hint = advice`Run \`${abandon}\`, and the next plan deletes it. To keep it, then run \`${infra('forget', urn)}\`.`;
     return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });
   }
-  const detail = `No read shows the update of the ${noun}, and no list of operations shows whether it arrived.`;
+  const write = change === 'create' ? `the command that completes the new ${noun}` : `the update of the ${noun}`;
+  const detail = `No read shows ${write}, and no list of operations shows how it ended.`;
   const hint = advice`It may still be running. To have the next apply send it again, run \`${abandon}\`.`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });
 }

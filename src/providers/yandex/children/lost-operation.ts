@@ -18,7 +18,7 @@ import { declaredKey, declaredParent, parseChildId } from './identity.ts';
 
 /**
  * `yc` sends a request within seconds of its intent. A later operation is another run's, or was started by hand.
- * An operation that seems older by less than this may be the request's own, if this machine's clock is ahead.
+ * An earlier time rules nothing out, because this machine's clock may be ahead.
  */
 const LATEST_START_MS = 60_000;
 
@@ -62,7 +62,7 @@ export async function findLostOperation(
 }
 
 /** Whoever has started a running operation, the update must wait for it. */
-async function findRunning(yc: Yc, kind: KindDefinition, resourceId: string): Promise<TracedOperation | null> {
+export async function findRunning(yc: Yc, kind: KindDefinition, resourceId: string): Promise<TracedOperation | null> {
   const listed = isId(resourceId) ? await readOperations(yc, { kind, id: resourceId }) : null;
   if (listed === null) return null;
   const running = listed.find((row) => !isDone(row));
@@ -90,7 +90,7 @@ async function traceNamed(
   if (deletion) return deletion;
 
   const [first, ...more] = later;
-  const mayBeOurs = (row: OperationRow) => !isDone(row) || (isSameChange(row) && isInTime(row, sentAt));
+  const mayBeOurs = (row: OperationRow) => !isDone(row) || isSameChange(row);
   if (first === undefined) return onChild.some(mayBeOurs) ? null : NEVER_ACCEPTED;
   return more.length === 0 && isSameChange(first) && (await areOurs(yc, later, sentAt)) ? traced(first) : null;
 }
@@ -109,8 +109,8 @@ async function proveGrant(
 /** No operation names its grant or record set. One is surely the old one only if none of its kind was written since. */
 function disproveDelete(onKind: readonly OperationRow[], { sentAt }: LostRequest): TracedOperation | null {
   const isQuiet = onKind.every((row) => isDone(row) && latestMs(row.created_at) < sentAt);
-  // To delete it and make it again takes two operations.
-  const mayBeMadeAgain = onKind.filter((row) => isInTime(row, sentAt)).length > 1;
+  // To delete it and make it again takes two operations, which seem old if this machine's clock is ahead.
+  const mayBeMadeAgain = onKind.length > 1;
   // A list that lacks even its create leaves this kind out.
   return onKind.length > 0 && isQuiet && !mayBeMadeAgain ? NEVER_ACCEPTED : null;
 }

@@ -73,12 +73,7 @@ export class TroubledRun {
 
   /** Runs the very commands that the errors give. False if they give none. */
   async #abandonAsTold(output: string): Promise<boolean> {
-    const recover = () => this.#cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
-    const known = output.includes('`infra recover` shows') ? (await recover()).stdout : '';
-    const commands = new Set([
-      ...(output.match(/(?<=infra )recover [^"]*--abandon [^"]*/g) ?? []),
-      ...(known.match(/(?<=`infra )recover [^`]*--abandon [^`]*/g) ?? []),
-    ]);
+    const commands = new Set(output.match(/(?<=infra )recover [^"`]*--abandon [^"`]*/g));
     for (const command of commands) {
       // It exits with 7 while other intents are open.
       await this.#cloud.run(command.split(' '));

@@ -52,11 +52,11 @@ async function lose(match: string, when: FakeYcFaultTime, steps: Steps, services
   };
 }
 
-/** As if this machine's clock were half a minute ahead. */
-function backdate(cloud: YcCloud): void {
+/** As if this machine's clock were ahead. */
+function backdate(cloud: YcCloud, seconds: number): void {
   cloud.fake.change(({ operations }) => {
     for (const one of Object.values(operations))
-      Object.assign(one, { createdAt: new Date(Date.parse(one.createdAt) - 30_000).toISOString() });
+      Object.assign(one, { createdAt: new Date(Date.parse(one.createdAt) - seconds * 1000).toISOString() });
   });
 }
 
@@ -66,6 +66,18 @@ async function remedies(cloud: YcCloud): Promise<readonly (readonly string[])[]>
   expectExit(ended, 7);
   const hint = String(JSON.parse(ended.stdout).diagnostics[0].hint);
   return [...hint.matchAll(/`infra (.*?)`/g)].map(([, command = '']) => command.split(' '));
+}
+
+/** Confirms the digest that the command's review gives, if it gives one. */
+async function confirmed(cloud: YcCloud, verb: string, ...rest: readonly string[]) {
+  const review = await cloud.run([verb === 'apply' ? 'plan' : verb, ...rest, '--format', 'json']);
+  const { digest } = JSON.parse(review.stdout);
+  return digest ? await cloud.run([verb, ...rest, '--confirm', digest]) : review;
+}
+
+function withKeys(steps: Steps, names: readonly string[], keys: object): Steps {
+  const chosen = Object.entries(only(steps, ...names));
+  return { ...steps, ...Object.fromEntries(chosen.map(([name, [kind, input]]) => [name, [kind, input, keys]])) };
 }
 
 const without = (name: string) => only(STEPS, ...Object.keys(STEPS).filter((other) => other !== name));
@@ -94,11 +106,44 @@ describe('an update', () => {
     expect(writesOf(cloud).filter((words) => words.startsWith(match))).toHaveLength(1);
   });
 
-  test('of a password is not sent again because the clock is ahead', async () => {
+  test.each([30, 3600])('of a password is not sent again because the clock is %i s ahead', async (seconds) => {
     const { cloud, again } = await lose(UPDATE_USER, 'after', rotated);
-    backdate(cloud);
+    backdate(cloud, seconds);
     expectExit(await again(), 7);
     expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test('of a password is recorded by a destroy that keeps the user', async () => {
+    const { cloud } = await lose(UPDATE_USER, 'after', withKeys(rotated, ['db', 'password'], { protect: true }));
+    await destroy(cloud);
+    expect(writesOf(cloud)).toContainEqual(expect.stringContaining('storage bucket delete'));
+    expect(await changes(cloud)).not.toHaveProperty('owner');
+  });
+
+  test.each<[string, (cloud: YcCloud, urn: string) => Promise<unknown>]>([
+    ['destroy', (cloud) => destroy(cloud)],
+    ['adopt', (cloud) => confirmed(cloud, 'adopt', 'playbook.yaml')],
+    ['forget', (cloud, urn) => confirmed(cloud, 'forget', urn)],
+    ['a rollback', (cloud) => cloud.recover('--credential', 'sandbox', '--rollback')],
+    [
+      '--prune',
+      (cloud) => {
+        declare(cloud, only(rotated, ...Object.keys(without('owner')).filter((name) => name !== 'db')));
+        return confirmed(cloud, 'apply', 'playbook.yaml', '--prune');
+      },
+    ],
+  ])('that nothing traces stays open after %s', async (_, act) => {
+    const { cloud } = await lose(UPDATE_USER, 'after', rotated, NO_PARTS);
+    const [abandon = []] = await remedies(cloud);
+    await act(cloud, abandon.at(-1) ?? '');
+    expect(await remedies(cloud)).toEqual([abandon]);
+    expect(writesOf(cloud).filter((words) => words.includes(' user '))).toEqual([]);
+  });
+
+  test('that blocks a plan or a destroy has its remedy there', async () => {
+    const { cloud } = await lose(UPDATE_USER, 'after', rotated, NO_PARTS);
+    for (const { stdout } of [await cloud.plan(), await destroy(cloud)])
+      expect(stdout).toMatch(/send it again, run `infra recover [^`]*--abandon /);
   });
 
   test('that a read shows needs no list of operations', async () => {
@@ -114,6 +159,43 @@ describe('an update', () => {
       Object.assign(Object.values(operations).findLast(({ resourceId }) => resourceId === id) ?? {}, { pollsLeft: 9 });
     });
     expect((await cloud.recover('--credential', 'sandbox')).document.unresolved[0]?.hint).toContain('still running');
+  });
+});
+
+describe.each<[string, Steps]>([
+  ['a create', { ...STEPS, next: ['serverless.container', { name: 'next', image: 'cr.yandex/x/app:1' }] }],
+  ['an update', edited(STEPS, { app: { description: 'New', image: 'cr.yandex/x/app:2' } })],
+])('the second command of %s', (_, steps) => {
+  const DEPLOY = 'serverless container revision deploy';
+  const deployments = (cloud: YcCloud) => writesOf(cloud).filter((words) => words.startsWith(DEPLOY));
+
+  test('is not sent again while an operation runs that no read shows', async () => {
+    const { cloud } = await lose(DEPLOY, 'before', withKeys(steps, ['app'], { poll: { max_attempts: 1 } }));
+    const id = 'enprunning0000000001';
+    cloud.fake.change(({ operations }) => {
+      Object.assign(operations, { [id]: { ...Object.values(operations).at(-1), id, pollsLeft: 9999 } });
+    });
+    expect((await confirmed(cloud, 'apply', 'playbook.yaml')).code).not.toBe(0);
+    expect(writesOf(cloud)).toEqual([]);
+  });
+
+  test('is sent again only when asked, if no operations are listed', async () => {
+    const { cloud, again } = await lose(DEPLOY, 'before', steps, unlisted('serverless container'));
+    expectExit(await again(), 7);
+    const [abandon = []] = await remedies(cloud);
+    expect(writesOf(cloud)).toEqual([]);
+    expectExit(await cloud.run(abandon), 0);
+    await settled(cloud);
+    expect(deployments(cloud)).toHaveLength(1);
+  });
+
+  test.each<[FakeYcFaultTime, ServiceKnobs, number]>([
+    ['before', {}, 1],
+    ['after', unlisted('serverless container'), 0],
+  ])('lost %s it arrived, with %j, needs no help', async (when, services, count) => {
+    const { cloud } = await lose(DEPLOY, when, steps, services);
+    await settled(cloud);
+    expect(deployments(cloud)).toHaveLength(count);
   });
 });
 
@@ -150,8 +232,11 @@ describe('a delete', () => {
     await cloud.yc(...KINDS[step].create(cloud), '--async');
     cloud.fake.clearCommands();
     expectExit(await again(), 7);
-    backdate(cloud);
-    expectExit(await again(), 7);
+    for (const seconds of [30, 3600]) {
+      backdate(cloud, seconds);
+      expectExit(await again(), 7);
+    }
+    expect((await cloud.plan('--prune')).stdout).toContain('To keep it, then run');
 
     const [abandon = [], forget = []] = await remedies(cloud);
     expectExit(await cloud.run(abandon), 0);

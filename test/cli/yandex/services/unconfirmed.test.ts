@@ -72,6 +72,17 @@ test('an update whose flag yc does not know fails, and leaves nothing open', asy
   expect((await cloud.recover('--credential', 'sandbox')).document).toMatchObject({ resolved: [], unresolved: [] });
 });
 
+test('a user is not created in another way if yc does not know --generate-password', async () => {
+  const steps = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg');
+  const cloud = await cloudWith(steps);
+  declare(cloud, { ...steps, user: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] });
+  const stderr = 'ERROR: unknown flag: --generate-password';
+  cloud.fake.addFaults({ match: 'managed-postgresql user create', action: { kind: 'exit', stderr } });
+  expect(outcomes(await cloud.converge())).toMatchObject({ user: 'failed' });
+  expect(writesOf(cloud)).toHaveLength(1);
+  expect((await cloud.recover('--credential', 'sandbox')).document).toMatchObject({ resolved: [], unresolved: [] });
+});
+
 test.each([null, { a: 'b' }])('a bucket whose tags are shown as %j is not taken for ours', async (tags) => {
   const cloud = await openCloud();
   declare(cloud, { files: ['storage.bucket', { name: 'files' }] });
