@@ -5,6 +5,14 @@ import { SlowFirst } from './test/support/slow-first.ts';
 /** Watching and coverage follow the files of `src`. */
 const needsSource = !process.argv.includes('run') || process.argv.includes('--coverage');
 
+/**
+ * Node 20 has no cheap optimiser, and by default its costly one takes a third of a worker's CPU time. These flags make
+ * it start later, and keep its work. Later versions refuse the first of them.
+ */
+const FRUGAL_OPTIMISER = process.versions.node.startsWith('20.')
+  ? ['--interrupt-budget=1000000', '--no-turbo-inlining', '--no-flush-bytecode', '--retain-maps-for-n-gc=100']
+  : [];
+
 export default defineConfig({
   plugins: needsSource ? [] : [compiledSource],
   test: {
@@ -17,7 +25,7 @@ export default defineConfig({
     hookTimeout: 60_000,
     pool: 'forks',
     // A larger young generation saves a tenth of the time.
-    execArgv: ['--max-semi-space-size=64'],
+    execArgv: ['--max-semi-space-size=64', ...FRUGAL_OPTIMISER],
     // A worker needs seconds to load and compile the source, so it serves the whole run.
     // Keep to one project: vitest ends a worker whenever the next file belongs to another one.
     isolate: false,
