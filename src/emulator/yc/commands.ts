@@ -46,6 +46,11 @@ export const COMMANDS: readonly Command[] = [
   ...otherCommands,
 ];
 
+/** The words of every command, and of every group above it. */
+const KNOWN_WORDS = new Set(
+  COMMANDS.flatMap(({ words }) => words.split(' ').map((_, last, all) => all.slice(0, last + 1).join(' '))),
+);
+
 export interface CommandLine {
   /** The words that name a command or a group. */
   readonly words: string;
@@ -69,7 +74,7 @@ export function findCommand(argv: readonly string[]): CommandLine {
       continue;
     }
     const longer = words === '' ? next : `${words} ${next}`;
-    if (!COMMANDS.some((command) => `${command.words} `.startsWith(`${longer} `))) break;
+    if (!KNOWN_WORDS.has(longer)) break;
     words = longer;
     unread.shift();
   }

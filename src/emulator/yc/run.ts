@@ -5,7 +5,7 @@ import { findCommand, parseCommand } from './commands.ts';
 import { dueFaults, type Invocation, patch, runFaults, SHAPES } from './faults.ts';
 import { type Answer, appendLog, type FakeYcHost, metadataFiles } from './host.ts';
 import type { FakeYcState } from './world/state.ts';
-import { readState, transact } from './world/store.ts';
+import { readHabits, transact } from './world/store.ts';
 import { World } from './world/world.ts';
 
 /** The exit code for a failure of the emulator itself. */
@@ -19,7 +19,7 @@ export async function runFakeYc(host: FakeYcHost, stateFile: string): Promise<nu
   const now = () => new Date().toISOString();
   try {
     // Fails on a missing state file before creating a log beside it.
-    const { knobs, faults } = readState(stateFile);
+    const { knobs, faults } = readHabits(stateFile);
     appendLog(stateFile, { event: 'start', pid, time: now(), argv, cwd, env, stdin, files: metadataFiles(argv) });
     const { stdout, stderr, exitCode } = await answerWithFaults(host, stateFile, faults.length > 0);
     await host.write('stderr', knobs.updateNotice ? UPDATE_NOTICE + stderr : stderr);

@@ -7,17 +7,28 @@ import { emptyState, type FakeYcState } from './state.ts';
 
 const timedOut = (message: string) => new FakeFailure(message);
 
+/** The state that the last command left unchanged. Most commands only read, and parsing is most of their time. */
+let unchanged: { readonly text: string; readonly state: FakeYcState } | undefined;
+
 /** Changes the state atomically. A throw changes nothing. */
 export function transact<T>(path: string, run: (state: FakeYcState) => T): T {
   return withLock(`${path}.lock`, timedOut, () => {
     const before = readText(path);
-    const state = parseState(before, path);
+    const state = unchanged?.text === before ? unchanged.state : parseState(before, path);
+    unchanged = undefined;
     const result = run(state);
     const after = JSON.stringify(state);
+    if (after === before) unchanged = { text: before, state };
     // A read leaves a file of another layout as it is.
-    if (after !== before && after !== JSON.stringify(parseState(before, path))) replaceFile(path, after);
+    else if (after !== JSON.stringify(parseState(before, path))) replaceFile(path, after);
     return result;
   });
+}
+
+/** The knobs and faults, without a lock. */
+export function readHabits(path: string): Readonly<Pick<FakeYcState, 'knobs' | 'faults'>> {
+  const text = readText(path);
+  return unchanged?.text === text ? unchanged.state : parseState(text, path);
 }
 
 /** Changes the state, creating it first if necessary. */
