@@ -9,7 +9,7 @@ import { type AppliedStep, type ApplyReport, type PlanStep, summarizeOutcomes } 
 import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
-import { hideAt, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
+import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
 import { startPlanning } from '../plan/context.ts';
 import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
@@ -122,10 +122,10 @@ function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): Applied
     ...shown,
     urn: shown.urn ?? urn,
     outcome: end.outcome,
-    // Other steps may use the variables and payloads that a read step finds. A report does not print them.
+    // Other steps may use the variables, arguments and payloads that a read step finds. A report does not print them.
     resource:
       shown.change === 'read'
-        ? hideAt(resource, [...namedValuesIn(resource), ...undeclaredPayloads(resource)])
+        ? hideAt(resource, [...namedValuesIn(resource), ...innerValuesIn(resource), ...undeclaredPayloads(resource)])
         : resource,
     provider_fact: end.fact ?? null,
     operation: end.operation ?? null,

@@ -1,9 +1,10 @@
 // A named value is a variable, a header or a metadata item. People keep secrets in them under any name, so a live one
-// is shown only as far as the playbook has declared it. So is a payload: a request's body, a message or a script.
+// is shown only as far as the playbook has declared it. So is an argument or a command, and a payload: a request's
+// body, a message or a script.
 
 import type { Json } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
-import { type Keys, mapLeaves, memberAt, type Rendered } from './secret.ts';
+import { type Keys, mapLeaves, memberAt, placeText, type Rendered } from './secret.ts';
 
 /** The fields that hold named values, as a map or as a list of pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;
@@ -14,6 +15,12 @@ const PAIR_NAMES = ['name', 'key', 'variable', 'header', 'headerName'];
 /** The members of an object called `metadata` that describe its resource. */
 const ENVELOPE =
   /^(name|namespace|kind|fingerprint|uid|selfLink|resourceVersion|generation|creationTimestamp|@type|(cre|upd)ateTime)$/;
+/** The members of such an object that are no free values. */
+const ENVELOPE_PARTS = /^(items|labels|annotations|ownerReferences|finalizers)$/;
+const ARGUMENTS = /(^args|Args|^arguments|Arguments|^commands?|(container|harness|run)Command|^entrypoint)$/;
+/** They describe an element of a list, such as a parameter of a SQL routine. */
+const SIGNATURE = /^(name|key|typeKind|argumentKind|mode)$/;
+const OPTION = /^--[a-z][a-z\d-]{0,30}(?==|$)/;
 const PAYLOAD = /(?<![lL]abels)\.(body|script|startupScript|pubsubTarget\.(data|attributes\..+))$/;
 /** The metadata items that a machine runs: `startup-script`, `windows-startup-script-ps1`, `user-data`. */
 const SCRIPT_NAME = /-script(-(ps1|cmd|bat))?$|^user-data$/;
@@ -58,6 +65,44 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   return isEntry && !(holder === 'metadata' && ENVELOPE.test(key)) ? named(key, fields.slice(0, -1)) : null;
 }
 
+/** Whether the keys lead to arguments or a command, or into them. */
+export function isInArguments(keys: Keys): boolean {
+  return keys.some((key, at) => ARGUMENTS.test(key) && !/[lL]abels$/.test(keys[at - 1] ?? ''));
+}
+
+/** `--port` of `--port=80`; '' for any other argument. */
+export function optionOf(argument: string): string {
+  return OPTION.exec(argument)?.[0] ?? '';
+}
+
+/** A variable or a metadata item may be an object or a list. */
+function isInsideNamedValue(keys: Keys): boolean {
+  return keys.some((key, at) => {
+    const [name = '', ...inner] = keys.slice(at + 1);
+    if (/^\d+$/.test(name)) return key === 'variables' && inner.length === 0;
+    return inner.length > 0 && HOLDER.test(key) && key !== 'header' && !ENVELOPE_PARTS.test(name);
+  });
+}
+
+/** The arguments, the commands, and the texts inside named values. Each is named by its option, else by its place. */
+export function innerValuesIn(root: Json): readonly NamedValue[] {
+  const found: NamedValue[] = [];
+  mapLeaves(root, (text, keys) => {
+    if (typeof text !== 'string' || !(isInArguments(keys) || isInsideNamedValue(keys))) return text;
+    const isSignature = SIGNATURE.test(keys.at(-1) ?? '') && keys.slice(-3).some((key) => /^\d+$/.test(key));
+    if (isSignature || namedValueAt(root, keys) !== null) return text;
+    const name = optionOf(text);
+    found.push({
+      keys,
+      name,
+      id: name === '' ? placeText(root, keys) : placeText(root, keys.slice(0, -1)) + name,
+      text,
+    });
+    return text;
+  });
+  return found;
+}
+
 /** Without the positions in lists. */
 function pathOf(keys: Keys): string {
   return keys.map((key) => (/^\d+$/.test(key) ? '' : `.${key}`)).join('');
@@ -82,10 +127,16 @@ export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   return named === null ? PAYLOAD.test(pathOf(keys)) : SCRIPT_NAME.test(named.name) || leaf.trim().includes('\n');
 }
 
-/** Whether the leaf is a named value, and more than a plain word. */
-export function isFreeNamedValue(root: Rendered, keys: Keys): boolean {
-  const { text = '' } = namedValueAt(root, keys) ?? {};
-  return text !== '' && !PLAIN_WORD.test(text);
+/** Whether the leaf is a named value or an argument, and more than a plain word. */
+export function isFreeValue(leaf: string, root: Rendered, keys: Keys): boolean {
+  const isInner = isInArguments(keys) || isInsideNamedValue(keys);
+  const value = isInner ? withoutOption(leaf) : (namedValueAt(root, keys)?.text ?? '');
+  return value !== '' && !PLAIN_WORD.test(value);
+}
+
+function withoutOption(argument: string): string {
+  const option = optionOf(argument);
+  return option === '' ? argument : argument.slice(option.length + 1);
 }
 
 /** Whether the field at the end of these keys holds named values. */
@@ -116,16 +167,31 @@ export function mentionsSecret(text: string): boolean {
 }
 
 /**
- * The live named values that neither the step nor its last fact has. If the step declares the name with a plain text,
- * a plain word in its place is shown too, so that drift can say `info → debug`.
+ * The live named values and arguments that neither the step nor its last fact has. If the step declares the name with a
+ * plain text, a plain word in its place is shown too, so that drift can say `info → debug`.
  */
 export function undeclaredValues(live: Json, declared: Json, applied: Json): readonly NamedValue[] {
-  const found = namedValuesIn(live);
-  if (found.length === 0) return found;
-  const [now, before] = [namedValuesIn(declared), namedValuesIn(applied)];
-  const known = new Set([...now, ...before].map(({ id, text }) => `${id}\n${text.trim()}`));
-  const plain = new Set(now.flatMap(({ id, text }) => (mentionsSecret(text) ? [] : id)));
-  const isShown = ({ id, text }: NamedValue) =>
-    text === '' || known.has(`${id}\n${text.trim()}`) || (plain.has(id) && PLAIN_WORD.test(text));
-  return found.filter((one) => !isShown(one));
+  return [NAMED, INNER].flatMap(({ findIn, identityOf, wordOf }) => {
+    const found = findIn(live);
+    if (found.length === 0) return found;
+    const now = findIn(declared);
+    const known = new Set([...now, ...findIn(applied)].map(identityOf));
+    const plain = new Set(now.flatMap(({ id, text }) => (mentionsSecret(text) ? [] : id)));
+    const isShown = (one: NamedValue) =>
+      wordOf(one.text) === '' || known.has(identityOf(one)) || (plain.has(one.id) && PLAIN_WORD.test(wordOf(one.text)));
+    return found.filter((one) => !isShown(one));
+  });
 }
+
+const NAMED = {
+  findIn: namedValuesIn,
+  identityOf: ({ id, text }: NamedValue) => `${id}\n${text.trim()}`,
+  wordOf: (text: string) => text,
+};
+
+/** A declared argument stays visible when it moves within its field. */
+const INNER = {
+  findIn: innerValuesIn,
+  identityOf: ({ keys, text }: NamedValue) => `${pathOf(keys)}\n${text.trim()}`,
+  wordOf: withoutOption,
+};

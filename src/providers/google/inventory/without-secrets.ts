@@ -1,5 +1,5 @@
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
-import { isFreeNamedValue, isOpaque } from '../../../core/secrets/named-values.ts';
+import { isFreeValue, isOpaque } from '../../../core/secrets/named-values.ts';
 import { type Keys, placeText } from '../../../core/secrets/secret.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 
@@ -10,7 +10,7 @@ export const mayBeSecret: SecretTest = (leaf, root, keys) => isHeldBack(leaf, ro
 
 /** For a resource that nobody owns. The caller has never seen its variables, so no name counts as harmless. */
 export const mayBeStrangersSecret: SecretTest = (leaf, root, keys) =>
-  mayBeSecret(leaf, root, keys) || (typeof leaf === 'string' && isFreeNamedValue(root, keys));
+  mayBeSecret(leaf, root, keys) || (typeof leaf === 'string' && isFreeValue(leaf, root, keys));
 
 /**
  * Leaves the secrets out of imported fields, so that their live values stay as they are. A list of texts goes whole,

@@ -1,5 +1,6 @@
 import type { FieldHistory } from '../../../../core/changes/change.ts';
 import type { Spelling } from '../../../../core/log/facts.ts';
+import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
@@ -137,8 +138,16 @@ export function joinMembers(members: readonly (readonly [string, Merged])[]): Me
 }
 
 /** The live value as a plan may show it. */
-export function shownLive({ conceal }: MergeInput, { live, field }: FieldNode): Json | undefined {
-  return live === undefined ? undefined : conceal(field.writablePart(live), field);
+export function shownLive(input: MergeInput, { live, field }: FieldNode): Json | undefined {
+  if (live === undefined) return undefined;
+  const shown = input.conceal(field.writablePart(live), field);
+  return typeof shown === 'object' ? withoutPayloads(shown, field.path, input.declared, input.applied ?? null) : shown;
+}
+
+/** The part of a resource at `path`, without the payloads in fields that none of `declared` has. */
+export function withoutPayloads(part: Json, path: string, ...declared: readonly Json[]): Json {
+  const inPlace = { [path]: part };
+  return memberOf(hideAt(inPlace, undeclaredPayloads(inPlace, ...declared)), path) ?? null;
 }
 
 /** The part of a live value that an update sends back. */

@@ -2,17 +2,19 @@ import { asSet, markOfText, PRESENT, type Setting, type UndeclaredFields } from 
 import {
   hideAt,
   holdsNamedValues,
+  innerValuesIn,
+  isInArguments,
   namedValuesIn,
+  optionOf,
   pairName,
-  undeclaredPayloads,
 } from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
-import { type Keys, memberAt } from '../../../../core/secrets/secret.ts';
+import { type Keys, mapLeaves, memberAt } from '../../../../core/secrets/secret.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
 import { isReported } from '../model/reported.ts';
-import { isSentBack, type MergeInput } from './field-node.ts';
+import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { fitsIn } from './merge.ts';
 import { idOf, keyOf, pairByPosition, pairSurely } from './pairing.ts';
 import { isAbsent, isGuard } from './scalars.ts';
@@ -21,8 +23,6 @@ import { isAbsent, isGuard } from './scalars.ts';
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
 /** Many documents don't mark their timestamps as output only. A user chooses only when something starts or ends. */
 const CHOSEN_TIME = /(^|\.)(start|end|expir)\w*$/;
-const ARGUMENTS = /(^|\.)(args|arguments|commands?)$/;
-const OPTION = /^--[a-z][a-z\d-]{0,30}(?==|$)/;
 /** The console and gcloud write these metadata items whenever somebody logs in. */
 const LOGIN_KEYS = ['ssh-keys', 'sshKeys', 'windows-keys'];
 
@@ -37,14 +37,22 @@ export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFi
   const walk = new SettingsWalk(input, listOf(memberOf(desired, '@create_only')).map(String));
   walk.visit({ field: input.schema, path: '', keys: [] }, objectOf(desired));
   const { live, settings, skipped, elements } = walk;
-  return { live, settings: settings.map(withoutPayloads), skipped, elements };
+  // The mark stays, so drift says that a payload has changed, but not to what.
+  const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
+  return { live, settings: shown, skipped, elements };
 }
 
-/** The mark stays, so drift says that a payload has changed, but not to what. */
-function withoutPayloads(setting: Setting): Setting {
-  const path = setting.keys.join('.');
-  const inPlace = { [path]: setting.value };
-  return { ...setting, value: memberOf(hideAt(inPlace, undeclaredPayloads(inPlace)), path) ?? null };
+/** The live resource with only the names of its variables and options: `--port=***redacted***`. */
+function namesOnly({ conceal, live, schema }: MergeInput): Json {
+  const inner = innerValuesIn(live);
+  const hidden = hideAt(conceal(live, schema), [...namedValuesIn(live), ...inner]);
+  const options = new Map(inner.filter(({ name }) => name !== '').map((one) => [one.keys.join('\n'), one]));
+  if (options.size === 0) return hidden;
+  return mapLeaves(hidden, (leaf, keys) => {
+    const option = options.get(keys.join('\n'));
+    if (option === undefined) return leaf;
+    return option.name === option.text ? option.name : `${option.name}=${REDACTED}`;
+  }) as Json;
 }
 
 class SettingsWalk {
@@ -58,7 +66,7 @@ class SettingsWalk {
   constructor(input: MergeInput, createOnly: readonly string[]) {
     this.#input = input;
     this.#createOnly = createOnly;
-    this.live = objectOf(hideAt(input.conceal(input.live, input.schema), namedValuesIn(input.live)));
+    this.live = objectOf(namesOnly(input));
   }
 
   visit(node: Node, declared: Json | undefined): void {
@@ -141,7 +149,6 @@ class SettingsWalk {
 
   #watchedPart(value: Json, field: Field): Json {
     if (Array.isArray(value)) {
-      if (ARGUMENTS.test(field.path)) return value.map(withoutArgumentValue);
       const isTheirs = field.rules.lists.shared?.[field.path];
       const own = value.filter((item: Json) => isTheirs !== true && !isTheirs?.(item, this.#input.declared));
       return own.map((item: Json) => this.#watchedPart(item, field.item));
@@ -153,19 +160,13 @@ class SettingsWalk {
   }
 }
 
-/** `--port=80` becomes `--port=***redacted***`. */
-function withoutArgumentValue(argument: Json): Json {
-  const [name] = OPTION.exec(String(argument)) ?? [];
-  if (name === undefined) return REDACTED;
-  return name === argument ? name : `${name}=${REDACTED}`;
-}
-
 /** JSON spells these as text. */
 const NUMBERS_AND_ENUMS: readonly Field['type'][] = ['enum', 'int64', 'duration'];
 
 function markOf(value: Json, field: Field): Json {
   if (Array.isArray(value)) {
-    if (ARGUMENTS.test(field.path)) return value.map((argument) => OPTION.exec(String(argument))?.[0] ?? PRESENT);
+    if (isInArguments(field.path.split('.')) && !value.some(isJsonObject))
+      return value.map((argument) => optionOf(String(argument)) || PRESENT);
     const marks = value.map((item: Json) => markOf(item, field.item));
     return field.isOrdered ? marks : asSet(marks);
   }

@@ -69,7 +69,7 @@ describe('dropped fields', () => {
     const first = await merging(RUN, running(app), before, applied(before));
     expect(first).toMatchObject({ leaves: [], dropped: [{ path, actual: ['-v'] }], codes: ['FIELD_DROPPED'] });
     const later = await merging(RUN, running(app), before, applied(running(app), { memory: first.memory, ...PRUNE }));
-    expect([later.changes, later.next, later.memory]).toEqual([{ [path]: [['-v'], null] }, running(app), {}]);
+    expect([later.changes, later.next, later.memory]).toEqual([{ [path]: [[REDACTED], null] }, running(app), {}]);
   });
 
   it('are never pruned if 0.2.0 applied them, also after a newer fact', async () => {
