@@ -1,18 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sourceFiles } from './source-files.ts';
+import { read, SOURCE_PATHS } from './source-files.ts';
 
 const FOLDER = 'src/plan/digest/';
-const OUTSIDE = sourceFiles().filter(({ path }) => !path.startsWith(FOLDER) && !path.startsWith('src/emulator/'));
-const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-const matching = (test: (text: string) => boolean) =>
-  OUTSIDE.map(({ path }) => path).filter((path) => test(read(path)));
-
-test('other code only asks for a digest, or has a reviewed plan compared', () => {
-  const targets = OUTSIDE.flatMap(({ imports }) => imports.map(({ target }) => target));
-  const entered = new Set(targets.filter((target) => target.startsWith(FOLDER)));
-  expect([...entered].sort()).toEqual(['entries.ts', 'older-plans.ts', 'review.ts'].map((file) => FOLDER + file));
-});
+const OUTSIDE = SOURCE_PATHS.filter((path) => !path.startsWith(FOLDER) && !path.startsWith('src/emulator/'));
+const matching = (test: (text: string) => boolean) => OUTSIDE.filter((path) => test(read(path)));
 
 test('no other code keeps a value or a dependency apart for the digest', () => {
   expect(matching((text) => /[dD]igested|[a-z]ForDigest\b|\bdigestEntry\b|\basReleased\b/.test(text))).toEqual([]);

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { sourceFiles } from './source-files.ts';
+import { read, SOURCE_PATHS } from './source-files.ts';
 
 const LIMIT = 400;
 
 test(`no source file is longer than ${LIMIT} lines`, () => {
-  const long = sourceFiles().filter((file) => file.lines > LIMIT);
+  const files = SOURCE_PATHS.map((path) => ({ path, lines: read(path).split('\n').length - 1 }));
+  const long = files.filter((file) => file.lines > LIMIT);
   expect(long.map((file) => `${file.path}: ${file.lines}`)).toEqual([]);
 });

@@ -123,6 +123,20 @@ test('providers know nothing of each other', () => {
   expect(offending(breaks)).toEqual([]);
 });
 
+test('no list of Google kinds has to be edited for a new one', () => {
+  const importers = FILES.filter(
+    ({ imports }) => imports.filter(({ target }) => target.includes('google/services/')).length > 1,
+  );
+  expect(importers.map(({ path }) => path).filter((path) => !path.includes('/services/'))).toEqual([]);
+});
+
+test('other code only asks for a digest, or has a reviewed plan compared', () => {
+  const folder = 'src/plan/digest/';
+  const outside = IMPORTS.filter(({ file }) => !file.startsWith(folder) && !file.startsWith('src/emulator/'));
+  const entered = new Set(outside.map(({ target }) => target).filter((target) => target.startsWith(folder)));
+  expect([...entered].sort()).toEqual(['entries.ts', 'older-plans.ts', 'review.ts'].map((file) => folder + file));
+});
+
 test('core and views do no I/O: they know only a hash, the line diff, IP addresses and the layout of a graph', () => {
   const breaks = ({ file, target }: ImportSite) =>
     ['core', 'views'].includes(layerOf(file)) &&

@@ -19,7 +19,6 @@ export interface ImportSite {
 export interface SourceFile {
   /** From the root, with slashes. */
   readonly path: string;
-  readonly lines: number;
   readonly imports: readonly ImportSite[];
   readonly defaultExports: readonly string[];
   /** Its strings, regular expressions and object keys. */
@@ -28,24 +27,26 @@ export interface SourceFile {
   readonly ambient: readonly { readonly place: string; readonly name: string }[];
 }
 
+/** Every TypeScript file below src, from the root and with slashes. */
+export const SOURCE_PATHS: readonly string[] = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.ts'))
+  .map((name) => ['src', ...name.split(sep)].join('/'))
+  .sort();
+
+export function read(path: string): string {
+  return readFileSync(join(ROOT, path), 'utf8');
+}
+
 let parsed: readonly SourceFile[] | undefined;
 
-/** Every TypeScript file below src, parsed once. */
+/** Parsing takes seconds in each worker that asks, so a rule about imports belongs in imports.test.ts. */
 export function sourceFiles(): readonly SourceFile[] {
-  parsed ??= parseAll();
+  parsed ??= SOURCE_PATHS.map(parse);
   return parsed;
 }
 
-function parseAll(): readonly SourceFile[] {
-  const names = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
-  return names
-    .filter((name) => name.endsWith('.ts'))
-    .map((name) => parse(['src', ...name.split(sep)].join('/')))
-    .sort((a, b) => (a.path < b.path ? -1 : 1));
-}
-
 function parse(path: string): SourceFile {
-  const text = readFileSync(join(ROOT, path), 'utf8');
+  const text = read(path);
   const imports: ImportSite[] = [];
   const defaultExports: string[] = [];
   const ambient: { place: string; name: string }[] = [];
@@ -67,10 +68,14 @@ function parse(path: string): SourceFile {
     const owner = node.type === 'MemberExpression' && node.object?.type === 'Identifier' ? node.object.name : undefined;
     if (owner === 'process' || owner === 'console')
       ambient.push({ place: placeOf(node), name: `${owner}.${node.property?.name}` });
-    for (const value of Object.values(node).flat()) if (isNode(value)) visit(value);
+    for (const value of Object.values(node)) visitNodesIn(value);
+  };
+  const visitNodesIn = (value: unknown): void => {
+    if (Array.isArray(value)) value.forEach(visitNodesIn);
+    else if (isNode(value)) visit(value);
   };
   visit(parseAst(text, { lang: 'ts', astType: 'ts' }) as unknown as Node);
-  return { path, lines: text.split('\n').length - 1, imports, defaultExports, texts, ambient };
+  return { path, imports, defaultExports, texts, ambient };
 }
 
 /** What is looked at of a node of the syntax tree, whatever its type. */

@@ -1,10 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sourceFiles } from './source-files.ts';
+import { read, SOURCE_PATHS } from './source-files.ts';
 
-const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
-const PATHS = sourceFiles().map(({ path }) => path);
-const ENGINE = PATHS.filter((path) => /^src\/(verbs|apply|plan|ownership)\//.test(path));
+const ENGINE = SOURCE_PATHS.filter((path) => /^src\/(verbs|apply|plan|ownership)\//.test(path));
 const PAGE = read('docs/architecture.md');
 
 const matching = (pattern: RegExp, paths: readonly string[]) => paths.filter((path) => pattern.test(read(path)));
@@ -15,22 +12,15 @@ test('the engine names no vendor', () => {
 });
 
 test('only the journal appends to the log', () => {
-  expect(matching(/log\s*\.append\(/, PATHS)).toEqual(['src/apply/journal.ts']);
+  expect(matching(/log\s*\.append\(/, SOURCE_PATHS)).toEqual(['src/apply/journal.ts']);
 });
 
 test('no file outside the kinds switches on a kind', () => {
   const kind = "'(project|folder|binding|service|billing-link|network|subnet|security.group|address|disk|instance)'";
-  const outside = PATHS.filter((path) => !/\/(kinds|services|terraform)\/|^src\/emulator/.test(path));
+  const outside = SOURCE_PATHS.filter((path) => !/\/(kinds|services|terraform)\/|^src\/emulator/.test(path));
   expect(matching(new RegExp(`(case|([tT]ype|kind) [=!]==) ${kind}`), outside)).toEqual([]);
 });
 
-test('no list of Google kinds has to be edited for a new one', () => {
-  const importers = sourceFiles().filter(
-    ({ imports }) => imports.filter(({ target }) => target.includes('google/services/')).length > 1,
-  );
-  expect(importers.map(({ path }) => path).filter((path) => !path.includes('/services/'))).toEqual([]);
-});
-
 test('every file that docs/architecture.md names exists', () => {
-  expect(filesNamedIn(PAGE).filter((path) => !PATHS.includes(path))).toEqual([]);
+  expect(filesNamedIn(PAGE).filter((path) => !SOURCE_PATHS.includes(path))).toEqual([]);
 });
