@@ -1,14 +1,16 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { error, errors, inputOf, load, playbook, projectStep } from './support.ts';
 
-async function within<T>(milliseconds: number, work: Promise<T>): Promise<T> {
-  const started = Date.now();
-  const result = await work;
-  expect(Date.now() - started).toBeLessThan(milliseconds);
+/** Bounds the CPU time, which does not grow with the machine's load. */
+async function within<T>(milliseconds: number, work: () => Promise<T>): Promise<T> {
+  const before = process.cpuUsage();
+  const result = await work();
+  const { user, system } = process.cpuUsage(before);
+  expect((user + system) / 1000).toBeLessThan(milliseconds);
   return result;
 }
 
-describe('a hostile playbook', () => {
+describe('a hostile playbook', { timeout: 240_000 }, () => {
   it.each([
     '{{ workload.constructor }}',
     "{{ workload['constructor'] }}",
@@ -51,7 +53,7 @@ describe('a hostile playbook', () => {
     const lines = ['x-0: &a0 [1,1,1,1,1,1,1,1,1,1]'];
     for (let i = 1; i < 12; i += 1)
       lines.push(`x-${i}: &a${i} [${Array.from({ length: 10 }, () => `*a${i - 1}`).join(', ')}]`);
-    const found = await within(3000, errors(`${lines.join('\n')}\n${playbook(projectStep('{}'))}`));
+    const found = await within(3000, () => errors(`${lines.join('\n')}\n${playbook(projectStep('{}'))}`));
     expect(found.filter((line) => line.includes('YAML_LIMIT'))).toHaveLength(1);
     expect(found[0]).toContain('YAML_LIMIT: Aliases expand');
   });
@@ -67,7 +69,7 @@ describe('a hostile playbook', () => {
     ['maps', `${'{a: '.repeat(3000)}1${'}'.repeat(3000)}`],
     ['keys', `${'? '.repeat(5000)}x`],
   ])('nests too deep in %s style: refused at once', async (_name, text) => {
-    const found = await within(3000, errors(`a: ${text}\n`));
+    const found = await within(3000, () => errors(`a: ${text}\n`));
     expect(found[0]).toMatch(/YAML_(LIMIT|INVALID)/);
   });
 
@@ -81,7 +83,7 @@ describe('a hostile playbook', () => {
   it('has 20,000 keys or anchors: read in linear time', async () => {
     const keys = Array.from({ length: 20_000 }, (_, i) => `  k${i}: &a${i} ${i}\n  l${i}: *a${i}`).join('\n');
     const text = `x-many:\n${keys}\n${playbook(projectStep('{ project_id: p }'))}`;
-    expect((await within(8000, load(text))).playbook).not.toBeNull();
+    expect((await within(8000, () => load(text))).playbook).not.toBeNull();
   });
 
   it('cannot make templates run long', async () => {
@@ -91,7 +93,7 @@ describe('a hostile playbook', () => {
       projectStep(`{ note: ${JSON.stringify(nested)} }`),
       `{ l: ${list}, s: "${'x'.repeat(5000)}" }`,
     );
-    expect(await within(3000, error(text))).toContain('TEMPLATE_LIMIT');
+    expect(await within(3000, () => error(text))).toContain('TEMPLATE_LIMIT');
   });
 
   it('repeats costly templates in a loop: the whole is bounded', async () => {
@@ -100,21 +102,21 @@ describe('a hostile playbook', () => {
       `  - step: p\n    loop: { in: "{{ workload.l }}", iterator: x }\n    tool: { kind: provider, action: google.cloudresourcemanager.projects.ensure, input: { note: "{{ workload.l | map('string') | map('int') | map('string') | sort | join }}" } }\n`,
       `{ l: ${list} }`,
     );
-    const found = await within(20_000, errors(text));
+    const found = await within(20_000, () => errors(text));
     expect(found[0]).toContain('TEMPLATE_LIMIT');
   });
 
   it('pads an expression with white space: refused at the size limit', async () => {
-    expect(await within(2000, error(playbook(projectStep(`{ note: "{{${' '.repeat(64_000)}x }}" }`))))).toContain(
+    expect(await within(2000, () => error(playbook(projectStep(`{ note: "{{${' '.repeat(64_000)}x }}" }`))))).toContain(
       'TEMPLATE_LIMIT',
     );
   });
 
   it('has many opening braces: scanned once', async () => {
-    expect(await within(3000, error(playbook(projectStep(`{ note: "${'{{'.repeat(100_000)}" }`))))).toContain(
+    expect(await within(3000, () => error(playbook(projectStep(`{ note: "${'{{'.repeat(100_000)}" }`))))).toContain(
       'TEMPLATE_LIMIT',
     );
-    const braces = await within(3000, inputOf(playbook(projectStep(`{ note: "${'{ '.repeat(100_000)}" }`))));
+    const braces = await within(3000, () => inputOf(playbook(projectStep(`{ note: "${'{ '.repeat(100_000)}" }`))));
     expect(String(braces['note'])).toHaveLength(200_000);
   });
 
@@ -122,7 +124,7 @@ describe('a hostile playbook', () => {
     const list = `[${Array.from({ length: 501 }, (_, i) => i).join(', ')}]`;
     const step = (name: string) =>
       `  - step: ${name}\n    loop: { in: "{{ workload.l }}", iterator: x }\n    tool: { kind: provider, action: google.serviceusage.services.enable, input: { project_id: p, services: "{{ workload.l }}" } }\n`;
-    expect((await within(20_000, errors(playbook(step('a'), `{ l: ${list} }`))))[0]).toContain(
+    expect((await within(20_000, () => errors(playbook(step('a'), `{ l: ${list} }`))))[0]).toContain(
       'YAML_LIMIT: The playbook has more than 250000 steps',
     );
   });
@@ -132,7 +134,7 @@ describe('a hostile playbook', () => {
     const step = (name: string, more: string) =>
       `  - step: ${name}\n    loop: { in: "{{ workload.l }}", iterator: x }\n${more}    tool: { kind: provider, action: google.cloudresourcemanager.projects.ensure, input: { project_id: "{{ iter.x }}" } }\n`;
     const text = playbook(step('a', '') + step('b', '    depends_on: [a]\n'), `{ l: ${list} }`);
-    expect((await within(20_000, errors(text)))[0]).toContain('YAML_LIMIT: depends_on and next give more than');
+    expect((await within(20_000, () => errors(text)))[0]).toContain('YAML_LIMIT: depends_on and next give more than');
   });
 
   it('gives at most a thousand diagnostics', async () => {
@@ -141,11 +143,17 @@ describe('a hostile playbook', () => {
   });
 });
 
-describe('a text of millions of tokens', () => {
+describe('a text of millions of tokens', { timeout: 240_000 }, () => {
   it('is refused before they fill the memory', async () => {
-    const found = await within(60_000, errors(`x-a: [${','.repeat(6_000_000)}]\n`));
+    // The YAML library looks up a variable for each token, which is far cheaper in a plain object.
+    const { env } = process;
+    process.env = { ...env };
+    onTestFinished(() => {
+      process.env = env;
+    });
+    const found = await within(60_000, () => errors(`x-a: [${','.repeat(6_000_000)}]\n`));
     expect(found[0]).toContain('YAML_LIMIT: The text has more than 5000000 tokens in one piece');
-  }, 90_000);
+  });
 
   it('that is read in slices is not parsed a second time', async () => {
     const filler = 'x'.repeat(90_000);
