@@ -1,7 +1,7 @@
-import { writeFileSync } from 'node:fs';
+import { writeSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { FIRST_PREV, walkChain } from '../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -23,6 +23,8 @@ function threeRows(): readonly string[] {
 test('whichever byte of a row is changed, the chain names that row', async () => {
   const rows = threeRows();
   const path = join(temporaryFolder(), 'log.jsonl');
+  const handle = await open(path, 'w+');
+  onTestFinished(() => handle.close());
   const missed: string[] = [];
   // The hash covers every byte except the line feed.
   for (const [index, row] of rows.entries()) {
@@ -30,10 +32,8 @@ test('whichever byte of a row is changed, the chain names that row', async () =>
       for (const other of ['x', '0', '"']) {
         if (row[at] === other) continue;
         const changed = `${row.slice(0, at)}${other}${row.slice(at + 1)}`;
-        writeFileSync(path, rows.with(index, changed).join(''));
-        const handle = await open(path);
-        const { firstBad } = await walkChain({ handle, size: (await handle.stat()).size, path });
-        await handle.close();
+        const size = writeSync(handle.fd, rows.with(index, changed).join(''), 0);
+        const { firstBad } = await walkChain({ handle, size, path });
         if (firstBad?.line !== index + 1)
           missed.push(
             `row ${index + 1} of 3, byte ${at} (${row.slice(at - 8, at)}>${row[at]}<${other}): ${JSON.stringify(firstBad)}`,

@@ -65,16 +65,16 @@ function textsOf({ title, summary, dangers, sections, diagnostics, closing }: Vi
 
 describe.each(Object.entries(VIEWS))('the page of %s', (_, viewOf) => {
   // A diff's colours depend on its words.
-  const shapeOf = (html: string) => new Set(readPage(html).shape.filter((tag) => !/^(del|ins)$/.test(tag)));
-  const harmless = shapeOf(pageOf(viewOf('plain')));
+  const tagsOf = (shape: readonly string[]) => new Set(shape.filter((tag) => !/^(del|ins)$/.test(tag)));
+  const harmless = tagsOf(readPage(pageOf(viewOf('plain'))).shape);
 
   it('has all that the view has, as text, whatever the names are', () => {
     for (const name of MARKUP_NAMES) {
       const view = viewOf(name);
       const html = pageOf(view);
       const { text, shape } = readPage(html);
-      expect(textsOf(view).filter((part) => !text.includes(part))).toEqual([]);
-      expect([...shapeOf(html)].filter((tag) => !harmless.has(tag))).toEqual([]);
+      expect([...new Set(textsOf(view))].filter((part) => !text.includes(part))).toEqual([]);
+      expect([...tagsOf(shape)].filter((tag) => !harmless.has(tag))).toEqual([]);
       expect(shape.filter((tag) => /^(script|style)/.test(tag))).toEqual(['style', 'script']);
       expect(whyUnprintable(html)).toBeNull();
     }

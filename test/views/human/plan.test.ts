@@ -367,7 +367,12 @@ describe('loops', () => {
   });
 
   test('handles 100,000 instances', () => {
-    expect(body(instances('create', 100_000), VERBOSE)).toContain('p[99999]');
+    const step = planStep({ step: 'p' });
+    const steps = Array.from({ length: 100_000 }, (_, index) => {
+      const fields = { project_id: `p-${index}` };
+      return { ...step, address: `p[${index}]`, desired: fields, actual: fields };
+    });
+    expect(body(steps, VERBOSE)).toContain('p[99999]');
   });
 });
 

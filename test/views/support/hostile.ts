@@ -123,7 +123,8 @@ const RAW = /[^\P{C}\n]|[\u2028\u2029]/u;
 
 /** The reason a text is unsafe to print, or null if it is safe. */
 export function whyUnprintable(text: string): string | null {
-  const raw = RAW.exec(text);
+  // The search for Unicode classes is slow, and most of a text is ASCII.
+  const raw = RAW.exec(text.replace(/[\n -~]+/g, ' '));
   if (raw !== null && !/\p{Cn}|\p{Co}/u.test(raw[0])) return `raw U+${raw[0].codePointAt(0)?.toString(16)}`;
   if (/##\w*\[/.test(text)) return 'a ##[command]';
   return /^\s*::[A-Za-z][^:\n]*::/m.test(text) ? 'a ::command::' : null;
