@@ -130,7 +130,7 @@ describe('any text', () => {
           expect(error).toBeInstanceOf(TemplateError);
         }
       }),
-      { numRuns: 3000 },
+      { numRuns: casesOf(3000) },
     );
   });
 });

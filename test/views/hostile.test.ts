@@ -8,6 +8,7 @@ import { ndjsonLine } from '../../src/views/json/events.ts';
 import { applyDocument, planDocument } from '../../src/views/json/plan.ts';
 import { renderJson } from '../../src/views/json/render.ts';
 import { block } from '../../src/views/text.ts';
+import { casesOf } from '../support/soak.ts';
 import {
   anyName,
   HOSTILE_CASES,
@@ -52,7 +53,7 @@ describe.each(Object.entries(FORMATS))('%s', (_format, render) => {
       fc.property(anyName, (name) => {
         expect(whyUnprintable(render(name))).toBeNull();
       }),
-      { numRuns: 60 },
+      { numRuns: casesOf(60) },
     );
   });
 });
@@ -80,7 +81,7 @@ test('escaping never alters what a JSON reader gets', () => {
       const document = planDocument(hostilePlan(name));
       expect(JSON.parse(renderJson(document))).toEqual(JSON.parse(JSON.stringify(document)));
     }),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   );
 });
 

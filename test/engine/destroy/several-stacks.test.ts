@@ -9,6 +9,7 @@ import type { VerbOptions } from '../../../src/plan/ports.ts';
 import { forget } from '../../../src/verbs/forget.ts';
 import { at, boxFact, codesOf, House, outcomesOf, settingsOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, grant, playbookOf, type StepOverrides } from '../../support/in-memory/playbooks.ts';
+import { casesOf } from '../../support/soak.ts';
 
 const URN = boxUrn('x');
 const declaring = (step: StepOverrides = {}) => playbookOf([box('x', {}, step)]);
@@ -120,7 +121,7 @@ test('only the last claimant deletes a resource, and only if a stack made or ado
       expect(decodeResources(encodeResources({ model, marks }))).toEqual({ model, marks });
     }
   });
-  await fc.assert(property, { seed: 26, numRuns: 60 });
+  await fc.assert(property, { seed: 26, numRuns: casesOf(60) });
 });
 
 test('a destroy gives up the claim, also when it is run or confirmed again', async () => {

@@ -19,6 +19,7 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import type { LogState, RowBody } from '../../../src/eventlog/event-log.ts';
 import type { CheckpointCache } from '../../../src/eventlog/file/checkpoint-file.ts';
 import type { JsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
+import { casesOf } from '../../support/soak.ts';
 import { context, DIGEST, factOf, factRow, intentRow, outcomeRow } from '../support/facts.ts';
 import { facts, plain } from '../support/histories.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
@@ -96,7 +97,7 @@ test('a read from a checkpoint matches a read from the start', async () => {
         }
       },
     ),
-    { numRuns: 40 },
+    { numRuns: casesOf(40) },
   );
 });
 

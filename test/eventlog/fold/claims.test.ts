@@ -5,6 +5,7 @@ import type { ProviderFact } from '../../../src/core/log/facts.ts';
 import { detectStackConflicts, stackConflicts } from '../../../src/core/log/fold.ts';
 import { combineModels } from '../../../src/eventlog/fold/combine-logs.ts';
 import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
+import { casesOf } from '../../support/soak.ts';
 import { context, factOf } from '../support/facts.ts';
 import { facts } from '../support/histories.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
@@ -29,7 +30,7 @@ test('finds conflicts between stacks with or without a checkpoint', async () => 
         expect(conflictsOf((await log.read('cloud')).marks)).toEqual(detectStackConflicts(runs.flat()));
       },
     ),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   );
 });
 

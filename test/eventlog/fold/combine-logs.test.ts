@@ -9,6 +9,7 @@ import { startMarkedFold } from '../../../src/eventlog/fold/fold-log.ts';
 import type { InspectableLog } from '../../../src/eventlog/history.ts';
 import { startEhdbServer } from '../../support/ehdb/server.ts';
 import { MemoryLog } from '../../support/in-memory/event-log.ts';
+import { casesOf } from '../../support/soak.ts';
 import { made, openServerLog } from '../support/ehdb.ts';
 import { context, DIGEST, factOf, factRow, intentRow } from '../support/facts.ts';
 import { facts, plain } from '../support/histories.ts';
@@ -40,7 +41,7 @@ test('logs without timestamps fold like their concatenation', () => {
       const inherits = logs.flat().some(({ renamed_from }) => renamed_from !== undefined);
       expect({ ...together, ...(inherits ? { newestLast: inOne.newestLast } : {}) }).toEqual(inOne);
     }),
-    { numRuns: 3000 },
+    { numRuns: casesOf(3000) },
   );
 });
 

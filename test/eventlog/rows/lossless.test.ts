@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { parse } from 'lossless-json';
 import { expect, test } from 'vitest';
 import { type LosslessJson, parseLossless, toJson } from '../../../src/eventlog/rows/lossless.ts';
+import { casesOf } from '../../support/soak.ts';
 
 const SNOWFLAKE = '1152921504606846977';
 
@@ -69,7 +70,7 @@ const { value: values } = fc.letrec<{ value: string; list: string; map: string }
 test('agrees with a character-by-character parser', () => {
   fc.assert(
     fc.property(values, (text) => void expect(parseLossless(text)).toEqual(slowly(text))),
-    { numRuns: 2000 },
+    { numRuns: casesOf(2000) },
   );
 });
 

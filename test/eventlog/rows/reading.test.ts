@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { foldFacts } from '../../../src/core/log/fold.ts';
+import { casesOf } from '../../support/soak.ts';
 import { context, DIGEST, factOf, factRow, intentRow, outcomeRow } from '../support/facts.ts';
 import { facts, plain } from '../support/histories.ts';
 import { openLog, temporaryFolder } from '../support/log.ts';
@@ -22,7 +23,7 @@ test('every read path gives the fold of the written facts', async () => {
       expect(await state.factsOf(DIGEST)).toEqual(written.filter((fact) => fact.digest === DIGEST));
       await log.verify();
     }),
-    { numRuns: 60 },
+    { numRuns: casesOf(60) },
   );
 });
 

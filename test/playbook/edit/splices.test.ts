@@ -7,6 +7,7 @@ import { spliced, splicedBytes, YamlText } from '../../../src/playbook/edit/spli
 import { Findings } from '../../../src/playbook/yaml/findings.ts';
 import { readYaml } from '../../../src/playbook/yaml/read.ts';
 import { nodeAt } from '../../../src/playbook/yaml/tree.ts';
+import { casesOf } from '../../support/soak.ts';
 
 function splicesFor(text: string, path: string, actual: Json, desired: Json = '') {
   const tree = readYaml(text, 'a.yaml', new Findings());
@@ -66,7 +67,7 @@ it('makes any list of texts read as any other, in every style', () => {
       const edits = inputEdits(input, { path: 'list', desired: declared, actual: live }) ?? [];
       expect(edited(input, edits)).toEqual({ ...input, list: live });
     }),
-    { seed: 26, numRuns: 300 },
+    { seed: 26, numRuns: casesOf(300) },
   );
 });
 

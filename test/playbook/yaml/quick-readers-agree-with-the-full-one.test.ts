@@ -8,9 +8,10 @@ import { FullReader } from '../../../src/playbook/yaml/full-reader.ts';
 import { readLargeJson } from '../../../src/playbook/yaml/large-json.ts';
 import { readOrdinary } from '../../../src/playbook/yaml/ordinary.ts';
 import { Origin, type TreeNode } from '../../../src/playbook/yaml/tree.ts';
+import { casesOf } from '../../support/soak.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const RUNS = { seed: 21, numRuns: 1000 };
+const RUNS = { seed: 21, numRuns: casesOf(1000) };
 
 /** Keeps the order of keys, which `toEqual` ignores in a Map. */
 function outline(node: TreeNode | null, withSizes: boolean): unknown {
