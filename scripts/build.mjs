@@ -155,7 +155,7 @@ async function bundle() {
   const twice = secondCopies(bundled);
   if (twice.length > 0) throw new Error(`The bundle holds these files twice:\n${twice.join('\n')}`);
   // A separate program, run by the fake `yc` executable.
-  await write({ 'fake-yc': 'src/emulator/yc/main.ts' }, {}, [lazyInFakeYc]);
+  await write({ 'fake-yc': 'src/cli/fake-yc-entry.ts' }, { chunkFileNames: 'fake-yc-[name].cjs' }, [lazyInFakeYc]);
   cpSync(join(root, 'src/providers/google/tables/api-tables'), join(next, 'api-tables'), { recursive: true });
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
   // Both ways to load the library give the same InfraError.
@@ -212,5 +212,9 @@ function warmCodeCache() {
   infra(preload, 'plan', join(root, 'fixtures/playbooks/yandex-gateway/playbook.yaml'), '--emulator', '--no-save');
   infra(preload, 'plan', playbook, '--offline', '--no-save', '--policy', 'infra/baseline');
   infra(preload, 'explain', 'BUG');
+  const startYc = `require(process.argv[1]).main({ stateFile: 'yc.json' })`;
+  const listing = ['vpc', 'network', 'list', '--folder-id', 'warm-up', '--format', 'json'];
+  writeFileSync(join(cwd, 'yc.json'), JSON.stringify({ format: 1, folders: { 'warm-up': {} } }));
+  spawnSync(process.execPath, [...preload, '--eval', startYc, join(dist, 'fake-yc.cjs'), ...listing], options);
   rmSync(cwd, { recursive: true, force: true });
 }
