@@ -1,11 +1,9 @@
 import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
-import { ensureBuilt, infra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-
-beforeAll(ensureBuilt);
 
 let cwd = '';
 beforeEach(() => {
@@ -24,7 +22,7 @@ describe('a playbook that can not be read ends with 3', () => {
     ['a symlink loop', (path) => symlinkSync(path, path), 'symbolic links'],
   ])('%s', async (_name, make, expected) => {
     make(join(cwd, 'p.yaml'));
-    const { code, stdout, stderr } = await infra(['plan', 'p.yaml', '--offline'], { cwd });
+    const { code, stdout, stderr } = await infraInside(['plan', 'p.yaml', '--offline'], { cwd });
     expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
     expect(stderr).toContain('FILE_UNREADABLE');
     expect(stderr).toContain(
@@ -36,14 +34,14 @@ describe('a playbook that can not be read ends with 3', () => {
   it.skipIf(isRoot)('without permission', async () => {
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
     chmodSync(join(cwd, 'p.yaml'), 0);
-    const { code, stderr } = await infra(['plan', 'p.yaml', '--offline'], { cwd });
+    const { code, stderr } = await infraInside(['plan', 'p.yaml', '--offline'], { cwd });
     expect(code).toBe(3);
     expect(stderr).toContain('permission denied');
   });
 
   it('a workload file that is missing', async () => {
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
-    const { code, stderr } = await infra(['plan', 'p.yaml', '--offline', '--workload', 'w.yaml'], { cwd });
+    const { code, stderr } = await infraInside(['plan', 'p.yaml', '--offline', '--workload', 'w.yaml'], { cwd });
     expect(code).toBe(3);
     expect(stderr).toContain('w.yaml does not exist');
   });
@@ -51,7 +49,7 @@ describe('a playbook that can not be read ends with 3', () => {
   it('an infra.yaml with an unknown key', async () => {
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
     writeFileSync(join(cwd, 'infra.yaml'), 'credentials: {}\n');
-    const { code, stderr } = await infra(['plan', 'p.yaml', '--offline'], { cwd });
+    const { code, stderr } = await infraInside(['plan', 'p.yaml', '--offline'], { cwd });
     expect(code).toBe(3);
     expect(stderr).toContain('CONFIG_INVALID');
   });
@@ -61,7 +59,7 @@ describe('.infra', () => {
   it('is never followed through a link', async () => {
     writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
     symlinkSync(temporaryFolder(), join(cwd, '.infra'));
-    const { code, stderr } = await infra(['plan', 'p.yaml', '--emulator'], { cwd });
+    const { code, stderr } = await infraInside(['plan', 'p.yaml', '--emulator'], { cwd });
     expect(code).toBe(5);
     expect(stderr).toContain('UNSAFE_PATH');
   });
@@ -71,12 +69,12 @@ describe('.infra', () => {
     mkdirSync(join(cwd, 'deep'));
     writeFileSync(join(cwd, 'infra.yaml'), 'stack: from-config\n');
     writeFileSync(join(cwd, 'deep/p.yaml'), FOLDER_PLAYBOOK);
-    const { code, stdout } = await infra(['plan', 'p.yaml', '--emulator', '--format', 'json'], {
+    const { code, stdout } = await infraInside(['plan', 'p.yaml', '--emulator', '--format', 'json'], {
       cwd: join(cwd, 'deep'),
     });
     const { digest, stacks } = JSON.parse(stdout);
     expect({ code, stacks }).toEqual({ code: 0, stacks: ['from-config'] });
-    const applied = await infra(['apply', '--emulator', '--confirm', digest], { cwd });
+    const applied = await infraInside(['apply', '--emulator', '--confirm', digest], { cwd });
     expect(applied.code).toBe(0);
   });
 });

@@ -184,9 +184,9 @@ async function replacePoolAndGetKilled(shop: Shop): Promise<void> {
   expect((await run.ended).signal).toBe('SIGKILL');
   expect(changesBetween(before, cloud.state.resources)['nodePools/workers']).toBe('deleted');
 
-  const locked = await cloud.start(['apply', ...confirm]).ended;
+  const locked = await cloud.run(['apply', ...confirm]);
   expectExit(locked, 5);
-  expectExit(await cloud.start(['unlock', /infra unlock (\w+)/.exec(locked.stderr)?.[1] ?? '']).ended, 0);
+  expectExit(await cloud.run(['unlock', /infra unlock (\w+)/.exec(locked.stderr)?.[1] ?? '']), 0);
   expectExit(await cloud.run(['apply', ...confirm]), 0);
   expectAsPlanned(plan.steps, before, cloud.state.resources);
   expect(changesBetween(before, cloud.state.resources)['nodePools/workers']).toEqual({ 'config.spot': true });

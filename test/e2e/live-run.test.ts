@@ -4,7 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { environment, ROOT } from '../support/cli-process.ts';
-import { ACCOUNT, type Cloud, ORG, openCloud } from '../support/e2e/cloud.ts';
+import { ACCOUNT, type Cloud, ORG, openCloudInside } from '../support/e2e/cloud.ts';
+import { relayedCli } from '../support/e2e/relay.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -30,7 +31,7 @@ interface Report {
 
 /** A project that has a network of its own. */
 async function existingProject(project = PROJECT): Promise<Cloud> {
-  const cloud = await openCloud({
+  const cloud = await openCloudInside({
     seed: { projects: [project] },
     knobs: { strictResources: true, strictWorkloads: true },
   });
@@ -40,7 +41,9 @@ async function existingProject(project = PROJECT): Promise<Cloud> {
 
 async function live(flags: readonly string[], interruptAt?: string) {
   const out = temporaryFolder();
-  const argv = [join(ROOT, 'test/live/run.mjs'), '--project', 'acme-shop', '--out', out, '--infra', await builtCli()];
+  // Only a real process can be interrupted.
+  const infra = await (interruptAt === undefined ? relayedCli() : builtCli());
+  const argv = [join(ROOT, 'test/live/run.mjs'), '--project', 'acme-shop', '--out', out, '--infra', infra];
   const child = spawn(process.execPath, [...argv, ...flags], { env: environment(out, {}) });
   let output = '';
   for (const stream of [child.stdout, child.stderr])

@@ -33,7 +33,9 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   // A contributor who follows docs/adding-a-kind.md has these files already.
   for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
-  const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, timeout: 300_000 });
+  // Node parses further certificates at every start.
+  const env = { NODE_EXTRA_CA_CERTS: '' };
+  const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, env, timeout: 300_000 });
 
   await node('scripts/new-kind.mjs', 'google.pubsub.schemas');
 

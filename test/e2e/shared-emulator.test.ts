@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { ensureBuilt, infra, startInfra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -30,7 +31,7 @@ it('loses nothing where several processes apply to one emulator at a time', asyn
   const flags = (stack: string) => [`${stack}.yaml`, '--emulator', '--format', 'json'];
   const digests = await Promise.all(
     stacks.map(async (stack) => {
-      const { stdout } = await infra(['plan', ...flags(stack)], { cwd });
+      const { stdout } = await infraInside(['plan', ...flags(stack)], { cwd });
       return String(JSON.parse(stdout).digest);
     }),
   );
@@ -47,9 +48,9 @@ it('loses nothing where several processes apply to one emulator at a time', asyn
   const headers = { authorization: 'Bearer any' };
   const name = String(Object.keys(folders)[0]);
   await fetch(`${url}/v3/${name}`, { method: 'DELETE', headers });
-  const { stdout } = await infra(['plan', ...flags('alpha'), '--no-save'], { cwd });
-  const other = await infra(['plan', ...flags('beta'), '--no-save'], { cwd });
-  const third = await infra(['plan', ...flags('gamma'), '--no-save'], { cwd });
+  const { stdout } = await infraInside(['plan', ...flags('alpha'), '--no-save'], { cwd });
+  const other = await infraInside(['plan', ...flags('beta'), '--no-save'], { cwd });
+  const third = await infraInside(['plan', ...flags('gamma'), '--no-save'], { cwd });
   child.kill('SIGTERM');
   await ended;
   const steps: readonly { change: string }[] = [stdout, other.stdout, third.stdout].flatMap(

@@ -3,8 +3,9 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type GoogleEmulator, startGoogleEmulator } from '../../src/emulator/google/server.ts';
+import { infraInside } from '../support/cli-host.ts';
 import { chainPlaybook } from '../support/cli-playbooks.ts';
-import { ensureBuilt, infra, startInfra } from '../support/cli-process.ts';
+import { ensureBuilt, startInfra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 beforeAll(ensureBuilt);
@@ -26,7 +27,7 @@ afterEach(() => emulator.close());
 const settings = () => ({ cwd, env: { INFRA_TEST_TOKEN: 'a-token', INFRA_ALLOW_ENDPOINT: emulator.url } });
 
 async function plannedDigest(): Promise<string> {
-  const { code, stdout, stderr } = await infra(['plan', 'p.yaml', '--format', 'json'], settings());
+  const { code, stdout, stderr } = await infraInside(['plan', 'p.yaml', '--format', 'json'], settings());
   expect({ code, stderr }).toMatchObject({ code: 0 });
   return JSON.parse(stdout).digest;
 }
@@ -67,7 +68,7 @@ describe('an interrupted apply', () => {
     expect(stdout).toMatch(/Done \(2\):[\s\S]*f1[\s\S]*Not done \(2\):[\s\S]*f2 +not started[\s\S]*f3 +not started/);
     expect(stdout).toContain(`infra apply --confirm ${digest}`);
     expect(locks()).toEqual([]);
-    const again = await infra(['apply', '--confirm', digest], settings());
+    const again = await infraInside(['apply', '--confirm', digest], settings());
     expect(again.code).toBe(0);
     expect(creations()).toBe(LENGTH);
   });
@@ -82,7 +83,7 @@ describe('an interrupted apply', () => {
     expect(code).toBe(7);
     expect(stdout).toContain('Uncertain or still running');
     expect(locks()).toEqual([]);
-    const again = await infra(['apply', '--confirm', digest], settings());
+    const again = await infraInside(['apply', '--confirm', digest], settings());
     expect(again.code).toBe(0);
   });
 
@@ -92,7 +93,7 @@ describe('an interrupted apply', () => {
     child.stdout?.destroy();
     child.stderr?.destroy();
     expect(await ended).toMatchObject({ code: 0, signal: null });
-    expect(await infra(['plan', 'p.yaml', '--detailed-exitcode'], settings())).toMatchObject({ code: 0 });
+    expect(await infraInside(['plan', 'p.yaml', '--detailed-exitcode'], settings())).toMatchObject({ code: 0 });
   });
 
   function locks(): readonly string[] {
@@ -106,17 +107,17 @@ it('a killed apply leaves a lock that the next one names, and unlock removes', a
   const { child, ended } = await applyUntilHeld(digest, 'hang');
   child.kill('SIGKILL');
   expect(await ended).toMatchObject({ signal: 'SIGKILL' });
-  const refused = await infra(['apply', '--confirm', digest], settings());
+  const refused = await infraInside(['apply', '--confirm', digest], settings());
   expect(refused.code).toBe(5);
   const id = /infra unlock ([0-9a-f]{12})/.exec(refused.stderr.replace(/\s+/g, ' '))?.[1] ?? '';
-  const unlocked = await infra(['unlock', id, '--format', 'json'], settings());
+  const unlocked = await infraInside(['unlock', id, '--format', 'json'], settings());
   expect(unlocked.code).toBe(0);
   expect(JSON.parse(unlocked.stdout)).toMatchObject({ command: 'unlock', unlocked: { id, locks: 'stack chain' } });
-  expect(await infra(['apply', '--confirm', digest], settings())).toMatchObject({ code: 0 });
+  expect(await infraInside(['apply', '--confirm', digest], settings())).toMatchObject({ code: 0 });
 });
 
 it('an endpoint that was not allowed gets nothing', async () => {
-  const { code, stdout } = await infra(['plan', 'p.yaml', '--format', 'json'], {
+  const { code, stdout } = await infraInside(['plan', 'p.yaml', '--format', 'json'], {
     cwd,
     env: { INFRA_TEST_TOKEN: 'a-token' },
   });
@@ -127,7 +128,7 @@ it('an endpoint that was not allowed gets nothing', async () => {
 it('says in CI that a log in .infra is not kept', async () => {
   const digest = await plannedDigest();
   const { env } = settings();
-  const { code, stdout } = await infra(['apply', '--confirm', digest, '--format', 'json'], {
+  const { code, stdout } = await infraInside(['apply', '--confirm', digest, '--format', 'json'], {
     cwd,
     env: { ...env, CI: 'true' },
   });

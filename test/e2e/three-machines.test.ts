@@ -10,12 +10,20 @@ import { type CiEvent, FakeForge, FORGES, type ForgeKind } from '../support/ci/f
 import { edit, initialised, planAndApply, succeed } from '../support/ci/repository.ts';
 import { jobFor } from '../support/ci/runner.ts';
 import { environment } from '../support/cli-process.ts';
+import { relayedCli } from '../support/e2e/relay.ts';
 import { closeAfterwards } from '../support/opened.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const LOG = 'gs://acme-shop-infra-4711/infra';
 const TOKENS = /token-of-the-forge|token-for-id/;
+
+/** A folder for PATH whose `infra` runs this entry. */
+function binOf(entry: string): string {
+  const bin = temporaryFolder();
+  writeFileSync(join(bin, 'infra'), `#!/bin/sh\nexec '${process.execPath}' '${entry}' "$@"\n`, { mode: 0o755 });
+  return bin;
+}
 
 async function bootstrappedTeam(kind: ForgeKind) {
   const forge = await new FakeForge(kind).start();
@@ -30,12 +38,9 @@ async function bootstrappedTeam(kind: ForgeKind) {
   for (const local of ['.infra', '.cache']) rmSync(join(cwd, local), { recursive: true, force: true });
 
   // test/servers runs the jobs' own installation.
-  const bin = temporaryFolder();
-  writeFileSync(join(bin, 'infra'), `#!/bin/sh\nexec '${process.execPath}' '${await builtCli()}' "$@"\n`, {
-    mode: 0o755,
-  });
+  const [built, relayed] = [binOf(await builtCli()), binOf(await relayedCli())];
 
-  const start = (event: CiEvent, more: object = {}) => {
+  const start = (event: CiEvent, more: object = {}, bin = built) => {
     const home = temporaryFolder();
     const checkout = join(home, 'checkout');
     cpSync(cwd, checkout, { recursive: true });
@@ -50,11 +55,11 @@ async function bootstrappedTeam(kind: ForgeKind) {
     const ended = Promise.all([once(child, 'close'), text(child.stdout), text(child.stderr)]);
     return { job, ended, kill: () => process.kill(-Number(child.pid), 'SIGKILL') };
   };
-  const run = async (event: CiEvent, expected = 0) => {
-    const { job, ended } = start(event);
+  const run = async (event: CiEvent, bin = relayed) => {
+    const { job, ended } = start(event, {}, bin);
     const [[code], stdout, stderr] = await ended;
     const output = stdout + stderr;
-    expect(code, output).toBe(expected);
+    expect(code, output).toBe(0);
     expect(output).not.toMatch(TOKENS);
     const writes = cloud.requests.filter(({ method, path }) => method !== 'GET' && !path.endsWith('/entries:list'));
     const isApplier = job.env['INFRA_SERVICE_ACCOUNT']?.startsWith('infra-apply-') === true;
@@ -69,14 +74,14 @@ async function bootstrappedTeam(kind: ForgeKind) {
       headers: { authorization: 'Bearer by-hand', 'x-forwarded-host': 'pubsub.googleapis.com' },
       body: JSON.stringify({ topic: { labels: { team } }, updateMask: 'labels' }),
     });
-  return { forge, cloud, cwd, env, start, run, relabel };
+  return { forge, cloud, cwd, env, built, start, run, relabel };
 }
 
 test.each(FORGES)(
   '%s: plan, apply, drift, a second pull request and a killed job',
   { timeout: 180_000 },
   async (kind) => {
-    const { forge, cloud, cwd, env, start, run, relabel } = await bootstrappedTeam(kind);
+    const { forge, cloud, cwd, env, built, start, run, relabel } = await bootstrappedTeam(kind);
 
     const fork = await run({ name: 'pull_request', pull: forge.open(true) });
     expect(fork.output).toContain('offline');
@@ -84,7 +89,7 @@ test.each(FORGES)(
     expect([...cloud.requests, ...forge.requests]).toEqual([]);
 
     const first = forge.open();
-    await run({ name: 'pull_request', pull: first });
+    await run({ name: 'pull_request', pull: first }, built);
     expect(first.comments).toMatchObject([{ body: expect.stringContaining('2 to create') }]);
     expect((await run(forge.merge(first))).changes).toEqual(['PUT events-prod', 'PUT worker-prod']);
 

@@ -17,7 +17,7 @@ it.each([
       folder('two', { parent: '{{ steps.one.resource.name }}', display_name: 'two' }),
     ],
   });
-  const { plan } = await cloud.plan();
+  const { plan } = await cloud.inside.plan();
   cloud.emulator.addFault({ method, path: '^/v3/folders', action: { kind: 'hang' } });
   const argv = verb === 'plan' ? ['plan', 'playbook.yaml'] : ['apply', 'playbook.yaml', '--confirm', plan.digest ?? ''];
   const ended = await cloud.run([...argv, '--timeout', '2s']);

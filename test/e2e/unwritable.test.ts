@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { ensureBuilt, infra } from '../support/cli-process.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
@@ -12,7 +13,7 @@ beforeAll(ensureBuilt);
 async function planned(): Promise<{ readonly cwd: string; readonly apply: readonly string[] }> {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
-  const { stdout } = await infra(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd });
+  const { stdout } = await infraInside(['plan', 'p.yaml', '--emulator', '--format', 'json'], { cwd });
   return { cwd, apply: ['apply', 'p.yaml', '--emulator', '--confirm', JSON.parse(stdout).digest] };
 }
 
@@ -23,7 +24,7 @@ it('an apply reports a full disk for --out once, and not as a usage error', asyn
   expect(ended.stdout).toContain('1 changed.');
   expect(ended.stderr.match(/ENOSPC/g)).toHaveLength(1);
   expect(ended.stderr).toContain('OUTPUT_WRITE');
-  expect(await infra(apply, { cwd })).toMatchObject({ code: 0 });
+  expect(await infraInside(apply, { cwd })).toMatchObject({ code: 0 });
 });
 
 it.each([
@@ -51,10 +52,10 @@ it('a plan that cannot be stored says so, with a workaround', async () => {
   rmSync(path);
   // A non-empty directory cannot be replaced by the file.
   mkdirSync(join(path, 'in the way'), { recursive: true });
-  const ended = await infra(['plan', 'p.yaml', '--emulator'], { cwd });
+  const ended = await infraInside(['plan', 'p.yaml', '--emulator'], { cwd });
   expect(ended.code).toBe(6);
   expect(ended.stderr).toContain('OUTPUT_WRITE');
   expect(ended.stderr).toContain('--no-save');
   expect(ended.stderr).not.toContain('event log');
-  expect(await infra(['plan', 'p.yaml', '--emulator', '--no-save'], { cwd })).toMatchObject({ code: 0 });
+  expect(await infraInside(['plan', 'p.yaml', '--emulator', '--no-save'], { cwd })).toMatchObject({ code: 0 });
 });

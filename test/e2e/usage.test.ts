@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
 import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -37,7 +38,7 @@ describe('a command line that is not valid ends with 3', () => {
     ['an apply offline', ['apply', 'x.yaml', '--confirm', DIGEST, '--offline'], '--offline'],
     ['an unknown lock', ['unlock', '0123456789ab'], 'nothing is locked'],
   ])('%s', async (_name, argv, expected) => {
-    const { code, stdout, stderr } = await infra(argv);
+    const { code, stdout, stderr } = await infraInside(argv);
     expect({ code, stdout }).toEqual({ code: 3, stdout: '' });
     expect(stderr.replace(/\s+/g, ' ')).toContain(expected);
     expect(stderr).not.toContain('    at ');
@@ -79,7 +80,7 @@ describe('a log that can not be used', () => {
     ['PostgreSQL without a database', ['unlock', '0123456789ab', '--eventlog', 'postgres://db'], 'USAGE'],
     ['another scheme', ['unlock', '0123456789ab', '--eventlog', 'ftp://db/infra'], 'USAGE'],
   ])('%s ends with 3', async (_name, argv, code) => {
-    const ended = await infra(argv, { env: { INFRA_EVENTLOG: '' } });
+    const ended = await infraInside(argv, { env: { INFRA_EVENTLOG: '' } });
     expect(ended.code).toBe(3);
     expect(ended.stderr).toMatch(
       new RegExp(code === 'USAGE' || argv[0] === 'unlock' ? code : `${code}|FILE_UNREADABLE`),

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { builtCli } from './safety/built-cli.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -28,6 +28,11 @@ let entry = '';
 /** Builds the program once per test run. Await it before starting the program. */
 export async function ensureBuilt(): Promise<void> {
   if (entry === '') entry = await builtCli();
+}
+
+/** The bundle of the fake `yc` in that build. */
+export async function builtFakeYc(): Promise<string> {
+  return join(dirname(await builtCli()), 'fake-yc.cjs');
 }
 
 /** Inherits only the variables that a program needs to run. */

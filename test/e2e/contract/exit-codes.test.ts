@@ -1,9 +1,10 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { codesOf, expectExit, ORG, openCloud, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { folder, google, grant, project } from '../../support/e2e/playbooks.ts';
+import { builtCli } from '../../support/safety/built-cli.ts';
 
 const SHARED = folder('shared', { parent: ORG, display_name: '00-shared' });
 const hasPython = spawnSync('python3', ['-c', 'import pty']).status === 0;
@@ -34,10 +35,10 @@ sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
 it.concurrent('0 and 2: with --detailed-exitcode a plan with changes is 2, without it 0', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
-  expect((await cloud.plan()).code).toBe(0);
+  expect((await cloud.inside.plan()).code).toBe(0);
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(2);
-  expectExit(await cloud.converge(), 0);
-  expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
+  expectExit(await cloud.inside.converge(), 0);
+  expect((await cloud.inside.plan('--detailed-exitcode')).code).toBe(0);
 });
 
 it.concurrent('2: an apply that left a held ensure behind', async () => {
@@ -130,11 +131,11 @@ it.concurrent('5: without a terminal and without --confirm', async () => {
 it.concurrent('5: a live process holds the lock', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
-  const { plan } = await cloud.plan();
+  const { plan } = await cloud.inside.plan();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'hang' } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
   await vi.waitFor(() => expect(cloud.writes).toEqual(['POST /v3/folders']), { timeout: 10_000, interval: 10 });
-  const second = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+  const second = await cloud.inside.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
   expect([second.code, codesOf(second.failure.diagnostics)]).toEqual([5, ['LOCK_HELD']]);
   expect(JSON.stringify(second.failure.diagnostics)).toContain(String(child.pid));
   child.kill('SIGKILL');
@@ -221,7 +222,9 @@ it.concurrent('6: the log is unwritable, so no intent is recorded and nothing is
 });
 
 it.concurrent('7: one step failed, another was done', async () => {
-  const cloud = await openCloud({ seed: { projects: [{ projectId: 'acme-web', displayName: 'Web', parent: ORG }] } });
+  const cloud = await openCloudInside({
+    seed: { projects: [{ projectId: 'acme-web', displayName: 'Web', parent: ORG }] },
+  });
   cloud.emulator.addFault({
     method: 'PATCH',
     action: { kind: 'respond', status: 400, body: { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } } },
@@ -234,13 +237,10 @@ it.runIf(hasPython)('8: the user said no; yes applies exactly what was shown', a
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   writeFileSync(join(cloud.folder, 'on-terminal.py'), PTY);
-  const { child, ended } = cloud.start(['--version']);
-  const [node = '', entry = ''] = child.spawnargs;
-  await ended;
-  const { spawn } = await import('node:child_process');
+  const entry = await builtCli();
   const onTerminal = (answer: string) =>
     new Promise<{ readonly code: number | null; readonly said: string }>((resolve) => {
-      const run = spawn('python3', ['on-terminal.py', answer, node, entry, 'apply', 'playbook.yaml'], {
+      const run = spawn('python3', ['on-terminal.py', answer, process.execPath, entry, 'apply', 'playbook.yaml'], {
         cwd: cloud.folder,
         env: { PATH: process.env['PATH'], HOME: cloud.folder, TERM: 'dumb', ...cloud.env() },
       });
@@ -268,7 +268,7 @@ it.concurrent('130: interrupted, after requests in flight finished and were logg
   cloud.write({
     steps: [SHARED, project('dns', { project_id: 'acme-dns', parent: '{{ steps.shared.resource.name }}' })],
   });
-  const { plan } = await cloud.plan();
+  const { plan } = await cloud.inside.plan();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 700 } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
   await vi.waitFor(() => expect(cloud.writes).toEqual(['POST /v3/folders']), { timeout: 10_000, interval: 10 });
@@ -279,7 +279,7 @@ it.concurrent('130: interrupted, after requests in flight finished and were logg
   expect(cloud.writes).toEqual(['POST /v3/folders']);
   expect(cloud.rows.map((row) => row['type'])).toEqual(['provider.intent', 'provider.outcome', 'provider.fact']);
   cloud.emulator.clearFaults();
-  expectExit(await cloud.apply(plan.digest), 0);
+  expectExit(await cloud.inside.apply(plan.digest), 0);
 });
 
 it.concurrent('precedence: an uncertain write outranks a refused grant', async () => {

@@ -9,6 +9,7 @@ import {
   linesOf,
   ORG,
   openCloud,
+  openCloudInside,
   parsed,
   stepAt,
   TOKEN,
@@ -89,7 +90,7 @@ async function everyKind(): Promise<Cloud> {
 }
 
 it.concurrent('a plan has all keys of the contract with the right types', async () => {
-  const cloud = await everyKind();
+  const cloud = (await everyKind()).inside;
   const { plan, stdout, ...ended } = await cloud.plan();
   expectExit({ ...ended, stdout }, 0);
   expect(Object.keys(JSON.parse(stdout))).toEqual(expect.arrayContaining(PLAN_KEYS));
@@ -158,7 +159,7 @@ it.concurrent('a plan has all keys of the contract with the right types', async 
 });
 
 it.concurrent("an apply has the same keys, each step's outcome, and the head of the log", async () => {
-  const cloud = await everyKind();
+  const cloud = (await everyKind()).inside;
   const { plan } = await cloud.plan();
   const { report, stdout, ...ended } = await cloud.apply(plan.digest);
   // An ensure step was held.
@@ -255,7 +256,7 @@ it.concurrent('results go to stdout, everything else to stderr', async () => {
 });
 
 it.concurrent('--out writes several formats from one run', async () => {
-  const cloud = await everyKind();
+  const cloud = (await everyKind()).inside;
   const ended = await cloud.run([
     'plan',
     'playbook.yaml',
@@ -324,13 +325,13 @@ it.concurrent('no token is ever printed or kept, whatever the format', async () 
   for (const said of printed) expect(said).not.toContain(inline);
   expect(JSON.stringify(planned.plan.diagnostics)).toContain('INLINE_TOKEN');
   // A playbook with an inline token is not kept: it has to be given again.
-  const stored = await cloud.fail(['apply', '--confirm', planned.plan.digest ?? '']);
+  const stored = await cloud.inside.fail(['apply', '--confirm', planned.plan.digest ?? '']);
   expect(stored.code).toBe(5);
 });
 
 it.concurrent('planning every kind of step twice gives the same JSON', async () => {
   const cloud = await everyKind();
-  const [one, two] = [await cloud.plan('--no-save'), await cloud.plan('--no-save')];
+  const [one, two] = [await cloud.inside.plan('--no-save'), await cloud.plan('--no-save')];
   const strip = ({ duration_ms: _, ...step }: PlannedStep) => step;
   expect(two.plan.steps.map(strip)).toEqual(one.plan.steps.map(strip));
   expect(two.plan).toEqual(one.plan);
@@ -338,7 +339,7 @@ it.concurrent('planning every kind of step twice gives the same JSON', async () 
 });
 
 it.concurrent('stack is null at the top where there are several; sha256 is of the file; a step without a stack is <unscoped> in its fact', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.write({
     steps: [
       folder('b', { parent: ORG, display_name: 'folder b' }, { stack: 'two' }),
@@ -354,7 +355,7 @@ it.concurrent('stack is null at the top where there are several; sha256 is of th
 });
 
 it.concurrent('a lost response is settled by a read, and the write never happens twice', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', nth: 1, action: { kind: 'resetAfter' } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'folder f' })] });
   const applied = await cloud.converge();

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { infraInside } from '../../support/cli-host.ts';
 import { infra } from '../../support/cli-process.ts';
 import {
   ACCOUNT,
@@ -146,7 +147,7 @@ it.concurrent('as it stands: plans and applies with --emulator, and the second p
   const applied = await infra(['apply', '--emulator', '--confirm', digest ?? '', '--format', 'json'], { cwd });
   expectExit(applied, 0);
   expect(parsed(applied, applySchema).summary).toMatchObject({ changed: 41 });
-  const again = await infra(['plan', path, '--emulator', '--detailed-exitcode'], { cwd });
+  const again = await infraInside(['plan', path, '--emulator', '--detailed-exitcode'], { cwd });
   expectExit(again, 0);
   expect(again.stdout).toMatch(/nothing to do|No changes/i);
 });
@@ -154,7 +155,7 @@ it.concurrent('as it stands: plans and applies with --emulator, and the second p
 it.concurrent('runs under exec as well, step by step in written order, and again without a change', async () => {
   const cwd = temporaryFolder();
   const argv = ['exec', fixturePath('org-foundation'), '--emulator', '--set', 'action=apply'];
-  const first = await infra(argv, { cwd });
+  const first = await infraInside(argv, { cwd });
   expectExit(first, 0);
   const lines = execLines(first);
   expect(lines).toHaveLength(41);
@@ -165,8 +166,8 @@ it.concurrent('runs under exec as well, step by step in written order, and again
     ...FOLDERS.map((name) => `folders[${name}]`),
     'projects[acme-billing-admin]',
   ]);
-  const again = execLines(await infra(argv, { cwd }));
+  const again = execLines(await infraInside(argv, { cwd }));
   expect(again.filter((line) => line.status !== 'success' || line.data['changed'] !== false)).toEqual([]);
   // A plan after exec has nothing to change.
-  expectExit(await infra(['plan', argv[1] ?? '', '--emulator', '--detailed-exitcode'], { cwd }), 0);
+  expectExit(await infraInside(['plan', argv[1] ?? '', '--emulator', '--detailed-exitcode'], { cwd }), 0);
 });

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { infraInside } from '../../support/cli-host.ts';
 import { infra } from '../../support/cli-process.ts';
 import { AT_HOME } from '../../support/e2e/at-home.ts';
-import { execLines, expectExit, openCloud, parsed, stepAt } from '../../support/e2e/cloud.ts';
+import { execLines, expectExit, openCloudInside, parsed, stepAt } from '../../support/e2e/cloud.ts';
 import { planSchema } from '../../support/e2e/contract.ts';
 import { fixture, fixturePath } from '../../support/e2e/fixtures.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -83,14 +84,14 @@ it.concurrent('is applied under exec --set action=apply, with results passed on 
     resource: { services: [{ config: { name: 'youtube.googleapis.com' }, state: 'ENABLED' }] },
   });
 
-  const second = execLines(await infra(argv, { cwd }));
+  const second = execLines(await infraInside(argv, { cwd }));
   const facts = second.flatMap((line) => ('provider_fact' in line.data ? [line.data['provider_fact']] : []));
   expect(facts).toMatchObject([{ outcome: 'noop' }, { outcome: 'noop' }, { outcome: 'noop' }]);
   expect(second.map((line) => line.data['changed'])).toEqual([false, false, false, false, false]);
 });
 
 it.concurrent('is planned live and applied from its digest, its reads without auth held', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const text = fixture('seed-steps')
     .replaceAll('kind: provider', `kind: provider\n      endpoint: ${cloud.emulator.url}`)
     .replaceAll(/auth: \{ type: gcp_adc.*$/gm, 'auth: { type: bearer, token_env: INFRA_TEST_TOKEN }');

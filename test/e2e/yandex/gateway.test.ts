@@ -12,7 +12,8 @@ import {
 } from '../../support/e2e/yandex.ts';
 
 it('is planned, applied in order, left alone, converged after drift, and destroyed in reverse by digest', async () => {
-  const cloud = await openYcCloud();
+  const built = await openYcCloud();
+  const cloud = built.inside;
   const { plan } = await cloud.plan();
   expect(plan.summary).toMatchObject({ create: 6 });
   expect(stepAt(plan, 'subnet')).toMatchObject({ backend: 'yc', unknown: ['network_id'] });
@@ -22,7 +23,7 @@ it('is planned, applied in order, left alone, converged after drift, and destroy
   expect(cloud.writes).toEqual([]);
   expect((await cloud.plan()).plan.digest).toBe(plan.digest);
 
-  const applied = await cloud.apply(plan.digest);
+  const applied = await built.apply(plan.digest);
   expectExit(applied, 0);
   expect(outcomes(applied)).toEqual(everywhere('changed'));
   const { writes } = cloud;
@@ -100,8 +101,8 @@ it('runs only the fake yc on the emulator, and a plan writes only its plan file'
   expectExit(planned, 0);
   const { digest, target } = JSON.parse(planned.stdout);
   expect(target).toBe('emulator');
-  expectExit(await cloud.run(['apply', '--emulator', '--confirm', digest], never), 0);
-  const again = await cloud.run(['plan', 'playbook.yaml', '--emulator', '--detailed-exitcode'], never);
+  expectExit(await cloud.inside.run(['apply', '--emulator', '--confirm', digest], never), 0);
+  const again = await cloud.inside.run(['plan', 'playbook.yaml', '--emulator', '--detailed-exitcode'], never);
   expectExit(again, 0);
   const found = await cloud.run(
     ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--emulator', '--format', 'json'],
@@ -110,7 +111,7 @@ it('runs only the fake yc on the emulator, and a plan writes only its plan file'
   expectExit(found, 0);
   expect(JSON.parse(found.stdout).resources).toHaveLength(ADDRESSES.length + 1);
   expect(cloud.commands).toEqual([]);
-  expectExit(await cloud.run(['emulator', 'reset']), 0);
+  expectExit(await cloud.inside.run(['emulator', 'reset']), 0);
   expect(() => cloud.readText('.infra/emulator/yc.json')).toThrow();
 }, 60_000);
 

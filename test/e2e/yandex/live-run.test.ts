@@ -6,25 +6,15 @@ import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { census } from '../../cli/yandex/services/support.ts';
 import { environment, ROOT } from '../../support/cli-process.ts';
+import { relayedCli } from '../../support/e2e/relay.ts';
 import { FOLDER, openYcCloud, type YcCloud } from '../../support/e2e/yandex.ts';
-import { builtCli } from '../../support/safety/built-cli.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 // `npm run test:live -- --folder`, on the fake only.
 
 async function live({ executable }: YcCloud, ...flags: readonly string[]) {
   const out = temporaryFolder();
-  const argv = [
-    '--folder',
-    FOLDER,
-
-    '--yc',
-    executable,
-    '--out',
-    out,
-    '--infra',
-    await builtCli(),
-  ];
+  const argv = ['--folder', FOLDER, '--yc', executable, '--out', out, '--infra', await relayedCli()];
   const child = spawn(process.execPath, [join(ROOT, 'test/live/run.mjs'), ...argv, ...flags], {
     env: environment(out, {}),
   });

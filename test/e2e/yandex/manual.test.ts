@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { openYcCloud, outcomes } from '../../support/e2e/yandex.ts';
+import { openYcCloudInside, outcomes } from '../../support/e2e/yandex.ts';
 
 it('the first example of docs/reference/yandex.md creates its machine', async () => {
-  const cloud = await openYcCloud();
+  const cloud = await openYcCloudInside();
   cloud.writeText(
     'playbook.yaml',
     /```yaml\n(.*?)```/s.exec(readFileSync('docs/reference/yandex.md', 'utf8'))?.[1] ?? '',

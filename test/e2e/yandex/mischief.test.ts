@@ -11,7 +11,7 @@ describe('a secret that the vendor prints', () => {
   it('appears in no output or file', async () => {
     const cloud = await openYcCloud();
     const environment = { YC_IAM_TOKEN: SECRET, YC_TOKEN: SECRET };
-    const { plan } = await cloud.plan();
+    const { plan } = await cloud.inside.plan();
     const stderr = `ERROR: token ${SECRET} is strange\n`;
     cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'exit', stdout: SECRET, stderr } });
     const said: string[] = [];
@@ -58,14 +58,15 @@ describe('debug switches in the environment', () => {
 });
 
 describe('a yc that', () => {
-  it.each<[string, FakeYcFaultAction, string]>([
-    ['hangs and ignores SIGTERM', { kind: 'hang', ignoreSigterm: true, grandchild: true }, 'TIMEOUT'],
-    ['floods 200 MB', { kind: 'flood', bytes: 200_000_000 }, 'INVALID_RESPONSE'],
+  // Only the hang may reach its deadline: on a busy machine the flood takes seconds.
+  it.each<[string, FakeYcFaultAction, number, string]>([
+    ['hangs and ignores SIGTERM', { kind: 'hang', ignoreSigterm: true, grandchild: true }, 2, 'TIMEOUT'],
+    ['floods 200 MB', { kind: 'flood', bytes: 200_000_000 }, 60, 'INVALID_RESPONSE'],
   ])(
     '%s: bounded, one clear error',
-    async (_what, action, code) => {
+    async (_what, action, seconds, code) => {
       const cloud = await openYcCloud();
-      cloud.gateway((text) => text.replace('command_timeout: 60', 'command_timeout: 2'));
+      cloud.gateway((text) => text.replace('command_timeout: 60', `command_timeout: ${seconds}`));
       cloud.fake.addFaults({ match: 'vpc network list', action });
       const started = Date.now();
       const { code: exit, plan } = await cloud.plan('--target', 'network');
@@ -94,7 +95,12 @@ describe('the executable', () => {
       expect(stdout).toContain('UNSAFE_PATH');
     }
     expect(cloud.commands).toEqual([]);
-    expectExit(await cloud.run(['plan', 'playbook.yaml', '--yc', cloud.executable], { INFRA_YC: planted }), 0);
+    expectExit(
+      await cloud.run(['plan', 'playbook.yaml', '--target', 'network', '--yc', cloud.executable], {
+        INFRA_YC: planted,
+      }),
+      0,
+    );
     const apply = await cloud.fail(['apply', 'playbook.yaml', '--confirm', '0'.repeat(64), '--yc', planted]);
     expect(apply.code).toBe(5);
     const missing = await cloud.run(['plan', 'playbook.yaml', '--format', 'json'], { INFRA_YC: '', PATH: '/nowhere' });

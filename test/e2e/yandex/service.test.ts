@@ -1,8 +1,11 @@
-import { copyFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { infraInside } from '../../support/cli-host.ts';
 import { infra, ROOT } from '../../support/cli-process.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
+import { FOLDER } from '../../support/e2e/yandex.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('the built program applies the service on the built fake in one run, with nothing set', {
@@ -10,9 +13,21 @@ test('the built program applies the service on the built fake in one run, with n
 }, async () => {
   const cwd = temporaryFolder();
   copyFileSync(join(ROOT, 'fixtures/playbooks/yandex-service/playbook.yaml'), join(cwd, 'playbook.yaml'));
-  const run = (...argv: readonly string[]) => infra([...argv, '--emulator', '--format', 'json'], { cwd });
-  const { digest } = JSON.parse((await run('plan', 'playbook.yaml')).stdout);
-  const applied = await run('apply', '--confirm', digest);
+  const flags = ['--emulator', '--format', 'json'];
+  const { digest } = JSON.parse((await infraInside(['plan', 'playbook.yaml', ...flags], { cwd })).stdout);
+  const applied = await infra(['apply', '--confirm', digest, ...flags], { cwd });
   expectExit(applied, 0);
   expect(JSON.parse(applied.stdout).summary).toMatchObject({ changed: 19 });
+});
+
+test('the built program installs the built fake with a seed, and prints its path', async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'seed.json'), JSON.stringify({ folders: [{ id: FOLDER }] }));
+  const put = await infra(['emulator', 'yc', '--folder', 'bin', '--state', 'state.json', '--seed', 'seed.json'], {
+    cwd,
+  });
+  expectExit(put, 0);
+  const argv = ['resource-manager', 'folder', 'get', FOLDER, '--format', 'json'];
+  const folder = execFileSync(put.stdout.trim(), argv, { env: { HOME: cwd }, encoding: 'utf8' });
+  expect(JSON.parse(folder)).toMatchObject({ id: FOLDER });
 });

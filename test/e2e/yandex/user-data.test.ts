@@ -1,9 +1,9 @@
 import { chmodSync, copyFileSync, mkdirSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { everythingIn, ONE_EACH, openYcCloud, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
+import { everythingIn, ONE_EACH, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 
 /** A marker that occurs only in the user data files. */
 const SPOILER = 'spoiler-of-the-file';
@@ -53,12 +53,14 @@ describe('user data', () => {
   });
 
   it("is refused before yc runs when yc's flag syntax would split the path of its copy", async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     named(cloud, 'data.json', GOOD);
     cloud.writeText('data.json', GOOD);
     const folder = join(cloud.folder, 't,mp=x');
     mkdirSync(folder);
-    await refusedUnsent(cloud, { TMPDIR: folder });
+    vi.stubEnv('TMPDIR', folder);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    await refusedUnsent(cloud);
   });
 
   it('is not opened for an untrusted playbook', async () => {
@@ -83,7 +85,7 @@ describe('user data', () => {
   }, 30_000);
 
   it("is passed as a private copy, from the playbook's folder or one that the caller allows", async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     const outside = join(cloud.tools, 'data.json');
     named(cloud, outside, GOOD);
     cloud.writeText('data.json', GOOD);
@@ -103,7 +105,7 @@ describe('user data', () => {
 });
 
 /** Expects every verb that reads the file to fail alike with a position, run no command and show no content. */
-async function refusedUnsent(cloud: YcCloud, env: Readonly<Record<string, string>> = {}): Promise<void> {
+async function refusedUnsent(cloud: YcCloud): Promise<void> {
   const commands = [
     ['plan', 'playbook.yaml'],
     ['plan', 'playbook.yaml', '--offline'],
@@ -113,16 +115,16 @@ async function refusedUnsent(cloud: YcCloud, env: Readonly<Record<string, string
     ['adopt', 'playbook.yaml'],
   ];
   for (const command of commands) {
-    const { code, stdout, stderr, failure } = await cloud.fail(command, env);
+    const { code, stdout, stderr, failure } = await cloud.fail(command);
     expect([command.join(' '), code, failure.diagnostics.length]).toEqual([command.join(' '), 3, 1]);
     expect(failure.diagnostics[0]).toMatchObject({ address: 'instance', severity: 'error' });
     expect(failure.diagnostics[0]?.source).toMatchObject({ file: 'playbook.yaml', column: expect.any(Number) });
     expect(stdout + stderr).not.toContain(SPOILER);
   }
-  const exec = await cloud.run(['exec', 'playbook.yaml'], env);
+  const exec = await cloud.run(['exec', 'playbook.yaml']);
   expect([exec.code, exec.stdout]).toEqual([3, '']);
   expect(exec.stderr).toMatch(/playbook\.yaml:\d+:\d+/);
   expect(cloud.commands).toEqual([]);
-  const skipping = await cloud.run(['plan', 'playbook.yaml', '--target', 'network'], env);
+  const skipping = await cloud.run(['plan', 'playbook.yaml', '--target', 'network']);
   expectExit(skipping, 0);
 }

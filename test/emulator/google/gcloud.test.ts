@@ -1,7 +1,8 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ORG, startEmulator } from './support.ts';
@@ -9,16 +10,7 @@ import { ORG, startEmulator } from './support.ts';
 const run = promisify(execFile);
 const ACCOUNT_ID = '0A1B2C-3D4E5F-6A7B8C';
 
-function hasGcloud(): boolean {
-  try {
-    execFileSync('gcloud', ['--version'], { stdio: 'ignore', timeout: 20_000 });
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-const present = hasGcloud();
+const present = (process.env['PATH'] ?? '').split(delimiter).some((folder) => existsSync(join(folder, 'gcloud')));
 
 const title = `gcloud against the emulator${present ? '' : ' (not run: gcloud is not installed)'}`;
 
@@ -39,6 +31,7 @@ describe.runIf(present)(title, () => {
       HOME: config,
       CLOUDSDK_CONFIG: config,
       CLOUDSDK_AUTH_ACCESS_TOKEN_FILE: join(config, 'token'),
+      CLOUDSDK_CORE_CHECK_GCE_METADATA: 'false',
       CLOUDSDK_CORE_DISABLE_PROMPTS: '1',
       CLOUDSDK_CORE_DISABLE_USAGE_REPORTING: 'true',
       CLOUDSDK_COMPONENT_MANAGER_DISABLE_UPDATE_CHECK: 'true',

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/emulator/yc/commands.ts';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import { cloudOf, ownProcesses } from '../../providers/yandex/support/cloud.ts';
-import { bundleFakeYc } from './bundle.ts';
+import { builtFakeYc } from '../../support/cli-process.ts';
 import { FOLDER, fakeYc, IMAGE, SEED, SUFFIX } from './support.ts';
 
 test('The executable is private to its owner, and names its Node binary and state file', async () => {
@@ -23,7 +23,7 @@ test('Reinstalling keeps the existing state and adds new entries', async () => {
   const { quick, control, folder } = await fakeYc({ folders: [{ id: FOLDER }] });
   await quick('vpc network create --name net');
   const bin = join(folder, 'bin');
-  await installFakeYc({ folder: bin, stateFile: control.stateFile, program: await bundleFakeYc(), seed: SEED });
+  await installFakeYc({ folder: bin, stateFile: control.stateFile, program: await builtFakeYc(), seed: SEED });
   expect(Object.keys(control.state().resources.network)).toHaveLength(1);
   expect(Object.keys(control.state().images)).toEqual([IMAGE]);
 });
@@ -34,7 +34,7 @@ test('It also runs inside an ES module package, and the environment may name ano
   await mkdir(modules);
   await writeFile(join(modules, 'package.json'), '{"type":"module"}');
   const other = join(folder, 'other.json');
-  const path = await installFakeYc({ folder: modules, stateFile: other, program: await bundleFakeYc() });
+  const path = await installFakeYc({ folder: modules, stateFile: other, program: await builtFakeYc() });
   const env = { HOME: '/', INFRA_FAKE_YC_STATE: control.stateFile };
   expect((await execa(path, ['vpc', 'network', 'list', ...SUFFIX], { env })).stdout.trim()).toBe('[]');
   expect((await execa(path, ['vpc', 'network', 'list', ...SUFFIX], { reject: false })).stderr).toContain(
@@ -101,7 +101,7 @@ test('It exits when its reader closes the pipe', async () => {
   expect(await new Promise((done) => child.on('exit', done))).toBe(141);
 });
 
-/** Each command runs as a process, once succeeding and once failing. */
+/** Each command succeeds as a process, which tries its code in the bundle. */
 const GOOD = `vpc network create --name net
 vpc network add-labels net --labels a=1
 vpc network remove-labels net --labels a
@@ -149,7 +149,7 @@ resource-manager folder get ${FOLDER}
 compute image get ${IMAGE}`.split('\n');
 
 test('The basic commands work as processes, and fail with exit 1 and nothing on stdout', async () => {
-  const { yc, control } = await fakeYc();
+  const { yc, quick, control } = await fakeYc();
   const called = new Set<string>();
   for (const words of GOOD) {
     const name = COMMANDS.find(
@@ -163,12 +163,13 @@ test('The basic commands work as processes, and fail with exit 1 and nothing on 
     called.add(`operation ${verb}`);
     expect((await yc(`operation ${verb} ${operation}`)).json).toMatchObject({ done: true });
   }
-  const failures = [...called].map(async (words) => {
-    const ran = await yc(`${words} --id enp00000000000000000 --name`, 'both');
+  for (const words of called) {
+    // A failure takes the same way out of the process for every command.
+    const run = words.endsWith(' network get') ? yc : quick;
+    const ran = await run(`${words} --id enp00000000000000000 --name`, 'both');
     expect(ran, words).toMatchObject({ exitCode: 1, stdout: '' });
     expect(ran.stderr).toMatch(/^ERROR: /);
-  });
-  await Promise.all(failures);
+  }
 });
 
 test('A secret reaches a process on stdin, which is then closed', async () => {

@@ -7,8 +7,8 @@ import { afterEach } from 'vitest';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
 import { runFakeYc } from '../../../src/emulator/yc/run.ts';
+import { builtFakeYc } from '../../support/cli-process.ts';
 import { controlFakeYc, type FakeYcControl } from '../../support/yc-control.ts';
-import { bundleFakeYc } from './bundle.ts';
 
 export const FOLDER = 'b1gexamplefolder0001';
 export const OTHER_FOLDER = 'b1gexamplefolder0002';
@@ -75,7 +75,7 @@ export async function fakeYc(seed: FakeYcSeed = SEED): Promise<FakeYc> {
   const folder = await mkdtemp(join(tmpdir(), 'fake-yc-test-'));
   folders.push(folder);
   const stateFile = join(folder, 'state.json');
-  const path = await installFakeYc({ folder: join(folder, 'bin'), stateFile, program: await bundleFakeYc(), seed });
+  const path = await installFakeYc({ folder: join(folder, 'bin'), stateFile, program: await builtFakeYc(), seed });
   const run = (argv: readonly string[], options: RunOptions = {}) => spawnYc(path, argv, options);
   return {
     path,

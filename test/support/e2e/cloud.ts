@@ -67,10 +67,15 @@ export class Cloud {
   readonly folder: string;
   readonly #runs: RunsInfra;
 
-  constructor(emulator: GoogleEmulator, runs: RunsInfra) {
+  constructor(emulator: GoogleEmulator, runs: RunsInfra, folder = temporaryFolder()) {
     this.emulator = emulator;
-    this.folder = temporaryFolder();
+    this.folder = folder;
     this.#runs = runs;
+  }
+
+  /** The same cloud and folder with the program in-process, for the set-up and follow-up of a process. */
+  get inside(): Cloud {
+    return new Cloud(this.emulator, infraInside, this.folder);
   }
 
   async close(): Promise<void> {

@@ -4,11 +4,11 @@ import * as z from 'zod';
 import { installFakeYc } from '../../../src/emulator/yc/install.ts';
 import type { FakeYcSeed } from '../../../src/emulator/yc/options.ts';
 import { infraInside } from '../cli-host.ts';
-import { type Ended, infra, ROOT, type RunsInfra, startInfra } from '../cli-process.ts';
+import { builtFakeYc, type Ended, infra, ROOT, type RunsInfra, startInfra } from '../cli-process.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { controlFakeYc, type FakeYcControl } from '../yc-control.ts';
 import { createYcInside } from '../yc-inside.ts';
-import { expectExit, linesOf, parsed } from './cloud.ts';
+import { linesOf, parsed } from './cloud.ts';
 import {
   type ApplyDocument,
   applySchema,
@@ -57,29 +57,23 @@ export type RecoverDocument = z.infer<typeof recoverSchema>;
 
 /** A folder of Yandex Cloud behind a fake `yc` on disk, and a folder of one's own to run the built program in. */
 export async function openYcCloud(seed: FakeYcSeed = {}): Promise<YcCloud> {
-  const tools = temporaryFolder();
-  const seedFile = join(tools, 'seed.json');
-  writeFileSync(seedFile, JSON.stringify({ ...SEED, ...seed }));
-  const [folder, state] = [join(tools, 'bin'), join(tools, 'state.json')];
-  const put = await infra(['emulator', 'yc', '--folder', folder, '--state', state, '--seed', seedFile]);
-  expectExit(put, 0);
-  return cloudOf(tools, put.stdout.trim(), infra);
+  return await openYcCloudFor(infra, await builtFakeYc(), seed);
 }
 
 /** The same with the program inside this process, and the fake `yc` as well. */
 export async function openYcCloudInside(seed: FakeYcSeed = {}): Promise<YcCloud> {
-  const tools = temporaryFolder();
   // The executable must exist and pass the ownership check, but is never started.
+  return await openYcCloudFor(infraInside, 'none.cjs', seed);
+}
+
+async function openYcCloudFor(runs: RunsInfra, program: string, seed: FakeYcSeed): Promise<YcCloud> {
+  const tools = temporaryFolder();
   const executable = await installFakeYc({
     folder: join(tools, 'bin'),
     stateFile: join(tools, 'state.json'),
-    program: join(tools, 'none.cjs'),
+    program,
     seed: { ...SEED, ...seed },
   });
-  return cloudOf(tools, executable, infraInside);
-}
-
-function cloudOf(tools: string, executable: string, runs: RunsInfra): YcCloud {
   const fake = controlFakeYc(join(tools, 'state.json'));
   const cloud = new YcCloud(temporaryFolder(), tools, executable, fake, runs);
   cloud.writeText('.config/infra/config.yaml', CONFIG);
@@ -110,6 +104,11 @@ export class YcCloud {
     this.tools = tools;
     this.executable = executable;
     this.fake = fake;
+  }
+
+  /** The same cloud and folder with the program and `yc` in-process, for the set-up and follow-up of a process. */
+  get inside(): YcCloud {
+    return new YcCloud(this.folder, this.tools, this.executable, this.fake, infraInside);
   }
 
   /** Writes the gateway, edited. */

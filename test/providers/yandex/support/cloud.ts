@@ -21,7 +21,7 @@ import type {
 } from '../../../../src/providers/lifecycle-provider.ts';
 import { createYandexProvider, type YandexOptions } from '../../../../src/providers/yandex/provider.ts';
 import { reducedEnvironment } from '../../../../src/providers/yandex/yc/executable.ts';
-import { bundleFakeYc } from '../../../emulator/yc/bundle.ts';
+import { builtFakeYc } from '../../../support/cli-process.ts';
 import { controlFakeYc, type FakeYcControl } from '../../../support/yc-control.ts';
 import { createYcInside } from '../../../support/yc-inside.ts';
 import { FOLDER, IMAGE, linked } from './steps.ts';
@@ -66,7 +66,7 @@ export async function cloudOf(seed: FakeYcSeed = SEED, options: Partial<YandexOp
 
 /** Installs the fake `yc` on disk and returns the production runner, for tests about processes. */
 export async function ownProcesses({ fake: { stateFile }, folder }: Cloud): Promise<CommandRunner> {
-  const program = await bundleFakeYc();
+  const program = await builtFakeYc();
   const executable = await installFakeYc({ folder: join(folder, 'bin'), stateFile, program });
   return childProcesses({ executable, environment: ENVIRONMENT }, { graceMs: 200 });
 }
