@@ -1,12 +1,13 @@
 // `adopt --write`: the edit of the playbook's files that goes with an adoption.
 import { readFile } from 'node:fs/promises';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
+import type { FieldDanger } from '../../core/changes/field-dangers.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../core/diagnostics.ts';
 import { type ApplyReport, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { mapAt } from '../../core/values/value.ts';
+import { type JsonObject, mapAt, omit } from '../../core/values/value.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
 import { acceptLiveValues, type EditedFile } from '../../playbook/edit/accept.ts';
 import { spliced, splicedBytes } from '../../playbook/edit/splices.ts';
@@ -92,12 +93,26 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
   const { action, desired: declared, diff } = adopted;
   const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
   const type = catalogue.findAction(action, null)?.resourceType ?? '';
-  const dangers = catalogue.dangersOf(type, declared ?? {}, { ...declared, ...live });
-  return differencesOf(adopted)
-    .filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue))
-    .map(({ path, desired, actual }) => {
-      return { step, path, desired, actual, dangers: dangers.filter((danger) => overlap(danger.path, path)) };
+  const dangersWith = (fields: JsonObject) => catalogue.dangersOf(type, declared ?? {}, { ...declared, ...fields });
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const differences = differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }).filter(
+      ({ path }) => !isModifier(path) && !isMark(path, step, catalogue),
+    );
+    const caused = causedBy(field, live, dangersWith);
+    // A danger may name another field than its cause: a port that is added to an open rule is one of `sourceRanges`.
+    const namesNone = (danger: FieldDanger) => !differences.some(({ path }) => overlap(danger.path, path));
+    return differences.map(({ path, desired, actual }) => {
+      const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
+      return { step, path, desired, actual, dangers };
     });
+  });
+}
+
+/** The dangers of the live values that this field brings by itself, or that would not be there without it. */
+function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObject) => readonly FieldDanger[]) {
+  const textsWith = (fields: JsonObject) => dangersWith(fields).map(({ text }) => text);
+  const [alone, without] = [textsWith({ [field]: live[field] ?? null }), textsWith(omit(live, [field]))];
+  return dangersWith(live).filter(({ text }) => alone.includes(text) || !without.includes(text));
 }
 
 /** A provider's ownership marks share their map with the step's own labels. */
