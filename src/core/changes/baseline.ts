@@ -27,6 +27,8 @@ export interface UndeclaredFields {
   readonly skipped: ReadonlySet<string>;
   /** The elements of skipped lists whose undeclared members are watched all the same, with the way to each. */
   readonly elements: ReadonlyMap<string, Keys>;
+  /** Others may add rules that open access, and those are not watched. */
+  readonly hasSharedRules?: boolean;
 }
 
 /** Takes the desired value of a step or a fact. */
@@ -152,7 +154,7 @@ function textsIn(value: Json): readonly string[] {
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-function withValueAt(holder: Json, [key, ...rest]: Keys, value: Json): Json {
+export function withValueAt(holder: Json, [key, ...rest]: Keys, value: Json): Json {
   if (key === undefined) return value;
   if (Array.isArray(holder))
     return holder.map((item: Json, at) => (String(at) === key ? withValueAt(item, rest, value) : item));

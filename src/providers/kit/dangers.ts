@@ -18,6 +18,8 @@ export interface DangerRule {
   readonly needsBothSides: boolean;
   /** It compares the field with known words, so a baseline keeps the field's text like an enum's. */
   readonly hasChoices?: boolean;
+  /** The field is a list of `{ key, value }`. A baseline keeps whether these items are on. */
+  readonly switches?: readonly string[];
   /** A text for each danger that `after` has and `before` has not. */
   find(path: string, before: readonly Occurrence[], after: readonly Occurrence[]): readonly string[];
 }
@@ -159,18 +161,28 @@ export const protectsEach: DangerRule = {
       : [],
 };
 
-/** The field is part of a rule that refuses traffic. `nameOf` names the rule while it is in force, else gives null. */
-export function denies(nameOf: (rule: JsonObject) => string | null): DangerRule {
+/**
+ * The field is part of a rule that refuses traffic. `nameOf` names the rule while it is in force, else gives null.
+ * `lossesOf` says in which ways a rule that stays in force refuses less.
+ */
+export function denies(
+  nameOf: (rule: JsonObject) => string | null,
+  lossesOf: (had: JsonObject, has: JsonObject) => readonly string[] = () => [],
+): DangerRule {
   const inForce = (side: readonly Occurrence[]) =>
-    side.flatMap(({ holders }) => nameOf(objectOf(holders.at(-1))) ?? []);
+    new Map(side.map(({ holders }) => objectOf(holders.at(-1))).map((rule) => [nameOf(rule), rule]));
   return {
     kind: 'protection-off',
     needsBothSides: true,
     hasChoices: true,
-    find: (_, before, after) =>
-      inForce(before)
-        .filter((name) => !inForce(after).includes(name))
-        .map((name) => `${name} no longer denies`),
+    find: (_, before, after) => {
+      const kept = inForce(after);
+      return [...inForce(before)].flatMap(([name, had]) => {
+        if (name === null) return [];
+        const has = kept.get(name);
+        return has === undefined ? `${name} no longer denies` : lossesOf(had, has).map((loss) => `${name} ${loss}`);
+      });
+    },
   };
 }
 

@@ -60,6 +60,12 @@ const RULE = { ingressFrom: { identityType: 'ANY_IDENTITY' } };
 const OWN_CHANGES: Readonly<Record<string, readonly Sides[]>> = {
   action: [['deny', 'allow']],
   denied: [[SSH, null]],
+  'metadata.items': ['serial-port-enable', 'enable-oslogin', 'enable-oslogin-2fa', 'block-project-ssh-keys'].flatMap(
+    (key): Sides[] => [
+      [null, [{ key, value: 'true' }]],
+      [[{ key, value: 'true' }], null],
+    ],
+  ),
   ccessConfigs: [[null, NAT]],
   ingressPolicies: [[null, [RULE]]],
   egressPolicies: [[null, [{ egressFrom: RULE.ingressFrom }]]],

@@ -18,6 +18,7 @@ import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { fitsIn } from './merge.ts';
 import { idOf, keyOf, pairByPosition, pairSurely } from './pairing.ts';
 import { isAbsent, isGuard } from './scalars.ts';
+import { withSwitches } from './switches.ts';
 
 /** They say which resource it is, and an etag-like `kind` says of which type. */
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
@@ -39,7 +40,15 @@ export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFi
   const { live, settings, skipped, elements } = walk;
   // The mark stays, so drift says that a payload has changed, but not to what.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
-  return { live, settings: shown, skipped, elements };
+  return withSwitches(
+    { live, settings: shown, skipped, elements, hasSharedRules: hasSharedRules(input.schema) },
+    input,
+  );
+}
+
+function hasSharedRules({ rules: { lists, dangers = {} } }: Field): boolean {
+  const shared = Object.entries(lists.shared ?? {}).filter(([, isTheirs]) => isTheirs === true);
+  return shared.some(([list]) => Object.keys(dangers).some((path) => path.startsWith(`${list}.`)));
 }
 
 /** The live resource with only the names of its variables and options: `--port=***redacted***`. */

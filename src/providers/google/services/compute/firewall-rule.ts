@@ -4,18 +4,8 @@ import { type DangerRule, isInternet, protects } from '../../../kit/dangers.ts';
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
-import { DENIES, letsNothingIn, OPEN_SOURCES } from './traffic-rules.ts';
+import { DENIES, letsNothingIn, OPEN_SOURCES, protocolName } from './traffic-rules.ts';
 
-const PROTOCOLS: Readonly<Record<string, string>> = {
-  1: 'icmp',
-  6: 'tcp',
-  17: 'udp',
-  50: 'esp',
-  51: 'ah',
-  132: 'sctp',
-};
-
-export const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
 export const sameProtocol: Same = (declared, live) => protocolName(String(declared)) === protocolName(String(live));
 
 const SOURCES = ['sourceRanges', 'sourceTags', 'sourceServiceAccounts'];

@@ -1,6 +1,7 @@
 import { shortList } from '../../../../core/diagnostics.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { externalAddress, protects } from '../../../kit/dangers.ts';
+import { opensIfOn, protectsIfOn } from '../../../kit/switches.ts';
 import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
@@ -80,6 +81,7 @@ function accessCalls(networkInterface: string, live: JsonObject, declared: JsonO
 }
 
 const SETS = ['tags.items', 'serviceAccounts.scopes', 'resourcePolicies'];
+const LOGIN_GUARDS = ['enable-oslogin', 'enable-oslogin-2fa', 'block-project-ssh-keys'];
 const ORDERED = ['disks', 'networkInterfaces'];
 
 const machine = refine('compute.instances', {
@@ -142,6 +144,7 @@ const machine = refine('compute.instances', {
   dangers: {
     'networkInterfaces.accessConfigs': externalAddress,
     'networkInterfaces.ipv6AccessConfigs': externalAddress,
+    'metadata.items': [opensIfOn('serial-port-enable'), ...LOGIN_GUARDS.map(protectsIfOn)],
     'shieldedInstanceConfig.enableSecureBoot': protects(),
     'shieldedInstanceConfig.enableIntegrityMonitoring': protects(),
     'shieldedInstanceConfig.enableVtpm': protects(),

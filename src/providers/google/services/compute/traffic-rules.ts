@@ -1,7 +1,23 @@
-import { type JsonObject, listOf } from '../../../../core/values/value.ts';
+import { memberAt } from '../../../../core/secrets/secret.ts';
+import { contains, parseCidr } from '../../../../core/values/cidr.ts';
+import { canonicalJson, type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { denies, opensToInternet } from '../../../kit/dangers.ts';
 
 // The dangers that firewall rules, the rules of firewall policies and Cloud Armor's rules share.
+
+const EVERYWHERE = '0.0.0.0/0';
+const DEFAULT_PRIORITY = 1000;
+
+const PROTOCOLS: Readonly<Record<string, string>> = {
+  1: 'icmp',
+  6: 'tcp',
+  17: 'udp',
+  50: 'esp',
+  51: 'ah',
+  132: 'sctp',
+};
+
+export const protocolName = (protocol: string) => PROTOCOLS[protocol] ?? protocol.toLowerCase();
 
 /** Cloud Armor puts a status behind the action: `deny(403)`. */
 function isDeny({ action, denied }: JsonObject): boolean {
@@ -17,8 +33,56 @@ export const OPEN_SOURCES = opensToInternet({ ports: ['allowed', 'layer4Configs'
 
 const isInForce = (rule: JsonObject) => isDeny(rule) && rule['disabled'] !== true && rule['preview'] !== true;
 
+const SOURCE_SETS = ['srcSecureTags', 'srcAddressGroups', 'srcFqdns', 'srcRegionCodes', 'srcThreatIntelligences'];
+const inMatch = (key: string) => `match.${key}`;
+
+/** A rule applies to what any list of a group names, and to everything if the group is empty. */
+const SCOPES: Readonly<Record<string, readonly string[]>> = {
+  sources: [
+    ...['sourceRanges', 'sourceTags', 'sourceServiceAccounts'],
+    ...['srcIpRanges', 'config.srcIpRanges', ...SOURCE_SETS].map(inMatch),
+  ],
+  destinations: ['destinationRanges', ...['destIpRanges', 'destAddressGroups', 'destFqdns'].map(inMatch)],
+  machines: ['targetTags', 'targetServiceAccounts', 'targetSecureTags'],
+  networks: ['targetResources'],
+  ports: ['denied', inMatch('layer4Configs')],
+};
+
+/** One text for each address range, tag, or port of a protocol: `tcp:22`. */
+function scopeOf(rule: JsonObject, paths: readonly string[]): readonly string[] {
+  const items = paths.flatMap((path) => listOf(memberAt(rule, path.split('.')) as Json));
+  return items.flatMap((item) => {
+    if (typeof item === 'string') return item;
+    const { IPProtocol, ipProtocol = IPProtocol, ports, name } = objectOf(item);
+    if (ipProtocol === undefined) return canonicalJson(name ?? item);
+    const protocol = protocolName(String(ipProtocol));
+    return listOf(ports).length === 0 ? protocol : listOf(ports).map((port) => `${protocol}:${port}`);
+  });
+}
+
+function covers(scope: string, outer: string, inner: string): boolean {
+  if (outer === inner || outer === '*') return true;
+  if (scope === 'ports') return outer === 'all' || inner.startsWith(`${outer}:`);
+  const [wide, narrow] = [parseCidr(outer), parseCidr(inner)];
+  // A baseline knows a range that is gone only by its fingerprint.
+  return narrow === null ? outer === EVERYWHERE : wide !== null && contains(wide, narrow);
+}
+
+function lossesOf(had: JsonObject, has: JsonObject): readonly string[] {
+  const narrowed = Object.entries(SCOPES).filter(([scope, paths]) => {
+    const [before, after] = [scopeOf(had, paths), scopeOf(has, paths)];
+    const wanted = before.length > 0 ? before : [EVERYWHERE];
+    return after.length > 0 && !wanted.every((inner) => after.some((outer) => covers(scope, outer, inner)));
+  });
+  const [rank, newRank] = [had, has].map(({ priority }) => Number(priority ?? DEFAULT_PRIORITY));
+  return [
+    ...narrowed.map(([scope]) => `no longer denies for some ${scope}`),
+    ...(Number(newRank) > Number(rank) ? [`yields to more rules at priority ${newRank}`] : []),
+  ];
+}
+
 /** For a resource that is one rule. */
-export const DENIES = denies((rule) => (isInForce(rule) ? 'the rule' : null));
+export const DENIES = denies((rule) => (isInForce(rule) ? 'the rule' : null), lossesOf);
 
 /** For the rules in a policy. */
-export const DENIES_BY_PRIORITY = denies((rule) => (isInForce(rule) ? `rule ${rule['priority']}` : null));
+export const DENIES_BY_PRIORITY = denies((rule) => (isInForce(rule) ? `rule ${rule['priority']}` : null), lossesOf);

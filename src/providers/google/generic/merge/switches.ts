@@ -1,0 +1,29 @@
+import { type Setting, type UndeclaredFields, withValueAt } from '../../../../core/changes/baseline.ts';
+import { memberAt } from '../../../../core/secrets/secret.ts';
+import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
+import { switchIn } from '../../../kit/switches.ts';
+import type { MergeInput } from './field-node.ts';
+
+/** A metadata item is remembered by its name alone, unless a danger depends on whether it is on. */
+export function withSwitches(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
+  const switches = Object.entries(schema.rules.dangers ?? {}).flatMap(([list, rules]) =>
+    [rules].flat().flatMap(({ switches = [] }) => switches.map((name) => ({ list, name }))),
+  );
+  return switches.reduce((known, { list, name }) => withSwitch(known, live, list, name), fields);
+}
+
+/** The item is added once more with its state, also if it is not set, so that its removal can be judged. */
+function withSwitch(fields: UndeclaredFields, live: Json, list: string, name: string): UndeclaredFields {
+  const [path, listKeys] = [`${list}[${name}]`, list.split('.')];
+  if (fields.skipped.has(path) || fields.skipped.has(list)) return fields;
+  const itemsIn = (resource: Json) => listOf(memberAt(resource, listKeys) as Json);
+  const [state, items] = [switchIn(itemsIn(live), name), itemsIn(fields.live)];
+  const keys = [...listKeys, String(items.length), 'value'];
+  const own: Setting[] = state === null ? [] : [{ path, keys, value: state, mark: state }];
+  return {
+    ...fields,
+    live: objectOf(withValueAt(fields.live, listKeys, [...items, { key: name, value: state }])),
+    settings: [...fields.settings.filter((setting) => setting.path !== path), ...own],
+    elements: new Map([...fields.elements, [path, keys]]),
+  };
+}
