@@ -634,7 +634,7 @@ export interface Plan {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
     count: number;
     text: string;
   }>;
@@ -795,7 +795,7 @@ export interface ApplyReport {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
     count: number;
     text: string;
   }>;
@@ -996,7 +996,7 @@ export interface DriftReport {
     no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1040,7 +1040,7 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1148,6 +1148,11 @@ export type InfraEvent = {
     protected: boolean;
     step: string | null;
     playbook: string | null;
+  }>;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    count: number;
+    text: string;
   }>;
 } | {
   type: 'lock_acquired';
@@ -1266,6 +1271,17 @@ export type InfraEvent = {
   '@level': 'info' | 'warn' | 'error';
   summary?: Record<string, number> | string;
   execution_id?: number | string;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    count: number;
+    text: string;
+  }>;
+  managed?: number;
+  left_out?: Array<{
+    reason: string;
+    count: number;
+  }>;
+  not_searched?: Array<string>;
 };
 
 export {};

@@ -142,7 +142,6 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
       ...rollbackNotes(prepared, runs),
     ],
   };
-  ports.emit({ type: 'plan_summary', summary: plan.summary, digest: plan.digest, undeclared: plan.undeclared });
   return { plan, digestInput, sessionOf, steps: byAddress };
 }
 

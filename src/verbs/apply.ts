@@ -111,7 +111,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     summary: summarizeOutcomes(applied),
     execution_id: journal.executionId,
   };
-  ports.emit({ type: 'summary', summary: report.summary, execution_id: journal.executionId });
+  ports.emit({ type: 'summary', summary: report.summary, execution_id: journal.executionId, gaps: report.gaps });
   return { kind: 'applied', report } as const;
 }
 

@@ -11,26 +11,31 @@ import type { Json } from '../core/values/value.ts';
 export interface UndeclaredDrift {
   readonly changes: readonly UnmanagedField[];
   readonly lacksBaseline: boolean;
+  readonly hasSharedRules: boolean;
   readonly warnings: readonly Diagnostic[];
 }
 
-const NOTHING: UndeclaredDrift = { changes: [], lacksBaseline: false, warnings: [] };
+const NOTHING: UndeclaredDrift = { changes: [], lacksBaseline: false, hasSharedRules: false, warnings: [] };
 
-/** `desired` is the fact's, in our keys. */
+const ACCEPT = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
+const ACCEPT_ELSEWHERE = advice`To undo it, declare the field. To accept it, use the playbook that declares it: ${infra('adopt', { placeholder: '<its-playbook>' }, '--baseline')}`;
+
+/** `desired` is the fact's, in our keys. `isDeclared`: the run's playbook has a step for the resource. */
 export function undeclaredDrift(
   catalogues: Catalogues,
-  owned: Owned | null,
-  desired: Json,
+  { owned, desired }: { readonly owned: Owned | null; readonly desired: Json },
   seen: Observation,
+  isDeclared: boolean,
 ): UndeclaredDrift {
   const catalogue = owned && catalogues.get(owned.provider);
   if (!owned || !catalogue || seen.kind !== 'present' || seen.softDeleted || !seen.undeclared) return NOTHING;
   const [now, judge] = [seen.undeclared(desired), { catalogue, resourceType: owned.resourceType }];
+  const hasSharedRules = now.hasSharedRules === true;
   const baseline = owned.memory?.baseline;
-  if (baseline !== undefined) return { ...NOTHING, changes: changesSince(baseline, now, judge) };
-  const hint = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
+  if (baseline !== undefined) return { ...NOTHING, hasSharedRules, changes: changesSince(baseline, now, judge) };
+  const hint = isDeclared ? ACCEPT : ACCEPT_ELSEWHERE;
   const warnings = dangerousValues(now, judge).map(({ path, why, danger }) =>
     diagnostic('DANGEROUS_VALUE', `${path} is not declared (${danger}): ${why}.`, { urn: owned.urn, hint }),
   );
-  return { ...NOTHING, lacksBaseline: true, warnings };
+  return { ...NOTHING, hasSharedRules, lacksBaseline: true, warnings };
 }

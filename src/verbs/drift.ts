@@ -106,16 +106,19 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const all = merge(ownership, owned, declared);
   const subjects = select(request, ownership, all);
   let secrets = 0;
+  let sharingRules = 0;
   const peers = subjects.flatMap(({ declaration }) => declaration ?? []);
   const checks = subjects.map(async (subject) => {
     const seen = await subject.observe(peers);
     const id = seen.kind === 'present' ? seen.id : null;
-    const { changes, lacksBaseline, warnings } = undeclaredDrift(
+    const isDeclared = playbook === null || subject.declaredUrn !== null || stepOf.has(subject.urn);
+    const { changes, lacksBaseline, hasSharedRules, warnings } = undeclaredDrift(
       request.catalogues,
-      subject.owned,
-      subject.desired,
+      subject,
       seen,
+      isDeclared,
     );
+    if (hasSharedRules) sharingRules += 1;
     if (lacksBaseline) withoutBaseline.add(subject);
     remarks.set(subject.urn, [
       ...remarksOn(subject, seen),
@@ -146,7 +149,10 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     undeclared: undeclared.entries.filter(isOfStack),
     violations: request.policies && subjects.flatMap((subject) => violations.get(subject) ?? []),
     summary: { ...countEach([...VERDICTS, 'ignored'], verdicts), no_baseline: withoutBaseline.size },
-    gaps: [...gapsOf({ unselected_resources: all.length - subjects.length, secrets }), ...logGaps(state)],
+    gaps: [
+      ...gapsOf({ unselected_resources: all.length - subjects.length, secrets, added_rules: sharingRules }),
+      ...logGaps(state),
+    ],
     diagnostics: [
       ...state.diagnostics,
       ...undeclared.diagnostics,

@@ -39,7 +39,7 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
   const run = await planVerb({ ...planning, ports: { ...ports, emit } }, verb);
   const plan = await (await import('../plan/preflight.ts')).withPreflight(run, prepared.options);
   for (const step of plan.steps) if (run.steps.has(step.address)) ports.emit({ type: 'step_planned', step });
-  ports.emit({ type: 'plan_summary', summary: plan.summary, digest: plan.digest, undeclared: plan.undeclared });
+  emitSummary(ports, plan);
   return { plan, digestInput: run.digestInput };
 }
 
@@ -60,7 +60,13 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
   const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb);
-  return { ...planned, plan: { ...planned.plan, gaps: gapsOfPlan(base, [...planned.steps.values()]) } };
+  const plan = { ...planned.plan, gaps: gapsOfPlan(base, [...planned.steps.values()]) };
+  emitSummary(planning.ports, plan);
+  return { ...planned, plan };
+}
+
+function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: Plan): void {
+  ports.emit({ type: 'plan_summary', summary, digest, undeclared, gaps });
 }
 
 function gapsOfPlan({ prepared, logGap }: Planning, runs: readonly StepRun[]): readonly Gap[] {

@@ -119,6 +119,12 @@ function unreadGrants(error: unknown): FoundGrants {
   return { grants: [], diagnostics: diagnosticsOf(error) };
 }
 
+/** Without `--grants`, drift reads only the grants that steps declare. */
+export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
+  const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
+  return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
+}
+
 /** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
 export async function withGrants(
   request: CloudRequest & Ignores,

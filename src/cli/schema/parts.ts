@@ -1,5 +1,6 @@
 // The building blocks of the schemas in results.ts.
 import * as z from 'zod/mini';
+import { GAP_REASONS } from '../../core/documents/gaps.ts';
 
 export type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
 
@@ -30,3 +31,12 @@ export const diagnostic = named('diagnostic', {
   retryable: z.nullable(z.boolean()),
 });
 export const diagnostics = z.array(diagnostic);
+
+export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
+
+/** What a search of `orphans --unmanaged` covered. */
+export const SEARCHED = {
+  managed: z.optional(count),
+  left_out: z.optional(listOf({ reason: text, count })),
+  not_searched: z.optional(texts),
+};

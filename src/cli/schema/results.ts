@@ -3,7 +3,6 @@
 import * as z from 'zod/mini';
 import { DANGER_KINDS } from '../../core/changes/dangers.ts';
 import type { StreamEvent } from '../../core/documents/events.ts';
-import { GAP_REASONS } from '../../core/documents/gaps.ts';
 import { CHANGES, FORMAT_VERSION, OUTCOMES, type PlanStep, SUMMARY_KEYS, VERDICTS } from '../../core/documents/plan.ts';
 import { EDIT_OBSTACLES } from '../../core/documents/playbook-edit.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
@@ -18,7 +17,9 @@ import {
   listOf,
   maybeText,
   named,
+  notChecked,
   object,
+  SEARCHED,
   type Shape,
   source,
   text,
@@ -129,7 +130,6 @@ const appliedStep = named('appliedStep', { ...STEP_KEYS, ...OUTCOME_KEYS });
 
 const RESOURCE_KEYS = { urn: text, stack: text, resource_type: text, last_desired: json, protected: z.boolean() };
 const undeclared = listOf({ ...RESOURCE_KEYS, step: maybeText, playbook: maybeText });
-const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
 const playbook = z.object({ path: text, name: text, sha256: text });
 const planSummary = countsOf([...SUMMARY_KEYS, 'undeclared']);
 
@@ -235,7 +235,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   version: { infra: text, format_version: z.literal(FORMAT_VERSION) },
   plan_start: { playbook: text, steps: count },
   step_planned: { step: plannedStep },
-  plan_summary: { summary: planSummary, digest: z.nullable(digest), undeclared },
+  plan_summary: { summary: planSummary, digest: z.nullable(digest), undeclared, not_checked: z.optional(notChecked) },
   lock_acquired: { stacks: texts },
   step_start: { address: text, action: text, change: text, urn: maybeText },
   step_progress: { address: text, message: text },
@@ -253,7 +253,12 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   import_result: { playbook: text },
   output_result: { outputs: object },
   // A verb without events prints its whole answer as a summary, and that of `explain` is a text.
-  summary: { summary: z.optional(z.union([z.record(text, count), text])), execution_id: z.optional(executionId) },
+  summary: {
+    summary: z.optional(z.union([z.record(text, count), text])),
+    execution_id: z.optional(executionId),
+    not_checked: z.optional(notChecked),
+    ...SEARCHED,
+  },
 };
 const STREAM_KEYS = { '@timestamp': text, '@level': z.enum(['info', 'warn', 'error']) };
 
@@ -315,9 +320,7 @@ const REPORTS: Record<string, Shape> = {
     aliases: listOf({ resource_id: text, urns: texts }),
     grants: z.array(grant),
     unmanaged: z.optional(z.array(unmanaged)),
-    managed: z.optional(count),
-    left_out: z.optional(listOf({ reason: text, count })),
-    not_searched: z.optional(texts),
+    ...SEARCHED,
   },
   forget: {
     target: text,

@@ -3,6 +3,7 @@ import type { ProviderFact } from '../log/facts.ts';
 import type { Violation } from '../policies/findings.ts';
 import type { Words } from '../steps/resource.ts';
 import type { JsonObject } from '../values/value.ts';
+import type { Gap } from './gaps.ts';
 import type { ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
@@ -17,6 +18,7 @@ export type EngineEvent =
       readonly summary: PlanSummary;
       readonly digest: string | null;
       readonly undeclared: readonly UndeclaredEntry[];
+      readonly gaps?: readonly Gap[] | undefined;
     }
   | { readonly type: 'lock_acquired'; readonly stacks: readonly string[] }
   | {
@@ -41,6 +43,7 @@ export type EngineEvent =
       readonly type: 'summary';
       readonly summary: Readonly<Record<Outcome, number>>;
       readonly execution_id: number;
+      readonly gaps?: readonly Gap[] | undefined;
     };
 
 /** Adds the events that only NDJSON has: its first line, and the results of verbs without a plan. */
@@ -57,7 +60,14 @@ export type StreamEvent =
   | { readonly type: 'output_result'; readonly outputs: JsonObject }
   /** The playbook, as YAML. */
   | { readonly type: 'import_result'; readonly playbook: string }
-  | { readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> };
+  | ({ readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> } & Coverage);
+
+/** What a verb's counts cover. */
+export interface Coverage {
+  readonly gaps?: readonly Gap[] | undefined;
+  /** The keys of the verb's JSON that say what a search found and left out. */
+  readonly searched?: object | undefined;
+}
 
 /** One difference between the reviewed plan and the current one. */
 export interface Difference {

@@ -17,6 +17,8 @@ export const GAP_REASONS = [
   'unread_log',
   'skipped_checks',
   'not_imported',
+  'added_rules',
+  'grants',
 ] as const;
 export type GapReason = (typeof GAP_REASONS)[number];
 

@@ -119,7 +119,9 @@ export interface OrphansReport {
 export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): readonly Gap[] {
   const countOf = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted).length;
   const failed = { unread_metadata: countOf('METADATA_UNCHECKED'), unread_policies: countOf('GRANTS_UNCHECKED') };
-  return [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, ...failed })];
+  const all = [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, ...failed })];
+  // Nearly every run has the gap of the grants, so it must not bury the others.
+  return all.toSorted((a, b) => Number(a.reason === 'grants') - Number(b.reason === 'grants'));
 }
 
 export function orphansGaps({ gaps = [], unmanaged, diagnostics }: OrphansReport): readonly Gap[] {

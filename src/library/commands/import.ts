@@ -22,7 +22,7 @@ export async function writeImport(call: Call): Promise<ExitCode> {
     : (await import('./terraform-import.ts')).fromTerraform(call, flags.fromTerraform));
   const { provider, scope, text: playbook, steps, leftOut, warnings: diagnostics } = result;
   output.stream({ type: 'import_result', playbook });
-  output.stream({ type: 'summary', summary: { steps } });
+  output.stream({ type: 'summary', summary: { steps }, ...result.coverage });
   const keys = {
     provider,
     scope,
@@ -56,5 +56,6 @@ async function fromScope(call: Call): Promise<ImportReport> {
   const left = result.leftOut.reduce((sum, { what }) => sum + what.length, 0);
   const note = `${count(result.steps, 'step')} for ${result.scope}; ${left} left out, as the playbook's comment says.`;
   const { notSearched = [] } = result;
-  return { ...result, keys: { not_searched: notSearched }, notes: [note, ...partialListLines(notSearched)] };
+  const keys = { not_searched: notSearched };
+  return { ...result, keys, coverage: { searched: keys }, notes: [note, ...partialListLines(notSearched)] };
 }

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import type { Coverage } from '../../core/documents/events.ts';
 import { gapsOf } from '../../core/documents/gaps.ts';
 import type { Plan, PlanStep } from '../../core/documents/plan.ts';
 import type { Translator } from '../../core/documents/translation.ts';
@@ -32,6 +33,7 @@ type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
 export interface ImportReport extends ImportResult {
   readonly keys: object;
   readonly notes: readonly string[];
+  readonly coverage?: Coverage;
 }
 
 /** `infra import --from-terraform`. Throws DiagnosticError. */
@@ -70,7 +72,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const plan = { steps: steps.length, as_declared: steps.length - differing.length, differing };
   const verdict = verdictLine(`${plan.as_declared} of ${plan.steps} steps are as declared.`, gaps);
   const notes = [counts, ...differing.map(({ address, change }) => `${address}: the plan says ${change}.`), verdict];
-  return { ...result, keys: { resources, held, removed, plan, ...notChecked(gaps) }, notes };
+  return { ...result, keys: { resources, held, removed, plan, ...notChecked(gaps) }, notes, coverage: { gaps } };
 }
 
 /** The first apply gives a Yandex resource its ownership labels, which no step declares. */

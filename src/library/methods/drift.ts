@@ -1,11 +1,11 @@
-import { type DriftReport, hasDrift } from '../../core/documents/reports.ts';
+import { type DriftReport, driftGaps, hasDrift } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withDriftAuthors } from '../../verbs/authors.ts';
 import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
-import { withGrants } from '../../verbs/unmanaged.ts';
+import { withGrants, withoutGrants } from '../../verbs/unmanaged.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { driftView } from '../../views/model/verbs/drift.ts';
@@ -81,7 +81,8 @@ async function drift(call: Call): Promise<ExitCode> {
   for (const resource of flags.who ? report.resources : []) output.stream({ type: 'drift_result', resource });
   for (const grant of report.grants ?? []) output.stream({ type: 'grant_result', grant });
   for (const violation of report.violations ?? []) output.stream({ type: 'violation', violation });
-  output.stream({ type: 'summary', summary: { ...report.summary, undeclared: report.undeclared.length } });
+  const summary = { ...report.summary, undeclared: report.undeclared.length };
+  output.stream({ type: 'summary', summary, gaps: driftGaps(report) });
   await output.result(report, {
     view: (options) =>
       withOwned(driftView(report, options, host.now()), state.model, () =>
@@ -95,6 +96,6 @@ async function drift(call: Call): Promise<ExitCode> {
 async function checkDrift({ flags }: Call, request: DriftRequest): Promise<DriftReport> {
   const compared = await findDrift(request);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
-  const report = flags.grants ? await withGrants(request, compared, leaveOut) : compared;
+  const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);
   return flags.who ? withDriftAuthors(request, report) : report;
 }

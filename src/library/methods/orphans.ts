@@ -1,6 +1,6 @@
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
-import type { OrphansReport } from '../../core/documents/reports.ts';
+import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import type { OwnershipModel } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -9,7 +9,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withOrphanAuthors } from '../../verbs/authors.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
-import { orphansDocument } from '../../views/json/reports.ts';
+import { orphansDocument, searchedKeys } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
@@ -117,7 +117,8 @@ async function printReport(
   const unmanaged = report.unmanaged?.resources;
   for (const grant of grants) output.stream({ type: 'grant_result', grant });
   for (const resource of unmanaged ?? []) output.stream({ type: 'unmanaged_result', resource });
-  streamCounts(output, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) });
+  const coverage = { gaps: orphansGaps(report), searched: report.unmanaged && searchedKeys(report.unmanaged) };
+  streamCounts(output, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) }, coverage);
   await output.result(report, {
     view: ({ verbose }) =>
       withOwned(orphansView(report, removal, { verbose, now: host.now() }), model, () =>

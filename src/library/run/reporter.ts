@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
+import type { Coverage, Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import type { HumanOptions } from '../../views/human/style.ts';
 import type { Detail, View } from '../../views/model/view.ts';
 import type { ExitCode } from '../exit-codes.ts';
@@ -30,7 +30,11 @@ export interface Reporter {
 }
 
 /** Streams a summary that has the length of each list. */
-export function streamCounts(output: Reporter, lists: Readonly<Record<string, readonly unknown[]>>): void {
+export function streamCounts(
+  output: Reporter,
+  lists: Readonly<Record<string, readonly unknown[]>>,
+  coverage: Coverage = {},
+): void {
   const counts = Object.entries(lists).map(([key, { length }]) => [key, length]);
-  output.stream({ type: 'summary', summary: Object.fromEntries(counts) });
+  output.stream({ type: 'summary', summary: Object.fromEntries(counts), ...coverage });
 }

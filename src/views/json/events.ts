@@ -1,9 +1,9 @@
 import type { Severity } from '../../core/codes/entry.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Difference, StreamEvent } from '../../core/documents/events.ts';
+import type { Coverage, Difference, StreamEvent } from '../../core/documents/events.ts';
 import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
-import { appliedStepDocument, planSummary, stepDocument } from './plan.ts';
+import { appliedStepDocument, notChecked, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';
 import { grantDocument, unmanagedDocument } from './reports.ts';
 
@@ -42,6 +42,10 @@ function levelOf(event: StreamEvent): Level {
   return event.type === 'step_outcome' ? (OUTCOME_LEVELS[event.step.outcome] ?? 'info') : 'info';
 }
 
+function gapKeys({ gaps }: Coverage): object {
+  return gaps === undefined ? {} : notChecked(gaps);
+}
+
 function payload(event: StreamEvent): object {
   switch (event.type) {
     case 'step_planned':
@@ -51,7 +55,13 @@ function payload(event: StreamEvent): object {
     case 'step_outcome':
       return { step: appliedStepDocument(event.step) };
     case 'plan_summary':
-      return { summary: planSummary(event), digest: event.digest, undeclared: event.undeclared };
+      return { summary: planSummary(event), digest: event.digest, undeclared: event.undeclared, ...gapKeys(event) };
+    case 'summary':
+      return {
+        summary: event.summary,
+        ...('execution_id' in event ? { execution_id: event.execution_id } : event.searched),
+        ...gapKeys(event),
+      };
     case 'grant_result':
       return { grant: grantDocument(event.grant) };
     case 'unmanaged_result':

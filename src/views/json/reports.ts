@@ -73,9 +73,9 @@ export function unmanagedDocument(entry: UnmanagedEntry): object {
   return { urn, name, kind, ...authorsOf(entry) };
 }
 
-function unmanagedKeys({ resources, managed, leftOut, notSearched }: UnmanagedReport): object {
+export function searchedKeys({ managed, leftOut, notSearched }: UnmanagedReport): object {
   const left_out = leftOut.map(({ why, what }) => ({ reason: why, count: what.length }));
-  return { unmanaged: resources.map(unmanagedDocument), managed, left_out, not_searched: notSearched };
+  return { managed, left_out, not_searched: notSearched };
 }
 
 export function orphansDocument(report: OrphansReport): object {
@@ -84,7 +84,8 @@ export function orphansDocument(report: OrphansReport): object {
   const conflicts = report.conflicts.map(({ urn, stacks }) => ({ urn, stacks }));
   const aliases = report.aliases.map(({ resource_id, urns }) => ({ resource_id, urns }));
   const grants = report.grants.map(grantDocument);
-  const searched = report.unmanaged && unmanagedKeys(report.unmanaged);
+  const { unmanaged } = report;
+  const searched = unmanaged && { unmanaged: unmanaged.resources.map(unmanagedDocument), ...searchedKeys(unmanaged) };
   const keys = { target, stack, orphans, conflicts, aliases, grants, ...searched };
   return { ...envelope('orphans', keys, diagnostics), ...notChecked(orphansGaps(report)) };
 }

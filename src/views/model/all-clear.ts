@@ -13,11 +13,13 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: string) => strin
   unread_policies: (number) => `the grants of ${count(number, 'resource')} whose policy could not be read`,
   unsearched_grants: (number) => `the grants on ${count(number, 'Yandex resource')} that no iam.grant step can name`,
   unread_assets: () => 'the resources that the search could not read',
-  not_searched: (_, names) => `what was not searched: ${names}`,
+  not_searched: (_, names) => `${names} (not searched)`,
   no_log: () => 'anything that was applied, because there is no event log or it is empty',
   unread_log: () => 'the part of the event log that could not be read',
   skipped_checks: (number) => count(number, 'skipped check'),
   not_imported: (number) => `${count(number, 'resource')} that the import left out`,
+  added_rules: (number) => `the rules that others added to ${count(number, 'firewall policy', 'firewall policies')}`,
+  grants: () => 'grants that others made (--grants reads them)',
 };
 
 export interface Verdict {

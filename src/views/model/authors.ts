@@ -15,11 +15,15 @@ const UNITS = [
   ['minute', 60_000],
 ] as const;
 
-/** `by ann@acme.example in the console, 2 hours ago`, a line for each change. Escaped. Empty without `--who`. */
-export function authorTexts({ changed_by }: Authored, now: number): readonly string[] {
+/**
+ * `by ann@acme.example in the console, 2 hours ago`, a line for each change. Escaped. Empty without `--who`.
+ * `hasFact`: only the changes after the resource's last fact were asked for.
+ */
+export function authorTexts({ changed_by }: Authored, now: number, hasFact: boolean): readonly string[] {
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
-  if (changed_by.length === 0) return ["the cloud's log has no change of it"];
+  if (changed_by.length === 0)
+    return [`the cloud's log has no change of it${hasFact ? ' since infra last applied or recorded it' : ''}`];
   return changed_by.map((author) => escapeText(`${byWhom(author, now)} (${author.method})`));
 }
 

@@ -16,7 +16,7 @@ export function unmanagedSections(
       status: 'deviates',
       rule: 'unmanaged',
       text,
-      details: authorTexts(resource, now),
+      details: authorTexts(resource, now, false),
     });
   });
   const omitted = (verbose ? leftOut : []).map(({ why, what }) =>

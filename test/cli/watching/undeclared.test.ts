@@ -95,6 +95,7 @@ test('no apply of another field, record or take-over accepts a change, and decla
   const stillOpen = async () => expect(await drift(cloud)).toMatchObject({ code: 2, fields: [OPENED] });
   await applySteps(cloud, [ssh({ description: 'edited' })]);
   await stillOpen();
+  expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toContain('no change of it since infra last');
   await applySteps(cloud, [ssh({ description: 'edited', priority: 1000 })]);
   await stillOpen();
   cloud.write({ steps: [ssh({ description: 'edited', priority: 1000 })], defaults: { stack: 'next' } });
@@ -169,7 +170,7 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
   const cloud = await openShop([ssh({ description: 'ours' }), bucket]);
   forgetBaselines(cloud);
   await open(cloud);
-  const warned = await drift(cloud, '--strict');
+  const warned = await drift(cloud, '--strict --grants');
   expect(warned).toMatchObject({
     code: 0,
     summary: { no_baseline: 2 },
@@ -179,6 +180,13 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
     { code: 'DANGEROUS_VALUE', severity: 'warning', detail: expect.stringContaining('0.0.0.0/0') },
   ]);
   expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).not.toContain('No drift');
+  expect(warned.diagnostics[0].hint).toContain('adopt playbook.yaml --baseline');
+  cloud.write({ steps: [bucket], defaults: { stack: 'prod' } });
+  expect((await drift(cloud)).diagnostics).toContainEqual(
+    expect.objectContaining({
+      hint: expect.stringMatching(/playbook that declares it.*adopt <its-playbook> --baseline/),
+    }),
+  );
 
   await applySteps(cloud, [ssh({ description: 'edited' }), bucket]);
   expect(codesOf((await drift(cloud)).diagnostics)).toEqual(['DANGEROUS_VALUE']);

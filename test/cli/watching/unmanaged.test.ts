@@ -75,7 +75,7 @@ test('one search finds what nobody owns, and a live read drops what is gone', as
     1, 1, 0,
   ]);
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged', '-v']);
-  expect(stdout).toContain('7 of 9 resources are managed');
+  expect(stdout).toContain('\n2 unmanaged resources. 7 of 9 resources are managed');
   expect(stdout).toContain('global/networks/default');
 
   cloud.writeText('infra.yaml', 'ignore: [{ urn: "google:sqladmin:*", reason: a trial }]');
@@ -98,7 +98,7 @@ test('a search that fails is named as not searched, and no policy is blamed', as
   });
   const { code, stdout } = await cloud.run(['orphans', 'playbook.yaml', '--unmanaged']);
   expect(code).toBe(6);
-  expect(stdout).toContain('The search gave no resources. Not checked: what was not searched: projects/acme-shop.');
+  expect(stdout).toContain('The search gave no resources. Not checked: projects/acme-shop (not searched).');
 });
 
 test("a resource that was made again under its step's key is not unmanaged, but a second one is", async () => {

@@ -70,11 +70,11 @@ describe("a machine's metadata", () => {
     tamper(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
     await applied(cloud);
-    expect(await report(cloud, 'drift --strict')).toMatchObject({ code: 0, not_checked: [] });
+    expect(await report(cloud, 'drift --strict')).toMatchObject({ code: 0, not_checked: [{ reason: 'grants' }] });
     cloud.fake.addFaults({ match: 'compute instance get', action: DENIED });
     expect(await report(cloud, 'drift --strict')).toMatchObject({
       code: 0,
-      not_checked: [{ reason: 'unread_metadata', count: 1 }],
+      not_checked: [{ reason: 'unread_metadata', count: 1 }, { reason: 'grants' }],
       diagnostics: [{ code: 'METADATA_UNCHECKED' }],
     });
   });

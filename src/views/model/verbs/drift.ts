@@ -57,7 +57,9 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
 function verdictOf(report: DriftReport): string {
   if (hasDrift(report)) return 'Drift';
   if (report.resources.length === 0) return 'Nothing compared';
-  return driftGaps(report).length === 0 ? 'No drift' : 'Partly checked';
+  const gaps = driftGaps(report);
+  if (gaps.length === 0) return 'No drift';
+  return gaps.every(({ reason }) => reason === 'grants') ? 'No drift of fields' : 'Partly checked';
 }
 
 function summaryOf(report: DriftReport): string {
@@ -93,7 +95,7 @@ function resourceEntry(
       ...diffTexts(item, 'drift'),
       ...unmanagedTexts(item),
       ...(verbose ? spellingTexts(item.spellings) : []),
-      ...authorTexts(item, now),
+      ...authorTexts(item, now, item.drift !== 'untracked'),
     ],
     remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
     source: item.source ?? null,

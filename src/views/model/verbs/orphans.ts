@@ -51,7 +51,7 @@ export function orphansView(
 function orphanEntry(orphan: OrphanEntry, now: number): Entry {
   const since = orphan.since === null ? [] : [`since ${orphan.since}`];
   const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
-  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now)];
+  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, true)];
   return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
 }
 
@@ -72,8 +72,10 @@ function headlineOf(report: OrphansReport): string {
 
 function summaryLine(report: OrphansReport): string {
   const { orphans, conflicts, grants, unmanaged } = report;
+  const strangers = unmanaged?.resources.length ?? 0;
   const counts = [
-    orphanCount(report),
+    ...(orphans.length > 0 || strangers === 0 ? [orphanCount(report)] : []),
+    ...(strangers === 0 ? [] : [count(strangers, 'unmanaged resource')]),
     ...(conflicts.length === 0 ? [] : [count(conflicts.length, 'conflict')]),
     ...(grants.length === 0 ? [] : [`${count(grants.length, 'grant')} that the log does not record`]),
   ];
