@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import * as z from 'zod/mini';
+import { lazily } from '../../core/values/value.ts';
 import { systemCode } from '../problems.ts';
 
-/** A function, because most commands read no lock and building a schema slows their start. */
-function lockHolder() {
+const lockHolder = lazily(() => {
   const text = z.nullable(z.string());
   return z.object({
     id: z.string().check(z.regex(/^[0-9a-f]{12}$/)),
@@ -18,7 +18,7 @@ function lockHolder() {
     user: z.string(),
     since: z.string(),
   });
-}
+});
 
 /** The content of a lock file. `started` is in clock ticks since boot, `since` is RFC 3339. Null means unknown. */
 export type LockHolder = z.infer<ReturnType<typeof lockHolder>>;
