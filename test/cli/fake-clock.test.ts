@@ -1,5 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
+import { PROJECT_SECONDS } from '../../src/emulator/google/realistic/delays.ts';
+import { ORG } from '../support/e2e/cloud.ts';
 import { FakeClock } from '../support/fake-clock.ts';
 import { closeAfterwards } from '../support/opened.ts';
 import { openRealisticCloud } from '../support/realistic-cloud.ts';
@@ -26,4 +28,12 @@ it('ends an aborted sleep without moving', async () => {
   stop.abort();
   await sleeping;
   expect(clock.now()).toBe(start);
+});
+
+it('needs one poll where the emulator holds it, and the operation takes its whole time', async () => {
+  const cloud = await openRealisticCloud({ holdsPolls: true });
+  const start = cloud.clock.now();
+  const started = await cloud.outOfBand('POST', '/v3/projects', { projectId: 'acme-shop', parent: ORG });
+  expect(await cloud.outOfBand('GET', `/v3/${(started as { name: string }).name}`)).toMatchObject({ done: true });
+  expect(cloud.clock.now() - start).toBe(PROJECT_SECONDS * 1000);
 });

@@ -55,7 +55,8 @@ async function followPage(kind: ForgeKind, hasProject: boolean) {
     projects: hasProject ? [SHOP] : [],
   };
   const { now, timing, forEmulator: clock } = closeAfterwards(new FakeClock());
-  const cloud = closeAfterwards(await startGoogleEmulator({ seed, tokens, clock, knobs: { realistic: true } }));
+  const knobs = { realistic: true };
+  const cloud = closeAfterwards(await startGoogleEmulator({ seed, tokens, clock, knobs, holdsPolls: true }));
   const cwd = temporaryFolder();
   const as = async (token: string) => ({
     INFRA_ALLOW_ENDPOINT: cloud.url,

@@ -39,12 +39,14 @@ export class FakeClock {
   #seed = 1;
   #isRunning = false;
   #importsSettledAt = 0;
+  /** Called when a request ends, and when a sleeper comes or goes. */
+  #onChange: () => void = () => undefined;
   readonly #sleepers = new Set<Sleeper>();
   readonly #requests = new Set<unknown>();
   readonly #channels = Object.entries({
     'undici:request:create': (message: unknown) => this.#requests.add(requestOf(message)),
-    'undici:request:trailers': (message: unknown) => this.#requests.delete(requestOf(message)),
-    'undici:request:error': (message: unknown) => this.#requests.delete(requestOf(message)),
+    'undici:request:trailers': (message: unknown) => this.#endRequest(message),
+    'undici:request:error': (message: unknown) => this.#endRequest(message),
   });
 
   readonly now = (): number => this.#now;
@@ -87,13 +89,20 @@ export class FakeClock {
       const wake = () => {
         this.#sleepers.delete(sleeper);
         signal?.removeEventListener('abort', wake);
+        this.#onChange();
         resolve();
       };
       const sleeper = { until: this.#now + Math.ceil(ms), holdsRequest, wake };
       this.#sleepers.add(sleeper);
+      this.#onChange();
       signal?.addEventListener('abort', wake);
       if (!this.#isRunning) void this.#run();
     });
+  }
+
+  #endRequest(message: unknown): void {
+    this.#requests.delete(requestOf(message));
+    this.#onChange();
   }
 
   async #run(): Promise<void> {
@@ -111,8 +120,9 @@ export class FakeClock {
     let [quiet, busy] = [0, 0];
     while (quiet < QUIET_TURNS && this.#sleepers.size > 0) {
       if (quiet === 1) await this.#untilImported();
+      await this.#untilAnswered();
       await (busy > SPINS ? pause(1) : nextTurn());
-      [quiet, busy] = this.#isBusy() ? [0, busy + 1] : [quiet + 1, 0];
+      [quiet, busy] = this.#awaitsAnswer() || accessesFiles() ? [0, busy + 1] : [quiet + 1, 0];
     }
   }
 
@@ -122,12 +132,20 @@ export class FakeClock {
     this.#importsSettledAt = performance.now();
   }
 
-  #isBusy(): boolean {
-    const held = [...this.#sleepers].filter(({ holdsRequest }) => holdsRequest).length;
-    return (
-      this.#requests.size > held || process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind))
-    );
+  async #untilAnswered(): Promise<void> {
+    while (this.#sleepers.size > 0 && this.#awaitsAnswer())
+      await new Promise<void>((resolve) => {
+        this.#onChange = resolve;
+      });
   }
+
+  #awaitsAnswer(): boolean {
+    return this.#requests.size > [...this.#sleepers].filter(({ holdsRequest }) => holdsRequest).length;
+  }
+}
+
+function accessesFiles(): boolean {
+  return process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind));
 }
 
 function requestOf(message: unknown): unknown {

@@ -49,6 +49,14 @@ function isRunning(world: World, { pollsLeft, doneAt = Number.POSITIVE_INFINITY 
   return pollsLeft > 0 && world.clock.now() < doneAt;
 }
 
+/** How long the operation at this path still runs by the clock. Zero for any other path. */
+export function msUntilDone(world: World, path: string): number {
+  const ending = /\/operations\/[^/]+$/.exec(path)?.[0];
+  if (ending === undefined) return 0;
+  const polled = Object.values(world.state.operations).find(({ name }) => `/${name}`.endsWith(ending));
+  return Math.max(0, (polled?.doneAt ?? 0) - world.clock.now());
+}
+
 /** The resources that running operations lock. Asking counts as a poll, so that an abandoned operation ends. */
 export function lockedAmong(world: World, resources: readonly string[]): readonly string[] {
   const running = Object.values(world.state.operations).filter(

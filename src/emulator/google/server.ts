@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { CONTROL_PREFIX, control } from './control.ts';
 import { dispatch, errorAnswer } from './dispatch.ts';
 import { arm, cannedAnswer, dueActions } from './faults.ts';
+import { msUntilDone } from './operations.ts';
 import type { EmulatorKnobs, EmulatorSeed, Fault, Principal, RecordedRequest } from './options.ts';
 import { answerDelayMs } from './realistic/org-policies.ts';
 import { recordOf } from './request-log.ts';
@@ -23,6 +24,8 @@ export interface GoogleEmulatorOptions {
   readonly latencyMs?: number;
   /** The number of polls that an operation needs to finish. Default: 1. With 0 it is done in the first answer. */
   readonly operationPolls?: number;
+  /** In the realistic mode, a poll is answered only when its operation has ended. This saves a test the other polls. */
+  readonly holdsPolls?: boolean;
   /** Caps every page of every list. */
   readonly pageSize?: number;
   readonly faults?: readonly Fault[];
@@ -73,6 +76,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     requests.push(record);
     const due = dueActions(faults, request);
     await wait(due.reduce((sum, action) => sum + (action.kind === 'delay' ? action.delayMs : 0), latencyMs));
+    if (options.holdsPolls === true) await wait(msUntilDone(world, request.path));
     const action = due.find(({ kind }) => kind !== 'delay');
     if (action?.kind === 'hang') return;
     if (action?.kind === 'reset') return void response.destroy();

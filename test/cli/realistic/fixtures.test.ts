@@ -13,7 +13,7 @@ const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => 
 const KNOBS: Readonly<Record<string, EmulatorKnobs>> = { 'org-foundation': { billingProjectCap: 10 } };
 
 it.each(FIXTURES)('applies %s in one run', SLOW, async (name) => {
-  const cloud = await openRealisticCloud({ knobs: KNOBS[name] ?? {} });
+  const cloud = await openRealisticCloud({ holdsPolls: true, knobs: KNOBS[name] ?? {} });
   cloud.useFixture(name);
   await applyInOneRun(cloud);
   expect(cloud.writes).not.toEqual([]);

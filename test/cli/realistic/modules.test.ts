@@ -82,7 +82,7 @@ it("applies the modules in one run, within a new account's quotas", SLOW, async 
 
 it("applies the modules in one run under the landing zone's policies", SLOW, async () => {
   // The landing zone links five projects itself.
-  const cloud = await openRealisticCloud({ knobs: { billingProjectCap: 6 } });
+  const cloud = await openRealisticCloud({ holdsPolls: true, knobs: { billingProjectCap: 6 } });
   cloud.useFixture('landing-zone');
   await applyInOneRun(cloud);
   writeModules(cloud);

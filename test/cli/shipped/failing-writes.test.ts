@@ -46,14 +46,14 @@ const renamed: Edit = (text) =>
     .replace('displayName: On call', 'displayName: Day shift')
     .replace('revision: 1', 'revision: 2');
 
-/** Protected data could neither be replaced after a failed create, nor be pruned. Rare polls save the test's time. */
+/** Protected data could neither be replaced after a failed create, nor be pruned. */
 const unprotected: Edit = (text) => {
   const playbook = parse(text.replace('deletionProtectionEnabled: true', 'deletionProtectionEnabled: false'));
   for (const one of playbook.workflow) {
     if (one.step === 'db') one.with.deletion_protection = false;
     if (one.step !== 'project' && one.step !== 'network') (one.tool ?? one).protect = false;
   }
-  return stringify({ ...playbook, defaults: { ...playbook.defaults, poll: { interval_ms: 60_000 } } });
+  return stringify(playbook);
 };
 
 const LIVES: Readonly<Record<string, readonly Edit[]>> = {
@@ -140,7 +140,7 @@ const SEEDS = (process.env['INFRA_TEST_SEEDS'] ?? '2').split(',').map(Number);
 const CASES = Object.keys(LIVES).flatMap((fixture) => SEEDS.map((seed) => [fixture, seed] as const));
 
 it.each(CASES)('%s converges when each write fails once (seed %i)', { timeout: 600_000 }, async (fixture, seed) => {
-  const cloud = await openRealisticCloud({ knobs: { diskQuotaGb: 1000 } });
+  const cloud = await openRealisticCloud({ holdsPolls: true, knobs: { diskQuotaGb: 1000 } });
   cloud.useFixture(fixture);
   const users = new Users(cloud);
   const writes = new FailingWrites(cloud, seed, (request) => users.check(request));
