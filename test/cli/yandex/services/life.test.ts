@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
@@ -77,6 +77,9 @@ const UNPROVABLE = [
   'zone',
   'tls',
 ];
+
+// A life takes about a hundred commands, and over a minute on a busy machine.
+vi.setConfig({ testTimeout: 300_000 });
 
 test.each<[string, readonly Mishap[], readonly string[]]>([
   ['killed once it is sent', ['killed once it is sent'], []],
