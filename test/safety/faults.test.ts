@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Fault, RecordedRequest } from '../../src/emulator/google/options.ts';
 import { pooled, problemsUnder, type Undisturbed, undisturbed } from '../support/safety/converging.ts';
-import type { HouseOptions } from '../support/safety/engine-house.ts';
 
 type Action = Fault['action'];
 
@@ -59,10 +58,6 @@ const FOR_GOOD: readonly (readonly [string, Action, Where])[] = [
   ['403', REFUSING, 'everywhere'],
 ];
 
-/** A short timeout, only for servers that never answer: elsewhere a slow machine could trigger it. */
-const IMPATIENT = { limits: { requestMs: 250 } };
-const PATIENT = {};
-const houseFor = ({ kind }: Action) => (kind === 'hang' || kind === 'hangAfter' ? IMPATIENT : PATIENT);
 const ABORTED = error(
   409,
   'ABORTED',
@@ -71,7 +66,10 @@ const ABORTED = error(
 const INTERNAL = { code: 13, message: 'Internal error encountered.' };
 
 /** Makes every observation expire before its write, which forces a refresh. */
-const LOOKING_AGAIN = { ...PATIENT, clockStepMs: 6000 };
+const LOOKING_AGAIN = { clockStepMs: 6000 };
+
+/** Under a fault that stays, thirty polls of six tries each would end as two do: the operation is pending. */
+const FEW_POLLS = { maxPolls: 2 };
 
 const WIDTH = 6;
 
@@ -90,15 +88,9 @@ function numbersOf(requests: readonly RecordedRequest[], where: Where): readonly
   });
 }
 
-async function problemsAt(
-  known: Undisturbed,
-  house: HouseOptions,
-  action: Action,
-  where: Where,
-  times: number,
-): Promise<readonly string[]> {
+async function problemsAt(known: Undisturbed, action: Action, where: Where, times: number): Promise<readonly string[]> {
   const found = await pooled(numbersOf(known.requests, where), WIDTH, async (nth) => {
-    const problems = await problemsUnder({ fault: { nth, times, action }, house }, known);
+    const problems = await problemsUnder({ nth, times, action }, known);
     const request = known.requests[nth - 1];
     return problems.map((problem) => `${nth}. ${request?.method} ${request?.path}: ${problem}`);
   });
@@ -107,24 +99,22 @@ async function problemsAt(
 
 describe('every request of an apply', () => {
   it.each(ONCE)('%s, once: converged, or a clear error and the re-run converges', async (_fault, action, where) => {
-    const house = houseFor(action);
-    expect(await problemsAt(await undisturbed(house), house, action, where, 1)).toEqual([]);
+    expect(await problemsAt(await undisturbed(), action, where, 1)).toEqual([]);
   });
 
   it.each(FOR_GOOD)('%s, from there on: a clear error, and the re-run converges', async (_fault, action, where) => {
-    const house = houseFor(action);
-    expect(await problemsAt(await undisturbed(house), house, action, where, Number.POSITIVE_INFINITY)).toEqual([]);
+    expect(await problemsAt(await undisturbed(FEW_POLLS), action, where, Number.POSITIVE_INFINITY)).toEqual([]);
   });
 });
 
 describe('every request of an apply that refreshes before each write', () => {
   it('reset after it was handled, once', async () => {
-    expect(await problemsAt(await undisturbed(LOOKING_AGAIN), LOOKING_AGAIN, RESET_AFTER, 'writes', 1)).toEqual([]);
+    expect(await problemsAt(await undisturbed(LOOKING_AGAIN), RESET_AFTER, 'writes', 1)).toEqual([]);
   });
 
   it('403, from there on', async () => {
     const known = await undisturbed(LOOKING_AGAIN);
-    expect(await problemsAt(known, LOOKING_AGAIN, REFUSING, 'while it applies', Number.POSITIVE_INFINITY)).toEqual([]);
+    expect(await problemsAt(known, REFUSING, 'while it applies', Number.POSITIVE_INFINITY)).toEqual([]);
   });
 });
 
@@ -136,7 +126,7 @@ describe('faults specific to some requests', () => {
       times,
       action: { kind: 'respond', status: 409, body: ABORTED },
     };
-    expect(await problemsUnder({ fault }, await undisturbed())).toEqual([]);
+    expect(await problemsUnder(fault, await undisturbed())).toEqual([]);
   });
 
   it.each([
@@ -148,7 +138,7 @@ describe('faults specific to some requests', () => {
     ['POST', ':batchEnable$'],
   ])('the operation of %s %s ends in an error', async (method, path) => {
     const fault: Fault = { method, path, nth: 1, times: 1, action: { kind: 'lroError', error: INTERNAL } };
-    expect(await problemsUnder({ fault }, await undisturbed())).toEqual([]);
+    expect(await problemsUnder(fault, await undisturbed())).toEqual([]);
   });
 
   it('an operation that does not end in time is pending, and the re-run picks it up', async () => {
@@ -157,6 +147,6 @@ describe('faults specific to some requests', () => {
       path: '/operations/',
       action: { kind: 'respond', status: 404, body: error(404, 'NOT_FOUND', 'Operation not found.') },
     };
-    expect(await problemsUnder({ fault }, await undisturbed())).toEqual([]);
+    expect(await problemsUnder(fault, await undisturbed())).toEqual([]);
   });
 });

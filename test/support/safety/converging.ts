@@ -1,25 +1,43 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
-import type { Fault } from '../../../src/emulator/google/options.ts';
+import type { Fault, RecordedRequest } from '../../../src/emulator/google/options.ts';
 import { exitOfApply, exitOfDiagnostics } from '../../../src/library/exit-codes.ts';
-import type { RunSettings } from '../../../src/plan/ports.ts';
+import type { PlanResult } from '../../../src/plan/ports.ts';
 import { type Ended, EngineHouse, type HouseOptions } from './engine-house.ts';
-import { FOUNDATION_STEPS, isDone, shapeOf } from './foundation.ts';
+import { FOUNDATION_STEPS, isDone, type Shape, shapeOf } from './foundation.ts';
 
 const DONE = new Set(['changed', 'noop']);
 const CREATED = ['folders[00-shared]', 'folders[10-platform]', 'dns'];
 
-export interface Situation {
-  readonly fault: Fault;
-  readonly house?: HouseOptions;
-  readonly settings?: Partial<RunSettings>;
+/** A short timeout, only while a server never answers: elsewhere a slow machine could trigger it. */
+const limitsUnder = ({ action: { kind } }: Fault) =>
+  kind === 'hang' || kind === 'hangAfter' ? { requestMs: 250 } : {};
+
+export interface Undisturbed {
+  readonly options: HouseOptions;
+  readonly reviewed: PlanResult;
+  readonly requests: readonly RecordedRequest[];
+  /** The world afterwards. */
+  readonly shape: Shape;
+  /** The problems of each re-run so far, by what its first run had left. */
+  readonly reruns: Map<string, Promise<readonly string[]>>;
 }
 
-export type Undisturbed = Awaited<ReturnType<typeof undisturbed>>;
+const undisturbedRuns = new Map<string, Promise<Undisturbed>>();
 
-/** Requests of an undisturbed apply, and what the world looks like after it. */
-export async function undisturbed(options: HouseOptions = {}) {
+/** An apply without a fault. It is made once for each kind of house. */
+export function undisturbed(options: HouseOptions = {}): Promise<Undisturbed> {
+  return remembered(undisturbedRuns, JSON.stringify(options), () => applyUndisturbed(options));
+}
+
+function remembered<T>(results: Map<string, T>, key: string, make: () => T): T {
+  const result = results.get(key) ?? make();
+  results.set(key, result);
+  return result;
+}
+
+async function applyUndisturbed(options: HouseOptions): Promise<Undisturbed> {
   const house = await EngineHouse.open(options);
   try {
     const reviewed = await house.plan();
@@ -27,35 +45,38 @@ export async function undisturbed(options: HouseOptions = {}) {
     const ended = await house.apply(reviewed.plan.digest ?? '');
     if (ended.kind !== 'applied' || exitOfApply(ended.report) !== 0)
       throw new Error(`the fixture does not apply: ${describe(ended)}`);
-    return { requests: [...house.emulator.requests], shape: shapeOf(house.emulator.snapshot()), reviewed };
+    const shape = shapeOf(house.emulator.snapshot());
+    return { options, reviewed, requests: [...house.emulator.requests], shape, reruns: new Map() };
   } finally {
     await house.close();
   }
 }
 
 /** Applies with a fault, then again without it, and lists the violated guarantees. */
-export async function problemsUnder(
-  situation: Situation,
-  { shape, reviewed }: Undisturbed,
-): Promise<readonly string[]> {
-  const house = await EngineHouse.open({ ...situation.house, reviewed });
-  const problems: string[] = [];
+export async function problemsUnder(fault: Fault, known: Undisturbed): Promise<readonly string[]> {
+  const { options, reviewed, shape, reruns } = known;
+  const house = await EngineHouse.open({ ...options, reviewed });
   try {
     const digest = reviewed.plan.digest ?? '';
     const before = shapeOf(house.emulator.snapshot());
     // The cloud is unchanged, so a failed read must not make the plan stale. Only a 403 may, as it hides the resource.
-    const hides = situation.fault.action.kind === 'respond' && situation.fault.action.status === 403;
-    house.emulator.addFault(situation.fault);
-    const first = await house.apply(digest, situation.settings);
-    problems.push(...(await claims(house, first, before, hides)).map((text) => `under the fault: ${text}`));
+    const hides = fault.action.kind === 'respond' && fault.action.status === 403;
+    house.emulator.addFault(fault);
+    const first = await house.apply(digest, limitsUnder(fault));
+    const underFault = await claims(house, first, before, hides);
     house.emulator.clearFaults();
-    const second = await house.apply(digest, situation.settings);
-    problems.push(...(await claims(house, second, before, false)).map((text) => `the re-run: ${text}`));
-    problems.push(...(await convergence(house, second, shape)).map((text) => `${text} (first: ${describe(first)})`));
+    // Many faults leave the very same bytes behind, and a re-run depends on nothing else.
+    const ofRerun = await remembered(reruns, await house.leftovers(), async () => {
+      const second = await house.apply(digest);
+      return [...(await claims(house, second, before, false)), ...(await convergence(house, second, shape))];
+    });
+    return [
+      ...underFault.map((text) => `under the fault: ${text}`),
+      ...ofRerun.map((text) => `the re-run: ${text} (first: ${describe(first)})`),
+    ];
   } finally {
     await house.close();
   }
-  return problems;
 }
 
 /** Checks the run's report and log against the cloud. */
@@ -116,8 +137,7 @@ function reported(
 
 async function convergence(house: EngineHouse, ended: Ended, shape: unknown): Promise<readonly string[]> {
   const problems: string[] = [];
-  if (ended.kind !== 'applied' || exitOfApply(ended.report) !== 0)
-    return [`the re-run did not converge: ${describe(ended)}`];
+  if (ended.kind !== 'applied' || exitOfApply(ended.report) !== 0) return [`it did not converge: ${describe(ended)}`];
   const snapshot = house.emulator.snapshot();
   if (JSON.stringify(shapeOf(snapshot)) !== JSON.stringify(shape))
     problems.push(`another world: ${JSON.stringify(shapeOf(snapshot))}`);

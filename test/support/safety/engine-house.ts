@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,20 +6,16 @@ import { type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.
 import type { Difference } from '../../../src/core/documents/events.ts';
 import type { ApplyReport } from '../../../src/core/documents/plan.ts';
 import type { Playbook } from '../../../src/core/steps/step.ts';
+import { once } from '../../../src/core/values/value.ts';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,
   startGoogleEmulator,
 } from '../../../src/emulator/google/server.ts';
+import { SYSTEM_CLOCK } from '../../../src/emulator/google/world/clock.ts';
 import { type JsonlLog, openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import type { Limits } from '../../../src/http/client.ts';
-import {
-  DEFAULT_OPTIONS,
-  type EnginePorts,
-  type PlanRequest,
-  type PlanResult,
-  type RunSettings,
-} from '../../../src/plan/ports.ts';
+import { DEFAULT_OPTIONS, type EnginePorts, type PlanRequest, type PlanResult } from '../../../src/plan/ports.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import { createGoogleProvider } from '../../../src/providers/google/live/provider.ts';
 import { fixedToken } from '../../../src/providers/google/transport/auth.ts';
@@ -34,8 +30,9 @@ import { FOUNDATION_SEED, foundationPlaybook } from './foundation.ts';
 
 /** Only a name: the client is given the emulator's own address. */
 const ENDPOINT = 'http://127.0.0.1:1';
-let loaded: Promise<Playbook> | null = null;
+const playbookOf = once(load);
 
+const START = Date.parse('2026-01-01T00:00:00Z');
 const CATALOGUES = new Map([['google', googleCatalogue]]);
 
 /** Sleeps take no time; the clock advances by them. */
@@ -51,6 +48,12 @@ function hurriedTiming(): Timing {
   };
 }
 
+/** The same seed gives the same values, so that equal runs write equal logs. */
+function seededHex(seed: number): EnginePorts['randomHex'] {
+  let draws = 0;
+  return (bytes) => createHash('shake256', { outputLength: bytes }).update(`${seed} ${draws++}`).digest('hex');
+}
+
 /** How a plan or an apply ended. */
 export type Ended =
   | { readonly kind: 'applied'; readonly report: ApplyReport }
@@ -61,9 +64,10 @@ export type Ended =
     };
 
 export interface HouseOptions extends GoogleEmulatorOptions {
-  readonly limits?: Partial<Limits>;
   /** Milliseconds that the engine's clock advances per reading. Above 5000, every write needs a refresh. */
   readonly clockStepMs?: number;
+  /** After so many polls an operation is left to the next run. */
+  readonly maxPolls?: number;
   /** A plan to reuse. Every house starts with the same cloud, so one plan fits all. */
   readonly reviewed?: PlanResult;
 }
@@ -77,7 +81,8 @@ export class EngineHouse {
   readonly playbook: Playbook;
   readonly #plans = new Map<string, PlanResult>();
   readonly #options: HouseOptions;
-  #clock = Date.parse('2026-01-01T00:00:00Z');
+  #clock = START;
+  #runs = 0;
 
   private constructor(emulator: GoogleEmulator, folder: string, playbook: Playbook, options: HouseOptions) {
     this.emulator = emulator;
@@ -91,10 +96,12 @@ export class EngineHouse {
   }
 
   static async open(options: HouseOptions = {}): Promise<EngineHouse> {
-    loaded ??= load(foundationPlaybook(ENDPOINT));
-    const emulator = await startGoogleEmulator({ seed: FOUNDATION_SEED, ...options });
+    const limit = options.maxPolls === undefined ? '' : `, max_attempts: ${options.maxPolls}`;
+    const playbook = await playbookOf(foundationPlaybook(ENDPOINT).replace('interval_ms: 1', `$&${limit}`));
+    const clock = { ...SYSTEM_CLOCK, now: () => START };
+    const emulator = await startGoogleEmulator({ seed: FOUNDATION_SEED, clock, ...options });
     const folder = await mkdtemp(join(tmpdir(), 'infra-safety-'));
-    return new EngineHouse(emulator, folder, await loaded, options);
+    return new EngineHouse(emulator, folder, playbook, options);
   }
 
   async close(): Promise<void> {
@@ -108,7 +115,7 @@ export class EngineHouse {
     return result;
   }
 
-  async apply(confirm: string, settings: Partial<RunSettings> = {}): Promise<Ended> {
+  async apply(confirm: string, limits: Partial<Limits> = {}): Promise<Ended> {
     try {
       return await this.#run(
         (ports, request) =>
@@ -119,7 +126,7 @@ export class EngineHouse {
             reviewed: this.#plans.get(confirm) ?? null,
             keepPlan: async (plan) => void this.#plans.set(confirm, plan),
           }),
-        settings,
+        limits,
       );
     } catch (error) {
       if (!(error instanceof DiagnosticError)) throw error;
@@ -135,10 +142,15 @@ export class EngineHouse {
       .map((line) => JSON.parse(line) as Row);
   }
 
+  /** All that the next run can find of the earlier ones: the cloud, the log and the stored plans. */
+  async leftovers(): Promise<string> {
+    return JSON.stringify([this.emulator.snapshot(), await this.rows(), [...this.#plans]]);
+  }
+
   /** Simulates a new process: each run gets its own client, session and log. */
   async #run<T>(
     body: (ports: EnginePorts, request: PlanRequest) => Promise<T>,
-    settings: Partial<RunSettings> = {},
+    limits: Partial<Limits> = {},
   ): Promise<T> {
     const { url } = this.emulator;
     const timing = hurriedTiming();
@@ -148,7 +160,7 @@ export class EngineHouse {
       quotaProject: null,
       userAgent: 'infra/test',
       timing,
-      limits: this.#options.limits ?? {},
+      limits,
     });
     const opened: OpenedProvider = { kind: 'open', provider: createGoogleProvider(client, { timing }) };
     const ports: EnginePorts = {
@@ -161,7 +173,7 @@ export class EngineHouse {
           return this.#clock;
         },
       },
-      randomHex: (bytes) => randomBytes(bytes).toString('hex'),
+      randomHex: seededHex(this.#runs++),
       emit: () => undefined,
     };
     try {
@@ -169,7 +181,7 @@ export class EngineHouse {
         verb: 'plan',
         playbook: this.playbook,
         options: DEFAULT_OPTIONS,
-        settings: settingsOf({ parallelism: 1, ...settings }),
+        settings: settingsOf({ parallelism: 1 }),
       });
     } finally {
       await client.close();
