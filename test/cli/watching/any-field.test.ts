@@ -2,11 +2,12 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { ROOT } from '../../support/cli-process.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { casesOf } from '../../support/soak.ts';
 import { type Edit, edited, type FixtureCloud, type Owned } from './any-field/edits.ts';
-import { openGoogleFixture } from './any-field/google.ts';
+import { isNamedInGuide, openGoogleFixture, ownExceptions } from './any-field/google.ts';
 import { withEditedSteps } from './any-field/playbook-edit.ts';
 import { openYandexFixture } from './any-field/yandex.ts';
 
@@ -37,6 +38,12 @@ test.each(FIXTURES)(
     expect(await unseenChanges(fixture, owned)).toEqual([]);
   },
 );
+
+test('the guide names each field that a kind takes out of the baseline', () => {
+  const excepted = GENERIC_KINDS.refinements.flatMap(ownExceptions);
+  expect(excepted).toContain('nodeConfig');
+  expect(excepted.filter((path) => !isNamedInGuide(path))).toEqual([]);
+});
 
 async function json({ cloud }: FixtureCloud, line: string) {
   return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);

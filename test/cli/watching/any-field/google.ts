@@ -1,4 +1,4 @@
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memberAt } from '../../../../src/core/secrets/secret.ts';
 import {
@@ -15,6 +15,7 @@ import { GENERIC_KINDS } from '../../../../src/providers/google/actions.ts';
 import type { Field } from '../../../../src/providers/google/generic/model/field.ts';
 import { isReported } from '../../../../src/providers/google/generic/model/reported.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
+import { ROOT } from '../../../support/cli-process.ts';
 import { ORG } from '../../../support/e2e/cloud.ts';
 import { openRealisticCloud } from '../../../support/realistic-cloud.ts';
 import { casesOf } from '../../../support/soak.ts';
@@ -22,6 +23,7 @@ import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Edit, editsAt, type FixtureCloud, type Owned } from './edits.ts';
 
 const DEEPEST = 4;
+const GUIDE = readFileSync(join(ROOT, 'docs/guides/drift.md'), 'utf8');
 const OTHER_FOLDER = 'folders/900';
 
 export async function openGoogleFixture(name: string): Promise<FixtureCloud> {
@@ -122,16 +124,22 @@ function placeOf(id: string, resources: JsonObject): readonly string[] | null {
   return at < 0 ? null : [parent, list, String(at)];
 }
 
+/** The fields that a kind takes out of the baseline. */
+export function ownExceptions({ compare, import: imported }: Pick<Field['rules'], 'compare' | 'import'>) {
+  return [...(compare.unwatched ?? []), ...(imported.omits ?? [])];
+}
+
+export function isNamedInGuide(path: string): boolean {
+  return GUIDE.includes(`\`${path.replace(/.*\./, '')}\``);
+}
+
 /** The exceptions of docs/guides/drift.md, and the fields that say which resource it is or whether it is deleted. */
 function isExcepted(field: Field): boolean {
   const { path, rules } = field;
   const isNamesOnly =
-    field.isWriteOnly || /(^|\.)(env|args|command|\w*([vV]ariables|[hH]eaders?|[mM]etadata))$/.test(path);
-  const moved = [
-    ...Object.keys(rules.compare.movedByGoogle ?? {}),
-    ...(rules.compare.unwatched ?? []),
-    ...(rules.import.omits ?? []),
-  ];
+    field.isWriteOnly ||
+    /(^|\.)(env|args|commands?|entrypoint|\w*(Args|[aA]rguments|[vV]ariables|[hH]eaders?|[mM]etadata))$/.test(path);
+  const moved = [...Object.keys(rules.compare.movedByGoogle ?? {}), ...ownExceptions(rules).filter(isNamedInGuide)];
   const isMoved =
     isReported(field) || moved.includes(path) || field.isIn('serverRewritten') || field.isIn('notSentBack');
   const isIdentity =
