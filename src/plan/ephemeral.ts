@@ -1,11 +1,11 @@
 // An ephemeral stack disposes of what it made, and leaves other stacks' resources alone.
 import { diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
-import { claimsOn } from '../core/log/fold.ts';
+import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
 import { namesakeOf, type Ownership } from '../ownership/identity.ts';
 import { contentsOf } from './deletion/deletion-guards.ts';
-import { otherClaims } from './facts/step-facts.ts';
+import { otherClaims, ownEntry } from './facts/step-facts.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -42,12 +42,25 @@ export function markDisposable(run: StepRun): void {
   run.item = { ...run.item, declaration: { ...run.item.declaration, isDisposable: true } };
 }
 
+/**
+ * Whether the step would record a first claim on what another stack made. That ends the resource's disposability, and
+ * keeps its maker from deleting it. Grants and APIs have no name to vary and no protection, so stacks may share them.
+ */
+function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
+  const { kind, change, held, item, ownership } = run;
+  const recordsClaim = kind === 'ensure' && change === 'none' && held === null && item.reconcile !== 'adopt';
+  const isShareable = item.spec.isGrant === true || ownership.hasTrait(item.spec, 'isProjectWide');
+  return recordsClaim && !isShareable && ownEntry(run) === null && others.some(isMade);
+}
+
 /** Other stacks get a warning when they overwrite each other. An ephemeral one is refused, also under `--take-over`. */
 export function protectOtherStacks(run: StepRun): void {
   if (run.kind === 'read' || !isInEphemeralStack(run)) return;
-  const hint = 'Give it a name of its own, such as "{{ infra.stack }}-web", or read it with a describe step.';
+  const hint =
+    'Give it a name of its own, such as "{{ infra.stack }}-web". Or read it with a describe step, or leave it out with enabled: "{{ not infra.ephemeral }}".';
   const claims = otherClaims(run);
-  if (claims.length > 0 && (hasPendingWrite(run) || run.change === 'adopt' || run.takenClaims.length > 0)) {
+  const isTaking = run.change === 'adopt' || run.takenClaims.length > 0 || wouldShare(run, claims);
+  if (claims.length > 0 && (hasPendingWrite(run) || isTaking)) {
     const detail = `It is claimed by ${stackWords(claims)}, and an ephemeral stack never changes or takes another stack's resource.`;
     run.block(diagnostic('NOT_OURS', detail, { hint }));
   } else if (run.change === 'delete' && run.held === null) {

@@ -255,6 +255,8 @@ export interface ResourceTraits {
   readonly endsWithContainer: boolean;
   /** It gives someone access. The provider reads the policy as part of every write. */
   readonly isGrant?: boolean;
+  /** A project has it once, and all that runs there needs it, such as an enabled API. */
+  readonly isProjectWide?: boolean;
 }
 
 /** The protection that follows from one resource's fields, beyond the traits of its kind. */

@@ -117,12 +117,13 @@ describe("a preview leaves another stack's resource alone", () => {
   });
 
   test.each([
-    ['prod', 'pr-1'],
-    ['pr-1', 'prod'],
-  ])('when %s and then %s declare it alike', async (...order) => {
+    ['prod', 'pr-1', 5],
+    ['pr-1', 'prod', 0],
+  ])('when %s and then %s declare it alike', async (first, second, code) => {
     const stacks = await openStacks();
     stacks.write([bucket('acme-shared')]);
-    for (const stack of order) await stacks.confirm(`apply --stack ${stack} --set project=acme-dev`);
+    await stacks.confirm(`apply --stack ${first} --set project=acme-dev`);
+    await stacks.confirm(`apply --stack ${second} --set project=acme-dev`, code);
     await expectNoWrite(stacks, 'destroy --stack pr-1 --include-found', 0);
     expect((await stacks.json('log owned --stack pr-1')).owned).toEqual([]);
     await expectNoWrite(stacks, 'destroy --stack prod --set project=acme-dev', 2);
@@ -141,6 +142,41 @@ describe("a preview leaves another stack's resource alone", () => {
       expect(stacks.cloud.writes).toEqual([]);
     },
   );
+});
+
+describe('two previews that declare the same', () => {
+  test('bucket: the second is refused, so the first still deletes it', async () => {
+    const stacks = await openStacks();
+    stacks.write([bucket('acme-shared')]);
+    await stacks.confirm('apply --stack pr-1');
+    expect(await expectNoWrite(stacks, 'apply --stack pr-2', 5)).toContain('NOT_OURS');
+    expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
+    expect((await stacks.json('log owned')).owned).toEqual([]);
+  });
+
+  test('bucket, which no stack made, both find it', async () => {
+    const stacks = await withFilledBucket();
+    rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
+    stacks.write([bucket('acme-pr-1')]);
+    for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);
+  });
+
+  test('API and grant share them, and the last one removes them', async () => {
+    const stacks = await openStacks();
+    const step = (name: string, action: string, input: object) => ({
+      step: name,
+      action: `google.${action}`,
+      input: { project_id: 'acme-dev', ...input },
+    });
+    const grant = { role: 'roles/logging.viewer', member: 'group:team@acme.example' };
+    stacks.write([
+      step('api', 'serviceusage.services.enable', { service_name: 'run.googleapis.com' }),
+      step('grant', 'cloudresourcemanager.projects.iam.ensure_binding', grant),
+    ]);
+    for (const stack of ['pr-1', 'pr-2']) await stacks.confirm(`apply --stack ${stack}`);
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 0);
+    expect(await stacks.confirm('destroy --stack pr-2')).toContain('2 deleted');
+  });
 });
 
 describe('a destroy from the log', () => {

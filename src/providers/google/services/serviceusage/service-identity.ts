@@ -41,6 +41,7 @@ export const kind: ResourceDefinition = {
   },
   permissions: { create: [], update: [], delete: [], read: [] },
   ...IN_PROJECT,
+  traits: { isProjectWide: true },
   urn: (desired) => URN + nameOf(desired),
   beforeProject: `${URN}projects/`,
   fromForeign: (urn, desired) => (urn.startsWith(URN) ? { urn, desired } : null),
