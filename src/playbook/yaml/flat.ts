@@ -4,11 +4,15 @@ import { type Entry, type Origin, type SourceLocation, scalarNode, type TreeNode
 
 /** Starts with a letter, so it is no number. It has no `#`, and no colon that would make it a key. */
 const PLAIN = '[A-Za-z](?: *(?:[!"$-9;-~]|:(?=[!-~])))*';
-/** A key, and then a plain text, a list, a wrapped plain text, or a literal block without blank lines. */
-const ENTRY = new RegExp(
-  String.raw`([A-Za-z]\w{0,99}):(?: (${PLAIN})|(\n( *)- ${PLAIN}(?:\n\4- ${PLAIN})*)|((?:\n +${PLAIN})+)| \|(-?)(\n( +)[!-~][ -~]*(?:\n\8 *[!-~][ -~]*)*))\n`,
-  'y',
-);
+const KEY = String.raw`(?<key>[A-Za-z]\w{0,99})`;
+const ON_SAME_LINE = ` (?<plain>${PLAIN})`;
+const LIST = String.raw`(?<list>\n(?<listIndent> *)- ${PLAIN}(?:\n\k<listIndent>- ${PLAIN})*)`;
+const WRAPPED = String.raw`(?<wrapped>(?:\n +${PLAIN})+)`;
+/** Not blank. */
+const BLOCK_LINE = '[!-~][ -~]*';
+const BLOCK_LINES = String.raw`\n(?<blockIndent> +)${BLOCK_LINE}(?:\n\k<blockIndent> *${BLOCK_LINE})*`;
+const LITERAL_BLOCK = String.raw` \|(?<chomping>-?)(?<block>${BLOCK_LINES})`;
+const ENTRY = new RegExp(String.raw`${KEY}:(?:${ON_SAME_LINE}|${LIST}|${WRAPPED}|${LITERAL_BLOCK})\n`, 'y');
 const LEADING_COMMENTS = /^(?:(?:#[ -~]*)?\n)*/;
 const NO_TEXT = /^(?:null|true|false)$/i;
 /** Keeps the pattern's backtracking within its stack. */
@@ -22,9 +26,9 @@ export function readFlat(text: string, { origin, offset: base }: SourceLocation)
   let [size, depth] = [1, 0];
   for (let at = first; at < text.length; at = ENTRY.lastIndex) {
     ENTRY.lastIndex = at;
-    const match = ENTRY.exec(text);
-    const key = match?.[1] ?? '';
-    const value = match && nodeOf(match, origin, base + at + key.length + ':'.length);
+    const parts = ENTRY.exec(text)?.groups ?? null;
+    const key = parts?.['key'] ?? '';
+    const value = parts && nodeOf(parts, origin, base + at + key.length + ':'.length);
     if (value === null || entries.has(key) || NO_TEXT.test(key)) return null;
     entries.set(key, { key, origin, offset: base + at, value });
     size += value.size;
@@ -34,13 +38,13 @@ export function readFlat(text: string, { origin, offset: base }: SourceLocation)
 }
 
 /** `offset` is that of the character after the key's colon. */
-function nodeOf(match: RegExpExecArray, origin: Origin, offset: number): TreeNode | null {
-  const { 2: plain, 3: list, 4: listIndent = '', 5: wrapped, 6: chomping, 7: block = '', 8: indent = '' } = match;
+function nodeOf(parts: Partial<Record<string, string>>, origin: Origin, offset: number): TreeNode | null {
+  const { plain, list, listIndent = '', wrapped, chomping, block = '', blockIndent = '' } = parts;
   if (plain !== undefined) return plainNode(plain, origin, offset + 1);
   if (list !== undefined) return listNode(list, listIndent, origin, offset);
   if (wrapped !== undefined)
     return plainNode(wrapped.replace(/\n +/g, ' ').slice(1), origin, offset + wrapped.search(/\S/));
-  const lines = block.replaceAll(`\n${indent}`, '\n').slice(1);
+  const lines = block.replaceAll(`\n${blockIndent}`, '\n').slice(1);
   return scalarNode(chomping === '-' ? lines : `${lines}\n`, { origin, offset: offset + 1 });
 }
 
