@@ -6,6 +6,7 @@ import { matchesPattern } from '../core/text/pattern.ts';
 import { once } from '../core/values/value.ts';
 import { type Read, readsOf, wrongLiteral, wrongRead } from './condition/field-check.ts';
 import type { Policy } from './policy-file.ts';
+import { wrongStepValue } from './step-values.ts';
 
 /** A cloud's own name for a type has a slash. A kind of infra has none. */
 export function isVendorType(type: string): boolean {
@@ -61,7 +62,7 @@ export class Targets {
 
   /** A policy in infra's own spelling has to be right. One for Google may be about types and shapes that infra lacks. */
   problems(): readonly Diagnostic[] {
-    const { name, resourceTypes, places } = this.#policy;
+    const { name, resourceTypes, places, condition, expression } = this.#policy;
     const unknown = resourceTypes.filter((type) => this.kindsNamed(type).next().done);
     const found = unknown.map((type) => {
       const source = places.resourceTypes;
@@ -75,9 +76,12 @@ export class Targets {
       );
       return diagnostic('POLICY_INVALID', `${name}: there is no kind ${type}.`, { source, hint });
     });
-    if (found.length > 0 || resourceTypes.some(isVendorType)) return found;
-    const wrong = wrongRead(this.#allReads, () => this.#shapes());
-    return wrong === null ? [] : [diagnostic('POLICY_INVALID', `${name}: ${wrong}`, { source: places.condition })];
+    const hasOwnKinds = found.length === 0 && !resourceTypes.some(isVendorType);
+    const wrongField = hasOwnKinds ? wrongRead(this.#allReads, () => this.#shapes()) : null;
+    // Google's libraries never read `step`, and are spared the search.
+    const wrong = wrongField ?? (condition.includes('step') ? wrongStepValue(expression, this.#catalogues) : null);
+    if (wrong === null) return found;
+    return [...found, diagnostic('POLICY_INVALID', `${name}: ${wrong}`, { source: places.condition })];
   }
 
   *kindsNamed(type: string): Generator<string> {

@@ -4,6 +4,9 @@ import type { StepResource } from './catalogue.ts';
 
 export type Method = 'CREATE' | 'UPDATE' | 'DELETE';
 
+/** The values of `step.change`. A live resource that drift judges has `none`. */
+export const STEP_CHANGES = ['create', 'update', 'move', 'undelete', 'replace', 'delete', 'adopt', 'none'];
+
 /** A write, or a live resource, to be judged. */
 export interface PolicySubject extends StepResource {
   readonly address: string | null;

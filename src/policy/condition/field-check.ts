@@ -34,7 +34,7 @@ const LITERALS: Partial<Record<FieldShape['type'], typeof TEXT>> = {
 
 /** A variable's name, then keys. `ELEMENT` goes into a list. */
 type Path = readonly string[];
-const ELEMENT = '[]';
+export const ELEMENT = '[]';
 
 interface Comparison {
   /** The literals that a field is compared to. */
@@ -43,7 +43,7 @@ interface Comparison {
   readonly sought: readonly Scalar[];
 }
 
-const NO_COMPARISON: Comparison = { literals: [], sought: [] };
+export const NO_COMPARISON: Comparison = { literals: [], sought: [] };
 
 /** A field that a condition reads. */
 export interface Read extends Comparison {
@@ -53,7 +53,7 @@ export interface Read extends Comparison {
 /** A loop's variable is null if it is no field. */
 type Scope = ReadonlyMap<string, Path | null>;
 
-export function readsOf(root: Expression): readonly Read[] {
+export function readsOf(root: Expression, comparisonAt = comparisonOf): readonly Read[] {
   const reads: Read[] = [];
   const visit = (node: Expression, scope: Scope, comparison = NO_COMPARISON): void => {
     const path = pathOf(node, scope);
@@ -64,7 +64,7 @@ export function readsOf(root: Expression): readonly Read[] {
     }
     if (node.kind !== 'loop') {
       for (const [at, child] of childrenOf(node).entries())
-        if (child.kind !== 'literal') visit(child, scope, comparisonOf(node, at));
+        if (child.kind !== 'literal') visit(child, scope, comparisonAt(node, at));
       return;
     }
     visit(node.over, scope);
@@ -154,7 +154,7 @@ function addedBy({ step }: Loop): Expression | undefined {
   return list?.kind === 'list' ? list.items[0] : undefined;
 }
 
-function literalsIn(node: Expression): readonly Scalar[] {
+export function literalsIn(node: Expression): readonly Scalar[] {
   if (node.kind === 'list') return node.items.flatMap(literalsIn);
   return node.kind === 'literal' && PLAIN_TYPES.includes(typeof node.value) ? [node.value] : [];
 }
