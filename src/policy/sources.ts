@@ -2,7 +2,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
-import { failure, throwErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, throwErrors } from '../core/diagnostics.ts';
 import { decodeText } from '../core/text/text-encoding.ts';
 import { lazily } from '../core/values/value.ts';
 import { expandGlobs } from '../playbook/files/globs.ts';
@@ -14,12 +14,18 @@ import { type Policy, readPolicyFile } from './policy-file.ts';
 export const BASELINE = 'infra/baseline';
 const MOST_POLICIES = 1000;
 const MOST_BYTES = 1024 * 1024;
+const POLICY_FILE = /\.(ya?ml|json)$/i;
+/** Also `eu.yaml.txt`, as some editors save it. */
+const LIKE_YAML = /\.ya?ml(\.[^/]*)?$/i;
+const LIKE_JSON = /\.json(\.[^/]*)?$/i;
 
 /** Reads each file once, and all of them within the limits of one run. Its methods throw DiagnosticError. */
 export class PolicySources {
   readonly #cwd: string;
   readonly #isUntrusted: boolean;
   readonly #read = new Map<string, readonly Policy[]>();
+  /** Files that a folder or a pattern left out for their extension alone. */
+  readonly #passedOver = new Set<string>();
   readonly #findings = new Findings();
   #bytes = 0;
   #policies = 0;
@@ -34,7 +40,7 @@ export class PolicySources {
     if (given === BASELINE) return this.#parse(BASELINE, BASELINE, baseline);
     const path = resolve(this.#cwd, given);
     if (!(await stat(path).catch(() => null))?.isDirectory()) return this.#ofFile(path);
-    const files = await filesIn(path, '.', (link) => followed(join(path, link)));
+    const files = await this.#filesIn(path, '.', (link) => followed(join(path, link)));
     if (files.length === 0) throw failure('POLICY_INVALID', `The folder ${given} has no .yaml, .yml or .json file.`);
     return this.#ofFiles(files.map((file) => join(path, file)));
   }
@@ -47,7 +53,8 @@ export class PolicySources {
       throw failure('POLICY_INVALID', `${link} is a symbolic link, and --untrusted follows none.`);
     };
     const named = await expandGlobs(folder, [pattern], follow);
-    const files = named.length > 0 ? named : await filesIn(folder, pattern, follow);
+    if (named.length > 0) await this.#noteOtherExtensions(folder, pattern);
+    const files = named.length > 0 ? named : await this.#filesIn(folder, pattern, follow);
     if (files.length > 0) return this.#ofFiles(files.map((file) => join(folder, file)));
     const hint = pattern.startsWith('infra/') ? `infra ships only ${BASELINE}` : 'correct the pattern, or remove it';
     throw failure('POLICY_INVALID', `${JSON.stringify(pattern)} under policies of infra.yaml matches no file.`, hint);
@@ -56,6 +63,34 @@ export class PolicySources {
   /** Throws the errors of all files together. */
   requireValid(): void {
     throwErrors(this.#findings.list());
+  }
+
+  /** One for each file that looks like a policy beside those that were read. */
+  unreadWarnings(): readonly Diagnostic[] {
+    const unread = [...this.#passedOver].filter((path) => !this.#read.has(path));
+    return unread.map((path) => {
+      const detail = `${relative(this.#cwd, path)} is not read because of its extension, so no policy in it holds.`;
+      return diagnostic('POLICY_UNUSED', detail, { hint: 'Rename it like the files beside it, or move it away.' });
+    });
+  }
+
+  /** The policy files in a folder and its subfolders. */
+  async #filesIn(folder: string, pattern: string, follow: typeof followed): Promise<readonly string[]> {
+    const files: string[] = [];
+    for (const file of await expandGlobs(folder, [`${pattern}/**/*`], follow)) {
+      if (POLICY_FILE.test(file)) files.push(file);
+      else if (LIKE_YAML.test(file) || LIKE_JSON.test(file)) this.#passedOver.add(join(folder, file));
+    }
+    return files;
+  }
+
+  /** `policies/*.yaml` does not match `policies/eu.yml`. */
+  async #noteOtherExtensions(folder: string, pattern: string): Promise<void> {
+    const stem = pattern.replace(POLICY_FILE, '');
+    if (stem === pattern || !stem.endsWith('*') || stem.endsWith('**')) return;
+    const [extension, alike] = [pattern.slice(stem.length), LIKE_JSON.test(pattern) ? LIKE_JSON : LIKE_YAML];
+    for (const file of await expandGlobs(folder, [stem]))
+      if (!file.endsWith(extension) && alike.test(file)) this.#passedOver.add(join(folder, file));
   }
 
   async #ofFiles(regularFiles: readonly string[]): Promise<readonly Policy[]> {
@@ -112,11 +147,6 @@ function smallText(regularFile: string): string | null {
   } finally {
     if (descriptor !== undefined) closeSync(descriptor);
   }
-}
-
-/** The policy files in a folder and its subfolders. */
-async function filesIn(folder: string, pattern: string, follow: typeof followed): Promise<readonly string[]> {
-  return (await expandGlobs(folder, [`${pattern}/**/*`], follow)).filter((file) => /\.(ya?ml|json)$/.test(file));
 }
 
 function followed(link: string) {

@@ -53,7 +53,8 @@ export async function openPolicies(
   const problems = judge.problemsOf(all);
   throwErrors(problems);
   const ended = exempt.filter((one) => !isCurrent(one)).map(endedWarning);
-  return { policies: judge, notices: [...problems, ...ended] };
+  const unread = [...new Set([sources, ownSources])].flatMap((one) => one.unreadWarnings());
+  return { policies: judge, notices: [...problems, ...unread, ...ended] };
 }
 
 /** Null: those of the top level. */

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, type JsonObject, once } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../playbook/config/caller.ts';
 import type { ConfigResult } from '../../playbook/config/config-file.ts';
-import { type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
+import { CONFIG_NAME, type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
 import { child } from '../../playbook/yaml/tree.ts';
@@ -63,10 +63,10 @@ export async function readConfiguration(
   return selectStack(config, flags.stack ?? config.stack);
 }
 
-/** The change that brings the first infra.yaml finds none in the protected branch. */
+/** The change that brings the first infra.yaml finds none in the protected branch. Any other missing file is a typo. */
 async function readRules({ cwd }: System, path: string): Promise<ConfigResult<ProjectConfig>> {
   const full = resolve(cwd, path);
-  if (!existsSync(full) && existsSync(dirname(full))) {
+  if (basename(full) === CONFIG_NAME && !existsSync(full) && existsSync(dirname(full))) {
     const detail = `--rules-from ${path} does not exist, so no policy of infra.yaml holds, and no stack is ephemeral.`;
     return { config: null, diagnostics: [diagnostic('POLICY_UNUSED', detail)] };
   }

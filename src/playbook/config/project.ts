@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
+import { existsSync, lstatSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
-import { failure } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
 import { isInside } from '../files/globs.ts';
 import { readTextFile } from '../files/playbook-files.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
@@ -15,7 +15,7 @@ import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
 import { GLOBS, readStacks, STACKS, type StackSettings } from './stacks.ts';
 
-const CONFIG_NAME = 'infra.yaml';
+export const CONFIG_NAME = 'infra.yaml';
 
 /** A known deviation that drift shows as ignored. */
 export interface DriftIgnore {
@@ -68,13 +68,25 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   const { cwd, playbook, override } = request;
   const start = playbook === null ? cwd : dirname(resolve(cwd, playbook));
   const path = override === null ? findConfig(start) : resolve(cwd, override);
-  if (path === null) return { config: null, diagnostics: [] };
+  if (path === null) return { config: null, diagnostics: await misnamedConfig([start, cwd]) };
   try {
     if (override === null) await requireSameOwner(path, request);
     return await parseProjectConfig(path, (await readTextFile(path)).text);
   } catch (error) {
     return unreadableConfig(error);
   }
+}
+
+/** A playbook or a pipeline may be called infra.yml too, but has no `policies` at its top level. */
+async function misnamedConfig(folders: readonly string[]): Promise<readonly Diagnostic[]> {
+  for (const path of new Set(folders.map((folder) => join(folder, 'infra.yml')))) {
+    const isFile = existsSync(path) && lstatSync(path).isFile();
+    const file = isFile ? await readTextFile(path).catch(() => null) : null;
+    if (file === null || !/^policies:/m.test(file.text)) continue;
+    const detail = `${path} is not read, so its policies don't hold.`;
+    return [diagnostic('POLICY_UNUSED', detail, { hint: `Rename it to ${CONFIG_NAME}.` })];
+  }
+  return [];
 }
 
 /** Outside a repository, parent folders don't count: other people may control them. */

@@ -63,12 +63,68 @@ it.each([
   [policy('a', 'google.storage.buckets', "resource.versioning.enabled == 'false'"), 'is never "false"'],
   [policy('a', 'google.compute.disks', "resource.sizeGb in ['10', '20']"), 'is never "10"'],
   [policy('a', 'google.storage.buckets', 'resource.labels.tier == 1'), 'is never 1'],
+  [policy('a', '*', "step.location == 'US'"), 'never "US".*did you mean "us"'],
+  [policy('a', '*', "step.location.startsWith('EU')"), 'never starts with "EU"'],
+  [policy('a', 'storage.googleapis.com/Bucket', "step.change in ['update', 'CREATE']"), 'never "CREATE".*create'],
+  [policy('a', '*', "step.kind != 'google.storage.bucket'"), 'did you mean "google.storage.buckets"'],
+  [policy('a', '*', "step.kind == 'storage.googleapis.com/Bucket'"), 'did you mean "google.storage.buckets"'],
+  [policy('a', '*', "step.kind.startsWith('google.sql.')"), 'never starts with "google.sql."'],
+  [policy('a', '*', "'data_loss' in step.dangers"), 'never "data_loss".*data-loss'],
+  [policy('a', '*', "step.dangers.exists(d, d.endsWith('_loss'))"), 'never ends with "_loss"'],
 ])('refuses the invalid policy %#', async (text, message) => {
   const cloud = await withBucket([text]);
   expect(await cloud.run(['plan', 'playbook.yaml', '--untrusted'])).toMatchObject({
     code: 3,
     stderr: expect.stringMatching(new RegExp(`POLICY_INVALID.*${message}`, 's')),
   });
+});
+
+it('takes every value that a step can have', async () => {
+  const conditions = [
+    "step.kind.startsWith('google.storage.') && step.kind.endsWith('.buckets') && step.kind != 'yandex.vpc.subnet'",
+    "step.location in ['', 'us'] && step.location.upperAscii() == 'US'",
+    "!(step.change in ['replace', 'adopt', 'none']) && !step.dangers.exists(d, d.contains('loss'))",
+  ];
+  const cloud = await withBucket([policy('right', '*', conditions.join(' && '))]);
+  expect(findings((await cloud.plan('--offline')).plan)).toEqual(['logs VIOLATED right']);
+});
+
+it("reads a folder's files whatever the case of their extension", async () => {
+  const cloud = await withBucket([policy('lax', '*', 'false')], { policies: ['policies'] });
+  cloud.writeText('policies/EU.YAML', EU_ONLY);
+  expect(findings((await cloud.plan('--offline')).plan)).toEqual(['logs VIOLATED eu-only']);
+});
+
+it.each([
+  [['policies'], 'eu.yaml.txt', 1],
+  [['policies/*.yaml'], 'eu.yml', 1],
+  [['policies/*.yaml'], 'EU.YAML', 1],
+  [['policies/*.yaml', 'policies/*.yml'], 'eu.yml', 0],
+  [['policies/*.yaml'], 'policy.schema.json', 0],
+  [['policies'], 'README.md', 0],
+])('under %j, warns of %s %i times', async (policies, file, times) => {
+  const cloud = await withBucket([policy('lax', '*', 'false')], { policies });
+  cloud.writeText(`policies/${file}`, EU_ONLY);
+  const warnings = (await cloud.plan('--offline')).plan.diagnostics.filter(({ code }) => code === 'POLICY_UNUSED');
+  expect(warnings).toMatchObject(Array(times).fill({ detail: expect.stringContaining(file) }));
+});
+
+it('warns of policies in an infra.yml, which is not read', async () => {
+  const cloud = await openProject();
+  cloud.write({ steps: [bucket('logs')] });
+  const output = async () => JSON.stringify(await cloud.run(['plan', 'playbook.yaml', '--offline']));
+  cloud.writeText('infra.yml', 'workflow: []\n');
+  expect(await output()).not.toContain('POLICY_UNUSED');
+  cloud.writeText('infra.yml', 'policies: [infra/baseline]\n');
+  expect(await output()).toMatch(/POLICY_UNUSED.*infra\.yml/);
+});
+
+it('lets --rules-from miss only a file called infra.yaml', async () => {
+  const cloud = await withBucket([EU_ONLY]);
+  cloud.writeText('.base/README.md', '');
+  const planWith = (file: string) => cloud.run(['plan', 'playbook.yaml', '--offline', '--rules-from', file]);
+  expectExit(await planWith('.base/infra.yaml'), 0);
+  expectExit(await planWith('.base/infra.yml'), 3);
 });
 
 it('refuses a pattern without a file, and a link under --untrusted', async () => {
