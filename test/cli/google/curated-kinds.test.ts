@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { CURATED, findAction, GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import type { PlanDocument } from '../../support/e2e/contract.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 
@@ -43,7 +44,7 @@ async function destroy(cloud: Cloud) {
 }
 
 /** Imports the organisation, and expects a plan that has every applied resource and no change. */
-async function expectImported(cloud: Cloud) {
+async function expectImported(cloud: Cloud, ofApplied: PlanDocument) {
   cloud.writeText(
     '.config/infra/config.yaml',
     'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
@@ -56,7 +57,7 @@ async function expectImported(cloud: Cloud) {
   const { steps } = (await cloud.planOf('imported.yaml')).plan;
   expect(steps.filter(({ change }) => change !== 'none').map(({ urn, diff }) => ({ urn, diff }))).toEqual([]);
   const urns = new Set(steps.map(({ urn }) => urn));
-  const applied = (await cloud.plan()).plan.steps.map(({ urn }) => urn);
+  const applied = ofApplied.steps.map(({ urn }) => urn);
   // Google has no list of service identities, and no step makes the database of the Firestore example.
   expect(applied.filter((urn) => !urns.has(urn) && !/serviceIdentities|firestore:/.test(String(urn)))).toEqual([]);
 }
@@ -82,7 +83,7 @@ test('the example of every curated kind is created, changed and destroyed under 
   expect(updated.sort()).toEqual(Object.keys(EDITS).map(nameOf));
   expect(writes.find(({ path }) => path.includes('customConstraints'))?.body).toHaveProperty('condition');
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
-  await expectImported(cloud);
+  await expectImported(cloud, plan);
   expectExit(await destroy(cloud), 0);
   expect((await cloud.plan()).plan.summary.create).toBe(examples().length);
 });
@@ -127,8 +128,9 @@ test('one apply creates a landing zone in an empty organisation, and one destroy
     'sharedVpcServiceProjects',
   ];
   expect(kinds.map(made)).toEqual([12, 9, 37, 8, 3, 3, 2]);
-  expectExit(await cloud.run(['plan', 'playbook.yaml', '--detailed-exitcode']), 0);
-  await expectImported(cloud);
+  const planned = await cloud.plan('--detailed-exitcode');
+  expectExit(planned, 0);
+  await expectImported(cloud, planned.plan);
   expectExit(await destroy(cloud), 0);
   expect((await cloud.run(['log', 'owned', '--endpoint', cloud.emulator.url])).stdout).not.toContain('google:');
 });
