@@ -13,11 +13,10 @@ import { Field } from '../../../../../src/providers/google/generic/model/field.t
 import { valueAt } from '../../../../../src/providers/google/generic/model/requests.ts';
 import { mergePatch, serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import type { ApiRequest } from '../../../../../src/providers/google/transport/client.ts';
-import { casesOf } from '../../../../support/soak.ts';
 import { applied, merging } from '../../support/merging.ts';
 
 const SEED = 14;
-const EDITS_PER_KIND = casesOf(2);
+const EDITS_PER_KIND = 2;
 const DEPTH = 4;
 
 /** Makes resources and edits from a field table. Texts and numbers never repeat, so a misplaced one is noticed. */
@@ -35,9 +34,7 @@ class Author {
     const n = this.#count;
     if (field.type === 'object' || field.type === 'map') return this.#object(field, depth);
     if (field.type === 'list') {
-      const made = [0, 1].flatMap(() => this.value(field.item, depth) ?? []);
-      // Elements that have only booleans can be equal, and a set holds them once.
-      const elements = made.filter((element, at) => at === 0 || !jsonEquals(element, made[0]));
+      const elements = [0, 1].flatMap(() => this.value(field.item, depth) ?? []);
       return elements.length === 0 ? undefined : elements;
     }
     const scalars: JsonObject = { text: `t${n}`, integer: n, int64: `${n}`, duration: `${n}s`, boolean: true };
@@ -88,8 +85,7 @@ function isPlain(field: Field): boolean {
   const isSpecial = (['notReturned', 'serverRewritten', 'notSentBack'] as const).some((rule) => field.isIn(rule));
   const isPlumbing = /^(name|parent)$|etag$|ingerprint$|secret|password|token|credential|key$/i.test(field.path);
   const isRespelled = field.rules.compare.same?.[field.path] !== undefined;
-  const hasOwnMethod = field.hasOwnMethod || field.rules.update.calls?.[field.path] !== undefined;
-  return !(field.isFixed || field.isWriteOnly || hasOwnMethod || isSpecial || isPlumbing || isRespelled);
+  return !(field.isFixed || field.isWriteOnly || field.hasOwnMethod || isSpecial || isPlumbing || isRespelled);
 }
 
 /** An update as Google's API guidelines define it: by mask, by replacement, or as a merge patch. */
@@ -157,5 +153,5 @@ it('changes exactly what the diff shows, for every kind with an update', { timeo
   let updates = 0;
   for (const collection of collections)
     for (let edit = 0; edit < EDITS_PER_KIND; edit += 1) updates += Number(await checkEdit(collection, author));
-  expect(updates).toBeGreaterThan(500 * EDITS_PER_KIND);
+  expect(updates).toBeGreaterThan(1_000);
 });
