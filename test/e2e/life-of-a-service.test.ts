@@ -35,7 +35,8 @@ class Shop {
   }
 
   async infra(verb: string, ...flags: readonly string[]) {
-    this.cloud.writeText('playbook.yaml', stringify(this.playbook));
+    // Folded lines would need the slow YAML reader.
+    this.cloud.writeText('playbook.yaml', stringify(this.playbook, { lineWidth: 0 }));
     const ended = await this.cloud.run([verb, 'playbook.yaml', '--out', 'json=out.json', ...flags]);
     const json = this.cloud.readText('out.json');
     this.printed += ended.stdout + ended.stderr + json;
