@@ -75,6 +75,10 @@ export const PROVIDERS = {
     'The machine has lost its public address',
     'Yandex Cloud releases a dynamic address when its machine stops. DNS records and allow lists that have it are out of date.',
   ),
+  VALUE_REMAINS: warn(
+    'The value stays readable',
+    'A Lockbox version copies the entries of the one before it. A deleted entry can still be read from such a version, by its id.',
+  ),
   SSH_LOGIN: warn(
     'The SSH login may not work as declared',
     'Public images of Yandex Cloud give `ssh_public_key` to their default user and ignore `ssh_username`; `users` in the user data replaces that default user. `ssh_public_keys` has neither problem: cloud-init creates the user with those keys.',

@@ -117,6 +117,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   IN_USE: 'Delete the users that the message names, or point them elsewhere.',
   DELETE_UNCHECKED: 'Check in the console that the resource is empty and unused.',
   ADDRESS_LOST: 'Update whatever has the old address. Reserve a static address to keep the next one.',
+  VALUE_REMAINS: 'Revoke the value where it is accepted. Give an entry a secret of its own to avoid copies.',
   SSH_LOGIN: 'Use `ssh_public_keys`.',
 
   // Google

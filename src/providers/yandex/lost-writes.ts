@@ -7,6 +7,7 @@ import { displayObject, objectOf } from '../../core/values/value.ts';
 import type { LostRequest, OperationFinding, ReadSession, Target, TracedOperation } from '../lifecycle-provider.ts';
 import { findKind, kindOf } from './actions.ts';
 import { findLostOperation, findRunning } from './children/lost-operation.ts';
+import { ENTRIES_TO_REMOVE } from './children/observe.ts';
 import type { KindDefinition } from './model.ts';
 import { completionWords, setAfterCreate } from './yc/commands.ts';
 import { readWhole, type Yc } from './yc/reads.ts';
@@ -37,7 +38,10 @@ export class LostWrites {
   #judge(target: Target, seen: ComparedObservation): ComparedObservation {
     const lost = this.#untraced.get(target.declaration.urn ?? '');
     if (lost === undefined || seen.kind === 'unreadable') return seen;
-    if (seen.kind === 'present' && (lost.change === 'delete' || !showsUpdate(seen, lost, target)))
+    if (
+      seen.kind === 'present' &&
+      (lost.change === 'delete' ? isUnsafeToDelete(seen, lost) : !showsUpdate(seen, lost, target))
+    )
       return { kind: 'unreadable', why: undecided(lost) };
     this.#untraced.delete(lost.fact.urn);
     return seen;
@@ -68,7 +72,12 @@ function needsOperation({ child, isSlow }: KindDefinition, { change }: LostReque
   // A slow one may still run, or have set a password. One of a version or key makes a new item, which may still appear.
   if (change === 'update') return isSlow === true || isIssued;
   // Without an id from the server, one that somebody has made again looks like the old one.
-  return change === 'delete' && child !== undefined && !isIssued;
+  return change === 'delete' && child !== undefined && (!isIssued || child.removalOf !== undefined);
+}
+
+/** The version that takes an entry out may still appear. Once a read shows it, the rest of that delete can go on. */
+function isUnsafeToDelete({ resource }: ComparedResource, { fact }: LostRequest): boolean {
+  return kindOf(fact.resource_type).child?.removalOf === undefined || ENTRIES_TO_REMOVE in objectOf(resource);
 }
 
 /** The derived fields follow from later commands, so they don't say whether the first one has arrived. */
@@ -79,14 +88,14 @@ function showsUpdate(seen: ComparedResource, { fact }: LostRequest, { declaratio
 }
 
 function undecided({ change, fact: { urn, resource_type } }: Pick<LostRequest, 'change' | 'fact'>): Diagnostic {
-  const { noun } = kindOf(resource_type);
+  const { noun, child } = kindOf(resource_type);
   const abandon = infra('recover', '--abandon', urn);
-  if (change === 'delete') {
+  if (change === 'delete' && child?.removalOf === undefined) {
     const detail = `The ${noun} exists. Nothing shows whether its delete never arrived, or somebody has made it again.`;
     const hint = advice`Run \`${abandon}\`, and the next plan deletes it. To keep it, then run \`${infra('forget', urn)}\`.`;
     return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });
   }
-  const write = change === 'create' ? `the command that completes the new ${noun}` : `the update of the ${noun}`;
+  const write = change === 'create' ? `the command that completes the new ${noun}` : `the ${change} of the ${noun}`;
   const detail = `No read shows ${write}, and no list of operations shows how it ended.`;
   const hint = advice`It may still be running. To have the next apply send it again, run \`${abandon}\`.`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { urn, hint });

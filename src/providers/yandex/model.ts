@@ -293,13 +293,30 @@ export interface ChildChange {
   readonly resource: JsonObject;
   /** The description that says which step and run wrote the item. */
   readonly marker: string;
+  /** From the read just before a delete. A plan lacks it, because the run's other steps may change it. */
+  readonly removal?: Removal | undefined;
+}
+
+/** What a delete takes, if other items of the parent hold copies of the item's entries. */
+export interface Removal {
+  /** The entries that a new item must take out first. */
+  readonly entries: readonly string[];
+  /** The keys of further items that go with it. */
+  readonly leftovers: readonly string[];
+  readonly blockers: readonly Diagnostic[];
+  readonly warnings: readonly Diagnostic[];
 }
 
 /** A command that gets a secret on stdin. It is made of the step's secret input, or of the previous command's answer. */
 export interface SecretCommand {
   readonly words: Words;
   /** Null if the answer lacks the secret. */
-  readonly stdin: (source: { readonly input: string | null; readonly answer: unknown }) => string | null;
+  readonly stdin: (source: SecretSource) => Promise<string | null> | string | null;
+}
+
+interface SecretSource extends Pick<Inspection, 'itemsOf'> {
+  readonly input: string | null;
+  readonly answer: unknown;
 }
 
 export type ChildCommands = readonly (Words | SecretCommand)[];
@@ -314,7 +331,7 @@ export interface ChildTraits {
   readonly list: (parent: Parent) => Words;
   /** The member that has the rows, if the answer is an object. */
   readonly listKey: string;
-  /** Null where the row has another shape. Empty for a row that does not count, such as a destroyed version. */
+  /** Null where the row has another shape. Empty for a row that does not count. */
   readonly items: (row: unknown, parent: Parent) => readonly Item[] | null;
   /** Left out: the server issues an id, and the step's item is the newest one with its marker. */
   readonly keyOf?: (fields: JsonObject) => string;
@@ -342,6 +359,8 @@ export interface ChildTraits {
   readonly listedIn?: string;
   /** The remedy for a field that `yc` may leave as it was, by its key. */
   readonly ifKept?: Readonly<Record<string, string>>;
+  /** `items` are all those of its parent. */
+  readonly removalOf?: (item: Item, items: readonly Item[], parent: Parent) => Removal;
   readonly create: (change: ChildChange) => ChildCommands;
   readonly update: (change: ChildChange) => ChildCommands;
   readonly remove: (change: ChildChange) => ChildCommands;

@@ -89,7 +89,7 @@ function payloadOf({ flags, host }: Call): readonly JsonObject[] {
   throw new ClientFailure('payload must be a JSON array of entries');
 }
 
-/** The entries that the payload leaves out stay. */
+/** The entries that the payload leaves out stay. One with only a key is removed. */
 function addVersion(call: Call, secret: Stored): JsonObject {
   const versions = partOf(secret, 'versions');
   const given = payloadOf(call);
@@ -102,7 +102,7 @@ function addVersion(call: Call, secret: Stored): JsonObject {
     created_at: timeAfter(versions),
     description: call.flags.text('description'),
     status: 'ACTIVE',
-    entries: [...kept, ...given],
+    entries: [...kept, ...given.filter((entry) => Object.keys(entry).length > 1)],
   };
   versions.push(version);
   return withoutPayload(version);

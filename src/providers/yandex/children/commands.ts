@@ -1,14 +1,19 @@
 import { diffFields } from '../../../core/changes/diff.ts';
 import type { ChangeContext, PresentObservation } from '../../../core/steps/resource.ts';
 import { display, displayObject, isKnown, objectOf } from '../../../core/values/value.ts';
-import type { ChildCommands } from '../model.ts';
+import type { ChildCommands, Removal } from '../model.ts';
 import type { ChildKind } from './child.ts';
 import { declaredParent, markerText, parseChildId, shortDigest } from './identity.ts';
 
 type ChildContext = Omit<ChangeContext, 'observation'> & { readonly observation: PresentObservation | null };
 
 /** The commands of a change. A plan and its apply both get them here. */
-export function childCommands(definition: ChildKind, context: ChildContext, nonce: string): ChildCommands {
+export function childCommands(
+  definition: ChildKind,
+  context: ChildContext,
+  nonce: string,
+  removal?: Removal,
+): ChildCommands {
   const { declaration, desired, change, observation } = context;
   const live = parseChildId(definition, observation?.id ?? null);
   const declared = declaredParent(definition, desired);
@@ -27,5 +32,6 @@ export function childCommands(definition: ChildKind, context: ChildContext, nonc
     actual,
     resource: objectOf(observation?.resource),
     marker: markerText({ step: shortDigest(declaration.urn), spec, nonce }),
+    removal,
   });
 }

@@ -17,7 +17,7 @@ import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
 import type { Live } from '../live.ts';
-import type { Inspected, Item, KindDefinition, Parent } from '../model.ts';
+import type { Inspected, Item, KindDefinition, Parent, Removal } from '../model.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { undeclaredOf } from '../spec.ts';
 import { nullIfGone, type Reads } from '../yc/reads.ts';
@@ -92,7 +92,20 @@ export async function observeChild(definition: ChildKind, target: Target, reads:
   const seen = await describeChild(definition, target, reads, found);
   if (!target.forDelete) return seen;
   const lost = target.declaration.replacedBy === undefined ? [] : await lostPermissions(definition, found, reads);
-  return { ...seen, blockers: [...(await possessionsOf(definition, found, reads)), ...lost] };
+  const { entries = [], blockers = [], warnings = [] } = (await removalOf(definition, found, reads)) ?? {};
+  return {
+    ...seen,
+    resource: entries.length === 0 ? seen.resource : { ...objectOf(seen.resource), [ENTRIES_TO_REMOVE]: entries },
+    warnings,
+    blockers: [...(await possessionsOf(definition, found, reads)), ...lost, ...blockers],
+  };
+}
+
+/** The member of a resource whose delete begins by adding an item. */
+export const ENTRIES_TO_REMOVE = 'entries_to_remove';
+
+export async function removalOf(definition: ChildKind, found: Child, reads: Reads): Promise<Removal | undefined> {
+  return definition.child.removalOf?.(found.item, await reads.items(definition, found.parent), found.parent);
 }
 
 /** A warning that names the users, other than its owner, whose permission goes with a replaced database. */
@@ -170,7 +183,7 @@ function unreadFieldsOf({ fields }: ChildKind): readonly string[] {
   return [SOURCES, ...fields.filter(({ change }) => change === 'unreadable').map(fieldKey)];
 }
 
-async function itemsIn(kind: KindDefinition, id: string, reads: Reads): Promise<readonly Item[]> {
+export async function itemsIn(kind: KindDefinition, id: string, reads: Reads): Promise<readonly Item[]> {
   if (!isChild(kind) || !isId(id)) return [];
   const parents = parentsOf(kind).map((parent) => ({ ...parent, id }));
   const [parent] = parents;

@@ -1,19 +1,19 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import { failure } from '../../../core/diagnostics.ts';
+import { failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
-import type { ChildCommands } from '../model.ts';
+import type { ChildCommands, KindDefinition, Removal } from '../model.ts';
 import { checkDependencies } from '../writes/create.ts';
 import { revealSecret } from '../writes/secrets.ts';
 import type { Write } from '../writes/write.ts';
-import { nullIfGone, openReads, readOne } from '../yc/reads.ts';
+import { nullIfGone, openReads, type Reads, readOne } from '../yc/reads.ts';
 import { type ChildKind, wordsOf } from './child.ts';
 import { childCommands } from './commands.ts';
 import { declaredParent, markerOf, parseChildId } from './identity.ts';
-import { type Child, describeChild, findChild } from './observe.ts';
+import { type Child, describeChild, findChild, itemsIn, removalOf } from './observe.ts';
 
-type Seen = { readonly child: Child; readonly observation: PresentObservation };
+type Seen = { readonly child: Child; readonly observation: PresentObservation; readonly removal: Removal | undefined };
 
 /** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
 export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
@@ -24,22 +24,24 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   if (parent.kind.isSlow) await write.whenIdle(() => readOne(write.yc, parent.kind, parent.id).catch(nullIfGone));
 
   // The plan has compared the values that no read shows.
-  const before = await read(write, definition, planned?.actual);
+  const reads = openReads(write.yc);
+  const before = await read(write, definition, planned?.actual, reads);
   // A slow child has one command, which the resumed operation has carried out.
   if (!write.isResumed) {
     const needless = withoutWrite(write, definition, before);
     if (needless !== null) return needless;
+    throwErrors(before?.removal?.blockers ?? []);
     const context = { declaration, desired, change, observation: before?.observation ?? null };
-    const commands = childCommands(definition, context, write.operation.nonce);
+    const commands = childCommands(definition, context, write.operation.nonce, before?.removal);
     if (commands.length === 0) return { kind: 'noop', id, resource: before?.observation.resource ?? null };
-    await send(write, commands);
+    await send(write, commands, reads);
   }
 
   const unreadable = 'yc reported success, but the result cannot be read now.';
   const after = await write.confirm(read(write, definition, displayObject(desired)), unreadable);
   if (change === 'delete') {
     if (after !== null) throw write.uncertain('it can still be read.');
-    return { kind: 'done', id, resource: null, warnings: [] };
+    return { kind: 'done', id, resource: null, warnings: before?.removal?.warnings ?? [] };
   }
   if (after === null) throw write.uncertain('a read does not show it yet.');
   const unchanged = Object.keys(diffFields(desired, after.observation.actual, declaration.fields));
@@ -54,13 +56,15 @@ async function read(
   { yc, operation }: Write,
   definition: ChildKind,
   recorded: PresentObservation['actual'] | undefined,
+  reads = openReads(yc),
 ): Promise<Seen | null> {
-  const reads = openReads(yc);
   const { declaration, change, id } = operation;
   // A delete must not go on to a child that only the declared values lead to.
   const target = { declaration, desired: change === 'delete' ? {} : operation.desired, resourceId: id, recorded };
   const child = await findChild(definition, target, reads);
-  return child && { child, observation: await describeChild(definition, target, reads, child) };
+  if (child === null) return null;
+  const removal = change === 'delete' ? await removalOf(definition, child, reads) : undefined;
+  return { child, observation: await describeChild(definition, target, reads, child), removal };
 }
 
 /** The result if the fresh read leaves nothing to send. Throws if it contradicts the plan. */
@@ -81,12 +85,13 @@ function withoutWrite({ operation }: Write, { noun, child }: ChildKind, before: 
   throw failure('STALE', detail, 'Plan again, or adopt it.');
 }
 
-async function send(write: Write, commands: ChildCommands): Promise<void> {
-  const needsSecret = commands.some((command) => 'stdin' in command);
+async function send(write: Write, commands: ChildCommands, reads: Reads): Promise<void> {
+  const needsSecret = write.operation.change !== 'delete' && commands.some((command) => 'stdin' in command);
   const input = needsSecret ? await revealSecret(write) : null;
+  const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
   let answer: unknown;
   for (const command of commands) {
-    const secret = 'stdin' in command ? command.stdin({ input, answer }) : undefined;
+    const secret = 'stdin' in command ? await command.stdin({ input, answer, itemsOf }) : undefined;
     if (secret === null) throw write.uncertain('the answer lacks the new secret (INVALID_RESPONSE).');
     answer = await write.send(wordsOf(command), secret);
   }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { listAt, textAt } from '../../../core/values/value.ts';
 import { defineChild } from '../children/child.ts';
+import { adding, payloadOf } from '../children/lockbox-entries.ts';
 import { REVISION } from '../inputs/fields.ts';
 import { reference } from '../kind.ts';
 import type { ChildChange, ChildCommands, Words } from '../model.ts';
@@ -67,27 +68,17 @@ export const accessKey = defineChild(
 );
 
 function issue({ parent, desired, marker }: ChildChange): ChildCommands {
+  const secretId = textAt(desired, 'lockbox_id');
   return [
     ['iam', 'access-key', 'create', '--service-account-id', parent.id, '--description', marker],
     {
-      words: [
-        'lockbox',
-        'secret',
-        'add-version',
-        '--id',
-        textAt(desired, 'lockbox_id'),
-        '--description',
-        marker,
-        '--payload',
-        '-',
-      ],
-      stdin: ({ answer }) => {
+      words: adding(secretId, marker),
+      stdin: async ({ answer, itemsOf }) => {
         const { data } = created.safeParse(answer);
         if (data === undefined) return null;
-        return JSON.stringify([
-          { key: ID_ENTRY, text_value: data.access_key.key_id },
-          { key: SECRET_ENTRY, text_value: data.secret },
-        ]);
+        const entries = { [ID_ENTRY]: data.access_key.key_id, [SECRET_ENTRY]: data.secret };
+        // The answer has the only copy of the secret, so a failed read must not keep it from being stored.
+        return payloadOf(entries, await itemsOf(lockboxVersion, secretId).catch(() => []));
       },
     },
   ];

@@ -3,11 +3,13 @@ import * as z from 'zod/mini';
 import { listAt, mapAt, textAt } from '../../../core/values/value.ts';
 import { accepted, numberField, objectField, textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
+import { shortDigest } from '../children/identity.ts';
+import { adding, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
 import { REVISION } from '../inputs/fields.ts';
 import { entryKeyRule } from '../inputs/formats.ts';
 import { reference } from '../kind.ts';
-import type { ChildChange, ChildCommands } from '../model.ts';
-import { freeText, id, timestamp, word } from '../yc/answers.ts';
+import type { ChildChange, ChildCommands, KindDefinition } from '../model.ts';
+import { freeText, id, listOf, timestamp, word } from '../yc/answers.ts';
 import { lockboxSecret } from './lockbox-secret.ts';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
@@ -18,7 +20,7 @@ const GENERATE = objectField('generate', [numberField('length', { min: 8, max: 1
 );
 
 /** One entry of a secret. Each change adds a version, which keeps the secret's other entries. */
-export const lockboxVersion = defineChild(
+export const lockboxVersion: KindDefinition = defineChild(
   {
     kind: 'lockbox_version',
     service: 'lockbox',
@@ -42,9 +44,21 @@ export const lockboxVersion = defineChild(
     parents: ['lockbox_id'],
     list: ({ id: secretId }) => ['lockbox', 'secret', 'list-versions', '--id', secretId],
     listKey: 'versions',
-    row: z.object({ id, created_at: timestamp, description: freeText, status: word }),
-    item: ({ id: key, created_at: createdAt, description, status }, parent) =>
-      status === 'ACTIVE' ? { key, createdAt, description, fields: {}, outputs: { lockbox_id: parent.id } } : null,
+    row: z.object({
+      id,
+      created_at: timestamp,
+      description: freeText,
+      status: word,
+      payload_entry_keys: listOf(z.string()),
+    }),
+    item: ({ id: key, created_at: createdAt, description, status, payload_entry_keys: keys }, parent) => ({
+      key,
+      createdAt,
+      // A destroyed version is no step's any more, but it tells who wrote the entries that later ones have copied.
+      description: status === 'ACTIVE' ? description : '',
+      fields: { description, keys, is_active: status === 'ACTIVE' },
+      outputs: { lockbox_id: parent.id },
+    }),
     isMarked: true,
     isWrittenBy: (metadata, key) => metadata['version_id'] === key,
     inspect: ({ item, applied }) => {
@@ -56,21 +70,35 @@ export const lockboxVersion = defineChild(
     },
     create: addVersion,
     update: (change) => (Object.keys(change.changed).length === 0 ? [] : addVersion(change)),
-    remove: ({ parent, key, actual }) =>
-      [...listAt(actual, 'older'), key].map((version) => [
-        ...['lockbox', 'secret', 'schedule-version-destruction'],
-        ...['--id', parent.id, '--version-id', String(version)],
-      ]),
+    removalOf,
+    remove: removeEntry,
   },
 );
 
 function addVersion({ parent, desired, marker }: ChildChange): ChildCommands {
-  const length = Number(mapAt(desired, 'generate')['length']);
+  const [key, length] = [textAt(desired, 'key'), Number(mapAt(desired, 'generate')['length'])];
   const generated = () => Array.from({ length }, () => ALPHABET[randomInt(ALPHABET.length)]).join('');
   return [
     {
-      words: ['lockbox', 'secret', 'add-version', '--id', parent.id, '--description', marker, '--payload', '-'],
-      stdin: ({ input }) => JSON.stringify([{ key: desired['key'], text_value: input ?? generated() }]),
+      words: adding(parent.id, `${marker} entry=${shortDigest(key)}`),
+      stdin: async ({ input, itemsOf }) =>
+        payloadOf({ [key]: input ?? generated() }, await itemsOf(lockboxVersion, parent.id)),
     },
+  ];
+}
+
+/** The step's newest version goes last, so that an interrupted delete is found again. A plan lists all that may be needed. */
+function removeEntry({ parent, key, actual, removal }: ChildChange): ChildCommands {
+  const { entries = ['<its key>'], leftovers = ['<any that a removal has left with this entry>'] } = removal ?? {};
+  const withoutEntries = {
+    words: adding(parent.id, REMOVAL),
+    stdin: () => JSON.stringify(entries.map((one) => ({ key: one }))),
+  };
+  return [
+    ...(entries.length === 0 ? [] : [withoutEntries]),
+    ...[...leftovers, ...listAt(actual, 'older'), key].map((version) => [
+      ...['lockbox', 'secret', 'schedule-version-destruction'],
+      ...['--id', parent.id, '--version-id', String(version)],
+    ]),
   ];
 }

@@ -1,0 +1,96 @@
+// A version can't be edited, and a new one copies the entries of the current one. So an entry's value is also in
+// versions that other steps have added, and a step's own version also holds their entries.
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { listAt, textAt } from '../../../core/values/value.ts';
+import type { Item, Parent, Removal, Words } from '../model.ts';
+import { childId, markerOf, shortDigest } from './identity.ts';
+
+/** The description of a version that only takes entries out. No step has it as its result. */
+export const REMOVAL = 'infra removed an entry';
+
+interface Version {
+  readonly id: string;
+  readonly isActive: boolean;
+  readonly isRemoval: boolean;
+  /** The digest of the step that added it. */
+  readonly step: string | null;
+  /** The key that this step wrote. */
+  readonly written: string | null;
+  readonly keys: readonly string[];
+}
+
+/** Oldest first, so the last one is current. */
+function historyOf(items: readonly Item[]): readonly Version[] {
+  return items
+    .toSorted((a, b) => Date.parse(a.createdAt ?? '') - Date.parse(b.createdAt ?? ''))
+    .map(({ key: id, fields }) => {
+      const description = textAt(fields, 'description');
+      const marker = markerOf({ description });
+      const keys = listAt(fields, 'keys').map(String);
+      return {
+        id,
+        isActive: fields['is_active'] === true,
+        isRemoval: description === REMOVAL,
+        step: marker?.step ?? null,
+        written: keys.find((key) => shortDigest(key) === marker?.entry) ?? null,
+        keys,
+      };
+    });
+}
+
+export function adding(secretId: string, description: string): Words {
+  return ['lockbox', 'secret', 'add-version', '--id', secretId, '--description', description, '--payload', '-'];
+}
+
+/** The payload of a new version. It must not inherit from a current version whose entries were deleted. */
+export function payloadOf(entries: Readonly<Record<string, string>>, items: readonly Item[]): string {
+  const current = historyOf(items).at(-1);
+  const deleted = current?.isActive === false ? current.keys.filter((key) => !Object.hasOwn(entries, key)) : [];
+  const given = Object.entries(entries).map(([key, text_value]) => ({ key, text_value }));
+  return JSON.stringify([...given, ...deleted.map((key) => ({ key }))]);
+}
+
+/** How to delete the entries of the step that has added the version `own`. */
+export function removalOf(own: Item, items: readonly Item[], parent: Parent): Removal {
+  const history = historyOf(items);
+  const step = markerOf(own)?.step;
+  const writers = new Map<string, string | null>();
+  const withValues = history.map((version) => {
+    if (version.written !== null) writers.set(version.written, version.step);
+    return { ...version, ours: version.isActive ? version.keys.filter((key) => writers.get(key) === step) : [] };
+  });
+  const { ours = [], keys = [] } = withValues.at(-1) ?? {};
+  const copies = withValues.filter((version) => version.step !== step && version.ours.length > 0);
+  const kept = copies.filter(({ isRemoval }) => !isRemoval);
+  const isListed = history.some(({ id, written }) => id === own.key && written !== null);
+  return {
+    entries: keys.length > ours.length ? ours : [],
+    leftovers: copies.filter(({ isRemoval }) => isRemoval).map(({ id }) => id),
+    blockers: isListed ? otherWriters(history, step, ours, parent) : [unlisted(own)],
+    warnings: kept.length === 0 ? [] : [valueRemains(kept)],
+  };
+}
+
+/** Their entry would leave the current version too. The engine drops those that the plan deletes first. */
+function otherWriters(history: readonly Version[], step: unknown, keys: readonly string[], parent: Parent) {
+  const newest = new Map(history.filter(({ isActive }) => isActive).map((version) => [version.step, version]));
+  return [...newest.values()]
+    .filter((other) => other.step !== step && keys.some((key) => key === other.written))
+    .map(({ id, written }) =>
+      diagnostic('CONFLICT', `Another step has the entry ${written} too, in the older version ${id}.`, {
+        resourceId: childId(parent, id),
+        hint: "Raise that step's revision and apply, or delete it first.",
+      }),
+    );
+}
+
+function unlisted({ key }: Item): Diagnostic {
+  const detail = `yc does not show the entries of the version ${key}, so its destruction might take other entries along.`;
+  return diagnostic('UNSUPPORTED', detail, { hint: 'Schedule its destruction by hand.' });
+}
+
+function valueRemains(versions: readonly (Version & { readonly ours: readonly string[] })[]): Diagnostic {
+  const keys = shortList([...new Set(versions.flatMap(({ ours }) => ours))]);
+  const detail = `The value of ${keys} stays readable in versions that this step did not add, until they are destroyed: ${shortList(versions.map(({ id }) => id))}.`;
+  return diagnostic('VALUE_REMAINS', detail, { hint: 'Revoke the value where it is accepted.' });
+}
