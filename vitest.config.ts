@@ -19,7 +19,8 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     exclude: ['test/servers/**'],
     setupFiles: ['test/support/each-file.ts'],
-    env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none' },
+    // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
+    env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none', NODE_EXTRA_CA_CERTS: '' },
     sequence: { shuffle: true, sequencer: SlowFirst },
     testTimeout: 60_000,
     hookTimeout: 60_000,
