@@ -55,7 +55,7 @@ describe('two applies of one stack', () => {
       'the first apply writes',
     );
     const before = site.emulator.requests.length;
-    const second = await site.run(['apply', '--confirm', digest, '--format', 'json']);
+    const second = await site.runHere(['apply', '--confirm', digest, '--format', 'json']);
     expect(second.code).toBe(5);
     expect(second.stderr).toMatch(/LOCK_HELD/);
     expect(second.stderr.replace(/\s+/g, ' ')).toMatch(
@@ -64,11 +64,11 @@ describe('two applies of one stack', () => {
     expect(JSON.parse(second.stdout)).toMatchObject({ error: true, diagnostics: [{ code: 'LOCK_HELD' }] });
     expect(site.emulator.requests.length).toBe(before);
     const id = /lock ([0-9a-f]{12})/.exec(second.stderr)?.[1] ?? '';
-    const unlocked = await site.run(['unlock', id]);
+    const unlocked = await site.runHere(['unlock', id]);
     expect(unlocked.code).toBe(5);
     first.child.kill('SIGKILL');
     await first.ended;
-    expect((await site.run(['unlock', id])).code).toBe(0);
+    expect((await site.runHere(['unlock', id])).code).toBe(0);
   });
 
   it('the second waits with --lock-timeout, and finds everything done', async () => {
@@ -77,7 +77,7 @@ describe('two applies of one stack', () => {
     site.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: 1, action: { kind: 'delay', delayMs: 400 } });
     const first = site.start(['apply', '--confirm', digest]);
     await until(() => site.locks().some((name) => name.startsWith('stack-')), 'the first apply locks');
-    const second = await site.run(['apply', '--confirm', digest, '--lock-timeout', '15s', '--format', 'json']);
+    const second = await site.runHere(['apply', '--confirm', digest, '--lock-timeout', '15s', '--format', 'json']);
     expect([(await first.ended).code, second.code]).toEqual([0, 0]);
     expect((JSON.parse(second.stdout) as { summary: { changed: number } }).summary.changed).toBe(0);
     await site.log().verify();
@@ -106,6 +106,6 @@ describe('two stacks at once', () => {
     for (const stack of stacks) expect(policy.split(`group:${stack}@example.com`)).toHaveLength(3);
     expect(policy).toContain('deleted:user:gone@example.com?uid=1');
     for (const stack of stacks)
-      expect((await site.run(['plan', `${stack}.yaml`, '--detailed-exitcode', '--no-save'])).code).toBe(0);
+      expect((await site.runHere(['plan', `${stack}.yaml`, '--detailed-exitcode', '--no-save'])).code).toBe(0);
   });
 });

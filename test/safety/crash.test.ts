@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { RecordedRequest } from '../../src/emulator/google/options.ts';
 import { pooled, undisturbed } from '../support/safety/converging.ts';
 import { FOUNDATION_STEPS, shapeOf } from '../support/safety/foundation.ts';
@@ -8,6 +8,9 @@ import { type Ended, Site, type StartOptions, until } from '../support/safety/si
 const PRELOAD = fileURLToPath(new URL('../support/safety/kill-at-append.cjs', import.meta.url));
 const WIDTH = 3;
 const APPLY = ['--format', 'json', '--parallelism', '1'];
+
+// One test starts and kills the program a dozen times or more.
+vi.setConfig({ testTimeout: 240_000 });
 
 let requests: readonly RecordedRequest[] = [];
 let shape: unknown;

@@ -25,7 +25,7 @@ const stackLocks = (site: Site): readonly string[] => site.locks().filter((name)
 
 async function expectConverged(site: Site, digest: string): Promise<void> {
   site.emulator.clearFaults();
-  const again = await site.run(['apply', '--confirm', digest]);
+  const again = await site.runHere(['apply', '--confirm', digest]);
   expect(again.code, again.stderr).toBe(0);
   expect(shapeOf(site.emulator.snapshot())).toEqual((await undisturbed()).shape);
   await site.log().verify();

@@ -167,6 +167,6 @@ export async function until(condition: () => boolean, what: string, withinMs = 1
   const deadline = Date.now() + withinMs;
   while (!condition()) {
     if (Date.now() > deadline) throw new Error(`not in time: ${what}`);
-    await pause(2);
+    await pause(10);
   }
 }
