@@ -31,7 +31,7 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
       ...(details.length > 0 ? [diff] : []),
       ...listed('Left alone', leftAlone),
     ],
-    dangers: ranked([...shown.dangers, ...edit.values.flatMap(dangerLines)]),
+    dangers: ranked([...shown.dangers, ...distinctDangerLines(edit.values)]),
     closing: [
       ...closingLines(edit, leftAlone.length),
       ...(isOnlyEdit ? ['', 'To make exactly this edit:', { command: confirmation }] : shown.closing),
@@ -53,6 +53,11 @@ function valueEntry({ address, path, source, declared, accepted, leftAlone, dang
     ],
     source,
   });
+}
+
+/** Several values of a step may cause one danger. */
+function distinctDangerLines(values: readonly EditedValue[]): View['dangers'] {
+  return [...new Map(values.flatMap(dangerLines).map((line) => [`${line.name} ${line.text}`, line])).values()];
 }
 
 function dangerLines({ address, source, dangers }: EditedValue): View['dangers'] {

@@ -73,4 +73,6 @@ test('adopt --write marks the value that causes a danger, whichever field the da
     { path: 'description', dangers: [] },
     { path: 'allowed[0].ports', dangers: ['public-access'] },
   ]);
+  await byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, { allowed: [{ IPProtocol: 'all' }] });
+  expect((await cloud.run(['adopt', 'playbook.yaml', '--write'])).stdout).toContain('Public access (1)');
 });
