@@ -251,7 +251,7 @@ function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonl
   if (!options.rollback) return [];
   const creates = runs.filter((run) => run.provider?.recovery && run.change === 'create' && run.held === null);
   return [...new Set(creates.map(({ stack }) => stack))].sort().map((stack) => {
-    const detail = `If a step of stack ${stack} fails, the resources that the run created in it are deleted again, newest first.`;
+    const detail = `If a write of stack ${stack} fails, the resources that the run created in it are deleted again, newest first.`;
     return diagnostic('ROLLBACK_ON_FAILURE', detail, { hint: '--no-rollback keeps them' });
   });
 }

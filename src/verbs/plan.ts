@@ -9,7 +9,7 @@ import { blockUnresolved, type Planning, startPlanning } from '../plan/context.t
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
-import { checkFiles, isConverging, prepare, unknownTargets } from '../plan/prepare/prepare.ts';
+import { checkFiles, isConverging, type Prepared, prepare, unknownTargets } from '../plan/prepare/prepare.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import { intendAdopt } from './adopt.ts';
 import { intendDestroy } from './destroy.ts';
@@ -26,7 +26,12 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
     planning,
     request.verb,
   );
-  const diagnostics = [...plan.diagnostics, ...files, ...openElsewhere(log.openIntents, plan), ...log.diagnostics];
+  const diagnostics = [
+    ...plan.diagnostics,
+    ...files,
+    ...openElsewhere(log.openIntents, plan, prepared),
+    ...log.diagnostics,
+  ];
   return { plan: { ...plan, diagnostics }, digestInput };
 }
 
@@ -44,12 +49,14 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
 }
 
 /** Open intents for other resources block nothing here, but somebody should settle them. */
-function openElsewhere(open: readonly OpenIntent[], plan: Plan): readonly Diagnostic[] {
-  const declared = new Set(plan.steps.map(({ urn }) => urn));
+function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepared): readonly Diagnostic[] {
+  const planned = new Set(plan.steps.map(({ urn }) => urn));
+  const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   return open
-    .filter(({ intent }) => !declared.has(intent.urn))
+    .filter(({ intent }) => !planned.has(intent.urn))
     .map(({ intent }) => {
-      const detail = `an earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, which this playbook does not declare.`;
+      const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';
+      const detail = `an earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, which ${why}.`;
       return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover') });
     });
 }

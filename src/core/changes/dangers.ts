@@ -50,6 +50,8 @@ export interface DangerCatalogue {
   dangersOf(resourceType: string, before: JsonObject, after: JsonObject): readonly FieldDanger[];
   /** The grant that the resource is, or those in its access lists. */
   grantsIn(resourceType: string, fields: JsonObject): readonly FieldGrant[];
+  /** Fields that differ only after an interrupted run. That run, and nobody outside, has caused such a step's diff. */
+  readonly leftByRuns?: readonly string[];
 }
 
 export type Sides = readonly [before: JsonObject, after: JsonObject];

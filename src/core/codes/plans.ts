@@ -36,7 +36,7 @@ export const PLANS = {
   ),
   ROLLBACK_ON_FAILURE: note(
     'A failure is rolled back',
-    'On Yandex Cloud, a definite failure stops its stack. infra then deletes the resources that the run created there, newest first. `--no-rollback` keeps them.',
+    'On Yandex Cloud, a write that definitely fails stops its stack. infra then deletes the resources that the run created there, newest first. `--no-rollback` keeps them. So does a step that fails before its write, such as for an invalid value.',
   ),
   ROLLBACK_INCOMPLETE: entry(
     'uncertain',

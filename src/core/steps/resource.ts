@@ -43,6 +43,8 @@ export interface ActionSpec extends ResultSources {
   readonly secrets?: {
     /** The inputs that are always secret. */
     readonly inputs?: readonly string[];
+    /** Those of them that a playbook may not spell out. */
+    readonly refuseLiteral?: readonly string[];
     readonly mayBeSecret?: readonly string[];
     /** `steps.<step>.value` is the payload of the secret version `resource.name`. */
     readonly hasPayload?: boolean;

@@ -37,12 +37,13 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
   if (!mayChange(step)) return [...ranked(unmanagedDangers(step.unmanaged_fields)), ...droppedFields(step)];
   const isRemade = step.change === 'create' && context.followsReplacement;
+  const isUnfinished = context.catalogue.leftByRuns?.some((field) => field in step.diff) === true;
   return ranked([
     ...removal(step, context),
     ...warnings(step),
     ...ofFields(step, context),
     ...(step.change === 'move' ? [move(step)] : []),
-    ...(isRemade ? [] : outsideChanges(step)),
+    ...(isRemade || isUnfinished ? [] : outsideChanges(step)),
     ...droppedFields(step),
   ]);
 }

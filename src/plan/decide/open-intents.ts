@@ -231,9 +231,14 @@ export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
   const { open, verdict } = run.settlement;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
+  // An update or a delete may take several requests, and some of them may have arrived.
+  const [shown, next] =
+    open.intent.operation === 'create'
+      ? ['A read shows no effect', 'so the request is sent again']
+      : ['A read shows that it is not complete', 'so the rest is planned again'];
   const finding = {
     done: 'A read shows that it was done, and the confirmed run records that',
-    not_applied: `A read shows no effect, ${isSentAgain ? 'so the request is sent again' : 'and the confirmed run records that'}`,
+    not_applied: `${shown}, ${isSentAgain ? next : 'and the confirmed run records that'}`,
     hidden: 'The resource is absent or hidden, so the request is sent again to find out',
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',

@@ -94,8 +94,20 @@ export class SecretInput {
       return Secret.of(String(leaf), ...(isFallback ? [WRITTEN] : traced.sources));
     }
     const isFromVariable = this.#isVariableInWriteOnlyField(String(leaf), keys);
+    if (leaf !== '' && !isFromVariable) this.#checkLiteral(keys);
     const isRefused = this.#refusesLiteral(keys) && !isFromVariable;
     return leaf === '' || isRefused ? null : Secret.of(String(leaf), WRITTEN);
+  }
+
+  /** A generic kind refuses a literal itself. */
+  #checkLiteral(keys: Keys): void {
+    const { action, renderer, node } = this.#of;
+    if (action.kind !== 'ensure' || !action.secrets?.refuseLiteral?.includes(keys.join('.'))) return;
+    renderer.findings.invalid(
+      `"${placeText(this.#input, keys)}" is a secret, so its value must come from the environment or from a secret version.`,
+      nodeAt(node, keys),
+      'write "{{ env.NAME }}", and list NAME under expose_env in your config.yaml',
+    );
   }
 
   #resultByPlace(result: Unknown, keys: Keys): Secret | null {

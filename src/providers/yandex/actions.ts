@@ -110,10 +110,12 @@ function writeTraits(
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
   const secrets = fields.filter(({ secret }) => secret !== undefined).map(({ input: { key } }) => key);
+  // As on Google, only a secret's own payload may be a literal.
+  const refuseLiteral = hasPayload ? [] : secrets;
   return {
     ...(isBasic && modifiers.length === 0 ? {} : { modifiers }),
     ...(isSlow ? { waitsLong: true } : {}),
-    ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, hasPayload: hasPayload === true } }),
+    ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, refuseLiteral, hasPayload: hasPayload === true } }),
   };
 }
 

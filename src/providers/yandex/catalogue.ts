@@ -52,6 +52,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   provider: 'yandex',
   backend: 'yc',
   marks: ['labels'],
+  leftByRuns: ['older'],
   withoutMarks: (desired) => ({
     labels: Object.fromEntries(
       Object.entries(objectOf(objectOf(desired)['labels'])).filter(([key]) => !isReservedLabel(key)),

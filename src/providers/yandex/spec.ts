@@ -99,7 +99,8 @@ export function compare(
     );
   if (state === 'assumed')
     warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
-  if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.`);
+  const staysStopped = restart === 'interrupted' ? '' : ' infra does not start a resource that somebody has stopped.';
+  if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.${staysStopped}`);
   return {
     actual,
     undeclared: undeclaredOf(live),

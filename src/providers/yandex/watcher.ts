@@ -26,7 +26,7 @@ import { findUncoveredGrants, grantKind } from './uncovered-grants.ts';
 import { operationsWords } from './yc/commands.ts';
 import { openReads, readDocument, type Yc } from './yc/reads.ts';
 
-export const BUILT_IN = 'resources that the cloud creates and deletes together with a network or a machine';
+export const BUILT_IN = 'resources that the cloud creates and deletes together with a network, a machine or a DNS zone';
 const NODES = 'nodes of Kubernetes clusters, with their boot disks';
 const NODE_LABEL = 'managed-kubernetes-node-group-id';
 

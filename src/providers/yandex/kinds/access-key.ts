@@ -47,8 +47,9 @@ export const accessKey = defineChild(
     isMarked: true,
     inDeletedParent: 'warning',
     derived: ['is_stored', 'older'],
-    inspect: async ({ item, applied, itemsOf }) => {
-      const secretId = textAt(applied, 'lockbox_id');
+    inspect: async ({ item, applied, desired, itemsOf }) => {
+      // Drift does not know the values of an interrupted rotation.
+      const secretId = textAt(applied, 'lockbox_id') || textAt(desired, 'lockbox_id');
       const version = (await itemsOf(lockboxVersion, secretId)).find(
         ({ description }) => description === item.description,
       );

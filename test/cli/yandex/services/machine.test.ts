@@ -72,6 +72,7 @@ test('a machine that somebody stopped has lost its address, and a resize leaves 
     ['drift', '--credential', 'sandbox'],
   ])
     expect((await cloud.run([...argv, '--format', 'json'])).stdout).toContain('"ADDRESS_LOST"');
+  expect((await cloud.plan()).stdout).toContain('that somebody has stopped');
   declare(cloud, RESIZED);
   await settled(cloud);
   expect(machineOf(cloud)).toMatchObject({ status: 'STOPPED', cores: 4 });

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER } from '../../../support/e2e/yandex.ts';
+import { changes, cloudWith, declare, EVERYTHING, edited, only, openCloud, type Steps } from './support.ts';
+
+const KEY: Steps = { secret: ['lockbox.secret', { name: 'app' }], ...only(EVERYTHING, 'account', 'key') };
+
+test('an interrupted rotation of a static key is described as such', async () => {
+  const cloud = await cloudWith(KEY);
+  declare(cloud, edited(KEY, { key: { revision: 2 } }));
+  cloud.fake.addFaults({ match: 'lockbox secret add-version', action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  const { stdout } = await cloud.plan();
+  expect(stdout).toContain('A read shows that it is not complete');
+  expect(stdout).not.toContain('outside-change');
+  const drift = await cloud.run(['drift', '--credential', 'sandbox']);
+  expect(drift.stdout).not.toContain('is_stored');
+  expect((await cloud.plan('--target', 'account')).stdout).toContain('which this run does not select');
+});
+
+test('the note on rollback speaks of failed writes only', async () => {
+  const cloud = await openCloud();
+  declare(cloud, only(EVERYTHING, 'net'));
+  expect((await cloud.plan()).stdout).toContain('If a write of stack shop fails');
+});
+
+test("a user's password refuses a literal, and a version's data takes one, as on Google", async () => {
+  const cloud = await openCloud();
+  const password = 'hunter2hunter2';
+  declare(cloud, { it: ['postgresql.user', { cluster_id: 'c9q1selbstdapcu2l9s7', name: 'app', password }] });
+  const { code, stdout, stderr } = await cloud.run(['plan', 'playbook.yaml']);
+  expect([code, cloud.commands]).toEqual([3, []]);
+  expect(stderr).toContain('must come from the environment or from a secret version');
+  expect(stdout + stderr).not.toContain(password);
+  declare(cloud, {
+    ...only(KEY, 'secret'),
+    it: ['lockbox.version', { lockbox_dependency: 'secret', key: 'a', data: password }],
+  });
+  expect(await changes(cloud)).toHaveProperty('it', 'create');
+});
+
+test("a zone's own records are left out as parts of it", async () => {
+  const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone'));
+  const { stdout, stderr } = await cloud.run([
+    'import',
+    '--provider',
+    'yandex',
+    '--credential',
+    'sandbox',
+    '--folder',
+    FOLDER,
+    '--kind',
+    'dns.record_set',
+  ]);
+  expect(stdout + stderr).toMatch(/a machine or\s+a DNS zone \(2\)/);
+});
