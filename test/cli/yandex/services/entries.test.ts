@@ -34,8 +34,15 @@ test('a pruned entry leaves the current version, and the copies that stay are na
   const planned = await cloud.plan('--prune');
   const ended = await cloud.apply(planned.plan.digest, '--prune');
   expect(versions(cloud)).toEqual([null, 'one,two', 'two']);
-  for (const { stdout } of [planned, ended]) expect(stdout).toContain('VALUE_REMAINS');
+  for (const { stdout } of [planned, ended]) expect(stdout.match(/VALUE_REMAINS/g)).toHaveLength(1);
   expect(await changes(cloud, '--prune')).toEqual({});
+});
+
+test('a copy that the same run makes is named too', async () => {
+  const cloud = await cloudWith(FIRST);
+  const { stdout } = await prune(cloud, { ...only(STEPS, 'secret'), v2: entry('two') });
+  expect(versions(cloud)).toEqual([null, 'one,two', 'two']);
+  expect(stdout).toContain('VALUE_REMAINS');
 });
 
 test('pruning the newest entries keeps the others readable, and no later version brings them back', async () => {
