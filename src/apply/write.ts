@@ -212,7 +212,9 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
     return { outcome: result.kind, diagnostics, operation: openOperation(result), durationMs };
   }
   const outcome = SUCCESS[result.kind][run.change === 'delete' ? 'delete' : 'ensure'];
-  const diagnostics = result.kind === 'done' ? result.warnings : [];
+  const isNew = ({ code, detail }: Diagnostic) =>
+    !run.diagnostics.some((one) => one.code === code && one.detail === detail);
+  const diagnostics = result.kind === 'done' ? result.warnings.filter(isNew) : [];
   return { outcome, diagnostics, resource: result.resource, fact: ownFact(facts), durationMs };
 }
 

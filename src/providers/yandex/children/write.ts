@@ -1,5 +1,5 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import { type Diagnostic, failure, throwErrors } from '../../../core/diagnostics.ts';
+import { failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
@@ -41,8 +41,7 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   const after = await write.confirm(read(write, definition, displayObject(desired)), unreadable);
   if (change === 'delete') {
     if (after !== null) throw write.uncertain('it can still be read.');
-    const isNew = ({ detail }: Diagnostic) => !planned?.warnings.some((one) => one.detail === detail);
-    return { kind: 'done', id, resource: null, warnings: before?.removal?.warnings.filter(isNew) ?? [] };
+    return { kind: 'done', id, resource: null, warnings: before?.removal?.warnings ?? [] };
   }
   if (after === null) throw write.uncertain('a read does not show it yet.');
   const unchanged = Object.keys(diffFields(desired, after.observation.actual, declaration.fields));

@@ -54,7 +54,7 @@ export const accessKey = defineChild(
         ({ description }) => description === item.description,
       );
       return {
-        fields: { is_stored: version !== undefined },
+        fields: version === undefined ? { is_stored: false } : { is_stored: true, lockbox_id: secretId },
         outputs: { ...item.outputs, lockbox_id: secretId, version_id: version?.key ?? '' },
       };
     },

@@ -14,7 +14,7 @@ test('an interrupted rotation of a static key is described as such', async () =>
   expect(stdout).toContain('A read shows that it is not complete');
   expect(stdout).not.toContain('outside-change');
   const drift = await cloud.run(['drift', '--credential', 'sandbox']);
-  expect(drift.stdout).not.toContain('is_stored');
+  expect(drift.stdout).not.toMatch(/is_stored|lockbox_id/);
   expect((await cloud.plan('--target', 'account')).stdout).toContain('which this run does not select');
 });
 
