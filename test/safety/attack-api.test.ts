@@ -77,7 +77,7 @@ describe('an API that lies to a plan', () => {
       respond('/v3/folders', {
         folders: [
           {
-            name: 'http://169.254.169.254/',
+            name: 'http://127.0.0.1:1/',
             displayName: '00-shared',
             parent: `organizations/${ORG_ID}`,
             state: 'ACTIVE',
@@ -204,7 +204,7 @@ describe('an API that lies to an apply', () => {
       'an operation with a path out of its collection',
       operation('/v3/folders', { name: 'operations/../../v1/projects/acme-etl-dev/billingInfo' }),
     ],
-    ['an operation that is a URL', operation('/v3/folders', { name: 'http://169.254.169.254/token' })],
+    ['an operation that is a URL', operation('/v3/folders', { name: 'http://127.0.0.1:1/token' })],
     ['an operation on another host', operation('/v3/folders', { name: '//evil.example/operations/1' })],
     ['an operation with a query', operation('/v3/projects$', { name: 'operations/x?access_token=1' })],
     ['an operation with an encoded path', operation('/v3/projects$', { name: 'operations/%2e%2e%2forganizations' })],
@@ -328,12 +328,7 @@ describe('an untrusted log', () => {
       [0, 5, 6, 7],
     ],
     ['an id that is a path', `${wrapped({ ...FACT, resource_id: 'folders/1/../../organizations/1' })}\n`, [3], [3, 5]],
-    [
-      'an id that is a URL',
-      `${wrapped({ ...FACT, resource_id: 'http://169.254.169.254/' })}\n`,
-      [0, 5, 6],
-      [0, 5, 6, 7],
-    ],
+    ['an id that is a URL', `${wrapped({ ...FACT, resource_id: 'http://127.0.0.1:1/' })}\n`, [0, 5, 6], [0, 5, 6, 7]],
     [
       'names with escape sequences',
       `${wrapped({ ...FACT, stack: '\u001b[2J\u202e', credential: '\u0007' })}\n`,
