@@ -34,7 +34,7 @@ export const diagnostics = z.array(diagnostic);
 
 export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
 
-/** What a search of `orphans --unmanaged` covered. */
+/** The coverage of a search by `orphans --unmanaged`. */
 export const SEARCHED = {
   managed: z.optional(count),
   left_out: z.optional(listOf({ reason: text, count })),

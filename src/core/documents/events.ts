@@ -62,7 +62,7 @@ export type StreamEvent =
   | { readonly type: 'import_result'; readonly playbook: string }
   | ({ readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> } & Coverage);
 
-/** What a verb's counts cover. */
+/** The limits of a verb's counts. */
 export interface Coverage {
   readonly gaps?: readonly Gap[] | undefined;
   /** The keys of the verb's JSON that say what a search found and left out. */

@@ -297,7 +297,7 @@ export interface ChildChange {
   readonly removal?: Removal | undefined;
 }
 
-/** What a delete takes, if other items of the parent hold copies of the item's entries. */
+/** The further work of a delete, if other items of the parent hold copies of the item's entries. */
 export interface Removal {
   /** The entries that a new item must take out first. */
   readonly entries: readonly string[];
