@@ -2,7 +2,7 @@
 
 export const LIBRARY_EXPORTS = `
 export { toJSONSchema } from 'zod/mini';
-export { RESULT_SCHEMAS } from './src/cli/schema/results.ts';
+export { RESULT_SCHEMAS } from './src/library/schema/results.ts';
 export { FLAGS } from './src/library/flags.ts';
 export { METHODS } from './src/library/instance.ts';
 export { INSTANCE_FLAGS, optionsOfFlags } from './src/library/options.ts';

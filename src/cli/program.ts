@@ -2,8 +2,8 @@ import { Argument, Command, CommanderError } from 'commander';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
 import { withoutPassword } from '../core/text/urls.ts';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
-import { type Flags, isCommonFlag } from '../library/flags.ts';
-import { idleFlags } from '../library/idle-flags.ts';
+import { isCommonFlag } from '../library/flags.ts';
+import { idleFlags, withoutRefused } from '../library/idle-flags.ts';
 import { VERSION } from '../library/version.ts';
 import type { CommandSpec, Verb } from './command.ts';
 import type { Host } from './host/host.ts';
@@ -100,14 +100,6 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
     const pointer = error.code.startsWith('commander.unknown') ? pointerFor(wordOf(error.message)) : undefined;
     return reportFailure(host, argv, verb ?? 'infra', usageError(error, verb), pointer);
   }
-}
-
-/** The emulator uses no credential, but the verb refuses an unknown name. That error needs no warning before it. */
-async function withoutRefused(host: Host, flags: Flags): Promise<Flags> {
-  if (!flags.emulator || flags.credential === null) return flags;
-  const { loadCallerConfig } = await import('../playbook/config/caller.ts');
-  const { config } = await loadCallerConfig(host);
-  return Object.hasOwn(config?.credentials ?? {}, flags.credential) ? flags : { ...flags, credential: null };
 }
 
 function headingOf(verb: string): string {

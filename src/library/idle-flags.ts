@@ -1,6 +1,7 @@
 // A flag that a verb accepts but does not use is a warning, never an error: scripts pass one set of flags to several verbs.
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type FlagName, type Flags, flagWords } from './flags.ts';
+import type { System } from './system/system.ts';
 
 interface CommandLine {
   readonly operands: readonly string[];
@@ -81,6 +82,14 @@ export function idleFlags(verb: string, line: CommandLine): readonly Diagnostic[
     if (!verbs.includes(verb) || when?.holds(line) === false) return [];
     return withoutEffect(line.flags, names, `on infra ${verb}${when === undefined ? '' : ` ${when.words}`}`);
   });
+}
+
+/** The emulator uses no credential, but the verb refuses an unknown name. That error needs no warning before it. */
+export async function withoutRefused(host: System, flags: Flags): Promise<Flags> {
+  if (!flags.emulator || flags.credential === null) return flags;
+  const { loadCallerConfig } = await import('../playbook/config/caller.ts');
+  const { config } = await loadCallerConfig(host);
+  return Object.hasOwn(config?.credentials ?? {}, flags.credential) ? flags : { ...flags, credential: null };
 }
 
 /** One warning for each of these flags that is given. Their values are not repeated, because they may be secret. */

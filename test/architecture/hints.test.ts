@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 const SRC = new URL('../../src/', import.meta.url);
 const COMMAND = /['`( ]infra (plan|apply|adopt|destroy|drift|orphans|recover|forget|why|unlock|doctor|log)\b/;
 const COMMENT = /^\s*(\/\*\*|\*|\/\/)/;
-/** Help, reference texts and layouts. */
-const NOT_SEARCHED = /^(cli|views|forge|core\/codes)\//;
+/** Help, reference texts, layouts, and the first steps after `init`, which has no cloud or log. */
+const NOT_SEARCHED = /^(cli|views|forge|core\/codes|library\/init)\//;
 
 /** These name a verb in prose, or build their command from the run's flags themselves. */
 const EXCEPTIONS = [

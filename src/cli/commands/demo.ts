@@ -1,14 +1,10 @@
-import { copyFile, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { failure, messageOf } from '../../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
+import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from '../../library/commands/demo.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, flagWords } from '../../library/flags.ts';
-import { packageRoot } from '../../library/system/package-root.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { OPS_PLAYBOOK, workInConsole } from '../run/demo-visitor.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -39,11 +35,10 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
     const hint = 'for other formats, run plan and apply with --emulator';
     throw failure('USAGE', `--format ${flags.format}: the demo has only the human format.`, hint);
   }
-  const cwd = await temporaryFolder();
-  try {
+  return inDemoFolder(async (cwd) => {
     const inside = { ...invocation, host: { ...host, cwd, env: { ...host.env, INFRA_EVENTLOG: undefined } } };
     for (const { name, intro } of TOURS) {
-      await copyFile(join(packageRoot(), 'fixtures/playbooks', name, 'playbook.yaml'), join(cwd, `${name}.yaml`));
+      await addExample(cwd, name);
       host.stdout.write(`${name === TOURS[0].name ? '' : '\n'}${intro}\n`);
       await planAndApply(inside, `${name}.yaml`);
       await show(inside, `plan ${name}.yaml --emulator --detailed-exitcode`);
@@ -51,18 +46,7 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
     host.stdout.write('\nPlanned, applied exactly that, and nothing is left to do.\n');
     await watch(inside);
     return EXIT.done;
-  } finally {
-    await rm(cwd, { recursive: true, force: true });
-  }
-}
-
-async function temporaryFolder(): Promise<string> {
-  try {
-    return await realpath(await mkdtemp(join(tmpdir(), 'infra-demo-')));
-  } catch (error) {
-    const detail = `The demo can't create a temporary folder in ${tmpdir()}: ${messageOf(error)}.`;
-    throw failure('USAGE', detail, 'set TMPDIR to a folder that can be written');
-  }
+  });
 }
 
 /** Prints a command line and runs it. Returns the digest of the plan that it stored, or ''. */
@@ -71,12 +55,11 @@ async function show(
   line: string,
   expected: ExitCode = EXIT.done,
 ): Promise<string> {
-  const storedPlans = () => readdir(join(host.cwd, '.infra/emulator/plans')).catch((): string[] => []);
-  const [argv, before] = [line.split(' '), await storedPlans()];
+  const [argv, before] = [line.split(' '), await storedDigests(host.cwd)];
   host.stdout.write(`\n$ ${shellCommand(['infra', ...argv])}\n`);
   const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
   if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
-  return (await storedPlans()).find((name) => !before.includes(name))?.replace(/\.json$/, '') ?? '';
+  return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
 }
 
 async function planAndApply(invocation: Invocation, playbook: string): Promise<void> {
@@ -86,7 +69,7 @@ async function planAndApply(invocation: Invocation, playbook: string): Promise<v
 
 async function watch(invocation: Invocation): Promise<void> {
   const { cwd, stdout } = invocation.host;
-  await writeFile(join(cwd, 'ops.yaml'), OPS_PLAYBOOK);
+  await addOpsPlaybook(cwd);
   stdout.write('\nA small stack, to see what happens past infra.\n');
   await planAndApply(invocation, 'ops.yaml');
   await workInConsole(cwd);

@@ -1,19 +1,11 @@
-import { lstat, mkdir, writeFile } from 'node:fs/promises';
-import { dirname, join, relative } from 'node:path';
-import { failure, messageOf } from '../../core/diagnostics.ts';
-import { lazily } from '../../core/values/value.ts';
+import { type Initialised, init } from '../../library/commands/init.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
-import { type Configuration, readConfiguration } from '../../library/workspace/configuration.ts';
-import { configuredPaths } from '../../library/workspace/configured-playbooks.ts';
-import { eventlogSource } from '../../library/workspace/workspace.ts';
+import type { Question } from '../../library/init/answers.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { collectAnswers } from '../init/answers.ts';
-import { scaffoldOf } from '../init/scaffold.ts';
 import { printAnswer } from '../output/answer.ts';
-import { playbookSchemaText } from '../schema/playbook.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -37,41 +29,35 @@ export const command: CommandSpec = {
     'infra init --ci github --project acme-ci --parent organizations/123456789012 --repository-id 4711',
     'infra init --ci gitlab --previews',
   ],
-  run: init,
+  run: runInit,
 };
 
-const DEFAULT_LOG = '.infra/eventlog.jsonl';
-const schemaText = lazily(() => playbookSchemaText());
-
-async function init(invocation: Invocation): Promise<ExitCode> {
+async function runInit(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
   parseFormat(flags.format);
-  const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(invocation) : null;
-  const stack = flags.stack ?? config?.stack ?? null;
-  const collected = await collectAnswers({ ...invocation, flags: { ...flags, stack } });
-  if (collected === null) {
+  const result = await init(invocation, (question) => ask(invocation, question));
+  if (result === null) {
     host.stderr.write('\nNothing was written.\n');
     return EXIT.declined;
   }
-  const { answers } = collected;
-  if (flags.previews && answers.ci === 'none')
-    throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
-  if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
-  const { files: filled, nextSteps } = await scaffoldOf({
-    cwd: host.cwd,
-    answers,
-    hasPreviews: flags.previews,
-    existing: {
-      stacks: config?.project?.stacks ?? null,
-      playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
-      hasOtherStack: config !== null && config.stack !== answers.stack,
-      eventlog: presentLog(host, config),
-    },
-  });
-  const files = { ...filled, 'infra.schema.json': await schemaText() };
-  const written = await writeMissing(host.cwd, files);
-  const kept = Object.keys(files).filter((path) => !written.includes(path));
-  const placeholders = written.length === 0 ? [] : collected.placeholders;
+  const { nextSteps, ...files } = result;
+  printAnswer(invocation, 'init', { text: resultText(result), keys: { ...files, next_steps: nextSteps } });
+  return EXIT.done;
+}
+
+async function ask({ host, flags }: Invocation, { prompt, pattern, expected, fallback }: Question) {
+  const canAsk = host.stdinIsTTY && host.stderr.isTTY && !flags.yes;
+  if (!canAsk || prompt === undefined) return '';
+  for (;;) {
+    const typed = await host.ask(`${prompt}${fallback && ` [${fallback}]`}: `, new AbortController().signal);
+    if (typed === null) return null;
+    const answer = typed.trim();
+    if (answer === '' || pattern.test(answer)) return answer;
+    host.stderr.write(`Expected ${expected}.\n`);
+  }
+}
+
+function resultText({ written, kept, placeholders, nextSteps }: Initialised): string {
   const madeUp = `The new files have placeholders. For the real cloud, delete ${written.join(', ')} and run infra init with ${placeholders.join(', ')}.`;
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
@@ -79,56 +65,5 @@ async function init(invocation: Invocation): Promise<ExitCode> {
     ...(placeholders.length === 0 ? [] : ['', madeUp]),
     ...(written.length === 0 ? [] : ['', 'Next:', ...nextSteps.map((step, index) => `  ${index + 1}. ${step}`)]),
   ];
-  const text = lines.map((line) => `${escapeText(line)}\n`).join('');
-  printAnswer(invocation, 'init', { text, keys: { written, kept, placeholders, next_steps: nextSteps } });
-  return EXIT.done;
-}
-
-/** The log that the bootstrap's apply will write, without a password. */
-function presentLog({ cwd, env }: Invocation['host'], config: Configuration | null): string {
-  const source = eventlogSource(env['INFRA_EVENTLOG'] || config?.eventlog || DEFAULT_LOG, cwd, false);
-  if (source.kind === 'shared') return source.url;
-  return source.kind === 'file' ? relative(cwd, source.path) : DEFAULT_LOG;
-}
-
-async function requireRepositoryRoot(cwd: string): Promise<void> {
-  let folder = cwd;
-  while (!(await exists(join(folder, '.git')))) {
-    if (folder === dirname(folder)) return;
-    folder = dirname(folder);
-  }
-  if (folder === cwd) return;
-  const detail = `A forge finds a pipeline only at the repository's root, which is ${folder}.`;
-  throw failure('USAGE', detail, 'run the command there, or run git init here first');
-}
-
-/** Returns the paths that it wrote. */
-async function writeMissing(cwd: string, files: Readonly<Record<string, string>>): Promise<readonly string[]> {
-  for (const path of Object.keys(files)) await requireRealFolders(cwd, path);
-  const written: string[] = [];
-  for (const [path, text] of Object.entries(files)) {
-    const fullPath = join(cwd, path);
-    if (await exists(fullPath)) continue;
-    try {
-      await mkdir(dirname(fullPath), { recursive: true });
-      await writeFile(fullPath, text, { flag: 'wx' });
-    } catch (error) {
-      throw failure('OUTPUT_WRITE', `${path} can't be written: ${messageOf(error)}.`);
-    }
-    written.push(path);
-  }
-  return written;
-}
-
-/** A symbolic link could lead out of the repository. */
-async function requireRealFolders(cwd: string, path: string): Promise<void> {
-  for (let folder = dirname(path); folder !== '.'; folder = dirname(folder)) {
-    const stats = await lstat(join(cwd, folder)).catch(() => null);
-    if (stats?.isDirectory() === false)
-      throw failure('USAGE', `${path} can't be written: ${folder} is a file or a symbolic link.`, 'move it away');
-  }
-}
-
-async function exists(path: string): Promise<boolean> {
-  return (await lstat(path).catch(() => null)) !== null;
+  return lines.map((line) => `${escapeText(line)}\n`).join('');
 }

@@ -1,24 +1,10 @@
-import { failure } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
+import { SCHEMA_NAMES, schemaOf } from '../../library/commands/schema.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { convert, schemaText } from '../schema/convert.ts';
-import { configSchemaText, playbookSchemaText } from '../schema/playbook.ts';
-import { RESULT_SCHEMAS } from '../schema/results.ts';
-
-const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
-  ['playbook', playbookSchemaText],
-  ['config', configSchemaText],
-  ['policy', async () => (await import('../schema/policy.ts')).policySchemaText()],
-  ...Object.entries(RESULT_SCHEMAS).map(
-    ([name, schema]) => [name, () => schemaText(`infra ${name}`, convert(schema))] as const,
-  ),
-]);
-const NAMES = [...SUBJECTS.keys()];
 
 export const command: CommandSpec = {
-  operands: [[`<${NAMES.join('|')}>`, 'the file or output to describe']],
+  operands: [[`<${SCHEMA_NAMES.join('|')}>`, 'the file or output to describe']],
   flags: [
     'services',
     { ...reworded('format', 'the output format'), unset: 'json', choices: ['json'] },
@@ -33,15 +19,11 @@ export const command: CommandSpec = {
 };
 
 async function printSchema({ host, operands: [subject = ''], flags }: Invocation): Promise<ExitCode> {
-  const textOf = SUBJECTS.get(subject);
-  if (textOf === undefined)
-    throw failure('USAGE', `infra schema ${subject}: the schemas are ${NAMES.join(', ')}.`, didYouMean(subject, NAMES));
-  if (subject !== 'playbook' && flags.services.length > 0)
-    throw failure(
-      'USAGE',
-      `--service has no meaning for infra schema ${subject}.`,
-      'use it with infra schema playbook',
-    );
-  host.stdout.write(await textOf(flags.services.flatMap((names) => names.split(','))));
+  host.stdout.write(
+    await schemaOf(
+      subject,
+      flags.services.flatMap((names) => names.split(',')),
+    ),
+  );
   return EXIT.done;
 }

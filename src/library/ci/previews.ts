@@ -1,27 +1,22 @@
 // `infra ci preview` and `infra ci destroy`: the ephemeral stack of a pull request, applied without a review.
 import { failure } from '../../core/diagnostics.ts';
-import type { Forge, PullRequest } from '../../forge/forge.ts';
+import type { PullRequest } from '../../forge/forge.ts';
 import { previewComment, publishPreview } from '../../forge/preview-comment.ts';
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import { readConfiguration } from '../../library/workspace/configuration.ts';
-import type { Invocation } from '../command.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { readConfiguration } from '../workspace/configuration.ts';
+import type { Job } from './job.ts';
 import { runVerb, type VerbResult } from './run-verb.ts';
 
-interface PreviewJob extends Invocation {
-  readonly forge: Forge;
-  readonly words: readonly string[];
-}
-
-export async function applyPreview(job: PreviewJob): Promise<ExitCode> {
+export async function applyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
   // The pull request that brings previews must be able to pass.
   if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
-    job.host.stderr.write(`Nothing is applied. Previews start once the protected branch calls ${stack} ephemeral.\n`);
+    job.runner.say(`Nothing is applied. Previews start once the protected branch calls ${stack} ephemeral.`);
     return EXIT.done;
   }
   // A late job would bring back a preview that was destroyed, or undo a newer one.
   if ((await job.forge.openHead(pull.number)) !== pull.head) {
-    job.host.stderr.write(`Pull request ${pull.number} is closed or has a newer commit, so nothing is applied.\n`);
+    job.runner.say(`Pull request ${pull.number} is closed or has a newer commit, so nothing is applied.`);
     return EXIT.done;
   }
   const { code, markdown } = await planAndConfirm(job, ['plan', 'apply'], [...job.words, '--prune', '--stack', stack]);
@@ -34,12 +29,12 @@ export async function applyPreview(job: PreviewJob): Promise<ExitCode> {
   return code;
 }
 
-export async function destroyPreview(job: PreviewJob): Promise<ExitCode> {
+export async function destroyPreview(job: Job): Promise<ExitCode> {
   const { pull, stack } = await previewOf(job);
   if (!(await isEphemeral(job, stack, rulesFileIn(job.words)))) {
     if ((await previewComment(job.forge, pull.number)) !== undefined) throw notEphemeral('The protected branch', stack);
     // The pull request that brings previews has had none.
-    job.host.stderr.write(`Nothing is destroyed. The protected branch did not call ${stack} ephemeral.\n`);
+    job.runner.say(`Nothing is destroyed. The protected branch did not call ${stack} ephemeral.`);
     return EXIT.done;
   }
   const { code, markdown } = await planAndConfirm(job, ['destroy', 'destroy'], [...job.words, '--stack', stack]);
@@ -50,7 +45,7 @@ export async function destroyPreview(job: PreviewJob): Promise<ExitCode> {
 }
 
 async function planAndConfirm(
-  job: PreviewJob,
+  job: Job,
   [plan, apply]: readonly [string, string],
   words: readonly string[],
 ): Promise<VerbResult> {
@@ -67,7 +62,7 @@ function withoutLockTimeout(words: readonly string[]): readonly string[] {
 }
 
 /** Throws DiagnosticError unless the job is for a pull request of the repository itself, whose stack is ephemeral. */
-async function previewOf(job: PreviewJob): Promise<{ readonly pull: PullRequest; readonly stack: string }> {
+async function previewOf(job: Job): Promise<{ readonly pull: PullRequest; readonly stack: string }> {
   const { forge, words } = job;
   const { pullRequest: pull } = forge;
   if (pull === null) throw failure('USAGE', 'A preview belongs to a pull request, and this job has none.');
@@ -83,7 +78,7 @@ async function previewOf(job: PreviewJob): Promise<{ readonly pull: PullRequest;
   throw notEphemeral('infra.yaml', stack);
 }
 
-async function isEphemeral(job: PreviewJob, stack: string, rulesFrom: string | null): Promise<boolean> {
+async function isEphemeral(job: Job, stack: string, rulesFrom: string | null): Promise<boolean> {
   const { selected } = await readConfiguration({ ...job, flags: { ...job.flags, stack, rulesFrom } });
   return selected?.isEphemeral === true;
 }

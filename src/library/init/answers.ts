@@ -1,8 +1,7 @@
 import { failure } from '../../core/diagnostics.ts';
-import { FLAGS, flagWords } from '../../library/flags.ts';
-import type { Invocation } from '../command.ts';
+import { FLAGS, type Flags, flagWords } from '../flags.ts';
 
-interface Question {
+export interface Question {
   /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */
   readonly pattern: RegExp;
   readonly expected: string;
@@ -96,37 +95,27 @@ interface Collected {
   readonly placeholders: readonly string[];
 }
 
-/** Takes each answer from its flag, else from the terminal, else its fallback. Null if the terminal's input ends. */
-export async function collectAnswers({ host, flags }: Invocation): Promise<Collected | null> {
+/** Gives an answer that fits the pattern, or an empty one for the fallback. Null if the person gave up. */
+export type Ask = (question: Question) => Promise<string | null>;
+
+/** Takes each answer from its flag, else from `ask`, else its fallback. Null if the person gave up. */
+export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected | null> {
   for (const [key, { pattern, expected }] of ENTRIES) {
     if (flags[key] !== null && !pattern.test(flags[key]))
       throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, 'see infra init --help');
   }
-  const canAsk = host.stdinIsTTY && host.stderr.isTTY && !flags.yes;
   const answers: Partial<Record<Key, string>> = {};
   const placeholders: string[] = [];
   for (const [key, question] of ENTRIES) {
     const isIdle = question.needsPipeline && answers.ci === 'none';
     if (isIdle && flags[key] !== null)
       throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
-    const answer = flags[key] ?? (canAsk && !isIdle ? await ask(host, question) : '');
+    const answer = flags[key] ?? (isIdle ? '' : await ask(question));
     if (answer === null) return null;
     if (answer === '' && question.isPlaceholder && !isIdle) placeholders.push(flagOf(key));
     answers[key] = answer || question.fallback;
   }
   return { answers: answers as Answers, placeholders };
-}
-
-/** An empty answer asks for the fallback. */
-async function ask(host: Invocation['host'], { prompt, pattern, expected, fallback }: Question) {
-  if (prompt === undefined) return '';
-  for (;;) {
-    const typed = await host.ask(`${prompt}${fallback && ` [${fallback}]`}: `, new AbortController().signal);
-    if (typed === null) return null;
-    const answer = typed.trim();
-    if (answer === '' || pattern.test(answer)) return answer;
-    host.stderr.write(`Expected ${expected}.\n`);
-  }
 }
 
 function flagOf(key: Key): string {

@@ -1,10 +1,43 @@
+// The demo's folder and files, and the colleague who works past infra.
+import { copyFile, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { failure } from '../../core/diagnostics.ts';
+import { failure, messageOf } from '../../core/diagnostics.ts';
 import { HttpClient } from '../../http/client.ts';
-import { startEmulator } from '../../library/emulators/google.ts';
+import { startEmulator } from '../emulators/google.ts';
+import { packageRoot } from '../system/package-root.ts';
+
+/** Runs `body` in a new folder, which is then deleted. */
+export async function inDemoFolder<T>(body: (folder: string) => Promise<T>): Promise<T> {
+  const folder = await temporaryFolder();
+  try {
+    return await body(folder);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+async function temporaryFolder(): Promise<string> {
+  try {
+    return await realpath(await mkdtemp(join(tmpdir(), 'infra-demo-')));
+  } catch (error) {
+    const detail = `The demo can't create a temporary folder in ${tmpdir()}: ${messageOf(error)}.`;
+    throw failure('USAGE', detail, 'set TMPDIR to a folder that can be written');
+  }
+}
+
+/** Copies a playbook of fixtures/playbooks to `<name>.yaml`. */
+export function addExample(folder: string, name: string): Promise<void> {
+  return copyFile(join(packageRoot(), 'fixtures/playbooks', name, 'playbook.yaml'), join(folder, `${name}.yaml`));
+}
+
+export async function storedDigests(folder: string): Promise<readonly string[]> {
+  const names = await readdir(join(folder, '.infra/emulator/plans')).catch(() => []);
+  return names.map((name) => name.replace(/\.json$/, ''));
+}
 
 /** The demo's last tour: a small stack, and a colleague who works past it. */
-export const OPS_PLAYBOOK = `apiVersion: infra/v1
+const OPS_PLAYBOOK = `apiVersion: infra/v1
 metadata: { name: ops }
 defaults: { stack: ops, reconcile: enforce, auth: { type: gcp_adc }, input: { project: acme-ops } }
 workflow:
@@ -24,6 +57,10 @@ workflow:
       name: acme-ops-logs
       labels: { team: ops } # who pays
 `;
+
+export function addOpsPlaybook(folder: string): Promise<void> {
+  return writeFile(join(folder, 'ops.yaml'), OPS_PLAYBOOK);
+}
 
 const COMPUTE = 'compute/v1/projects/acme-ops';
 const CALLS = [

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
-import { packageRoot } from '../../library/system/package-root.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../playbook/config/stacks.ts';
 import { shellQuote } from '../../views/shell.ts';
+import { packageRoot } from '../system/package-root.ts';
 import type { Answers } from './answers.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
@@ -32,7 +32,7 @@ interface Request {
   readonly existing: Existing;
 }
 
-const TEMPLATES = 'src/cli/init/templates';
+const TEMPLATES = 'src/library/init/templates';
 const STARTER = 'playbook.yaml';
 const BOOTSTRAP = 'bootstrap.yaml';
 

@@ -1,13 +1,11 @@
-import { randomUUID } from 'node:crypto';
 import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type JsonObject, objectOf, omit, textAt } from '../../core/values/value.ts';
 import type { ShownPlan } from '../../forge/plan-comment.ts';
 import { prepareSignIn } from '../../forge/sign-in.ts';
-import type { ExitCode } from '../../library/exit-codes.ts';
-import type { Invocation } from '../command.ts';
-import type { Host } from '../host/host.ts';
+import type { ExitCode } from '../exit-codes.ts';
+import type { JobRequest } from './job.ts';
 
 export interface VerbResult extends ShownPlan {
   readonly code: ExitCode;
@@ -18,36 +16,27 @@ export interface VerbResult extends ShownPlan {
 const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
 
 /** Signs in unless the playbook is untrusted, runs the verb, and shows its result in the job. */
-export async function runVerb(invocation: Invocation, verb: string, words: readonly string[]): Promise<VerbResult> {
-  const { host, runOther } = invocation;
+export async function runVerb(
+  { host, runner }: JobRequest,
+  verb: string,
+  words: readonly string[],
+): Promise<VerbResult> {
   const { env } = host;
   // GitHub empties RUNNER_TEMP even after a job that was killed.
   const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
   const read = (format: string) => readFile(join(folder, format), 'utf8').catch(() => '');
   try {
     const signIn = words.includes('--untrusted') ? {} : await prepareSignIn(env, folder);
-    const inner = { ...host, env: { ...omit(env, JOB_TOKENS), ...signIn } };
     const outs = ['markdown', 'json', 'github'].flatMap((format) => ['--out', `${format}=${join(folder, format)}`]);
-    const code = await withoutWorkflowCommands(inner, (quoted) => runOther([verb, ...outs, ...words], quoted));
+    const code = await runner.run([verb, ...outs, ...words], { ...omit(env, JOB_TOKENS), ...signIn });
     const markdown = (await read('markdown')) || `infra ${verb} failed. The job's log says why.\n`;
     const json = objectOf(JSON.parse((await read('json')) || '{}'));
     const digest = textAt(json, 'digest') || null;
-    if (env['GITHUB_ACTIONS']) host.stdout.write(await read('github'));
+    if (env['GITHUB_ACTIONS']) runner.annotate(await read('github'));
     if (env['GITHUB_STEP_SUMMARY']) await appendFile(env['GITHUB_STEP_SUMMARY'], markdown);
     if (env['GITHUB_OUTPUT'] && digest !== null) await appendFile(env['GITHUB_OUTPUT'], `digest=${digest}\n`);
     return { code, markdown, json, digest };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
-}
-
-/** GitHub's runner obeys lines such as `::add-mask::`, and the verb prints the playbook's text. */
-async function withoutWorkflowCommands(host: Host, run: (host: Host) => Promise<ExitCode>): Promise<ExitCode> {
-  if (!host.env['GITHUB_ACTIONS']) return run(host);
-  const resume = randomUUID();
-  host.stdout.write(`::stop-commands::${resume}\n`);
-  // Only lines of one stream are sure to stay between the two marks.
-  const code = await run({ ...host, stderr: host.stdout });
-  host.stdout.write(`::${resume}::\n`);
-  return code;
 }

@@ -1,16 +1,15 @@
 // A forge reads a pipeline's matrix before any job runs, so the jobs hold it to the stacks of infra.yaml.
 import { resolve } from 'node:path';
 import { diagnostic, shortList, throwErrors } from '../../core/diagnostics.ts';
-import { readConfiguration } from '../../library/workspace/configuration.ts';
 import { pipelineStacks } from '../../playbook/config/stacks.ts';
 import { readTextFile } from '../../playbook/files/playbook-files.ts';
-import type { Invocation } from '../command.ts';
+import { type ConfigurationRequest, readConfiguration } from '../workspace/configuration.ts';
 
 /** `matrix:`, and the lines below it. It is read as text, because a line that is commented out counts too. */
 const MATRIX = /^( *)matrix:.*(?:\r?\n(?:\1[ -].*| *#.*| *$))*/gm;
 
 /** Throws DiagnosticError if a matrix in the file of INFRA_PIPELINE lacks a stack. */
-export async function requireStacksInMatrix(job: Invocation): Promise<void> {
+export async function requireStacksInMatrix(job: ConfigurationRequest): Promise<void> {
   const { cwd, env } = job.host;
   const file = env['INFRA_PIPELINE'];
   if (!file) return;

@@ -8,7 +8,6 @@ import {
   SCALAR_DEFINITIONS,
 } from '../../core/values/json-schema.ts';
 import { omit } from '../../core/values/value.ts';
-import { providerSchemas } from '../../library/wiring/providers.ts';
 import { CALLER_KEYS } from '../../playbook/config/caller.ts';
 import { PROJECT_KEYS, REFUSED_DEFAULTS } from '../../playbook/config/project.ts';
 import { USE_KEYS } from '../../playbook/modules/use-step.ts';
@@ -22,6 +21,7 @@ import {
   TOOL_KEYS,
 } from '../../playbook/syntax/keys.ts';
 import type { KeyTable } from '../../playbook/yaml/key-table.ts';
+import { providerSchemas } from '../wiring/providers.ts';
 import { schemaText, tableSchema, withTemplates } from './convert.ts';
 import { shippedInputs } from './shipped.ts';
 

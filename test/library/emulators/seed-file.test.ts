@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { parseSeed, parseYcSeed } from '../../../src/cli/commands/emulator-seed.ts';
+import { parseSeed, parseYcSeed } from '../../../src/library/emulators/seed-file.ts';
 import { ROOT } from '../../support/cli-process.ts';
 
 const GOOGLE = {

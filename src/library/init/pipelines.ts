@@ -30,8 +30,8 @@ export function githubPipeline({ branch, issuer }: Answers, stacks: readonly str
   return {
     file: GITHUB_FILE,
     files: {
-      [GITHUB_FILE]: 'src/cli/init/templates/github.yml',
-      ...(hasPreviews && { '.github/workflows/infra-previews.yml': 'src/cli/init/templates/github-previews.yml' }),
+      [GITHUB_FILE]: 'src/library/init/templates/github.yml',
+      ...(hasPreviews && { '.github/workflows/infra-previews.yml': 'src/library/init/templates/github-previews.yml' }),
       '.github/actions/infra/action.yml': 'action.yml',
     },
     trust: {
@@ -65,7 +65,7 @@ export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolea
   const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
   return {
     file,
-    files: { [file]: 'src/cli/init/templates/gitlab.yml' },
+    files: { [file]: 'src/library/init/templates/gitlab.yml' },
     trust: {
       issuer: issuer || 'https://gitlab.com',
       idClaim: 'project_id',

@@ -1,0 +1,40 @@
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { display, type Json } from '../../core/values/value.ts';
+import { type RenderContext, Renderer } from '../../playbook/render/render.ts';
+import { Findings } from '../../playbook/yaml/findings.ts';
+import { Origin, scalarNode } from '../../playbook/yaml/tree.ts';
+import { openPlaybook } from '../playbooks/open.ts';
+import type { Call } from '../run/call.ts';
+
+/** The playbook's tokens are hidden in all of it. */
+export interface Evaluation {
+  /** Undefined if the expression has none; `errors` says why. */
+  readonly value: Json | undefined;
+  readonly warnings: readonly Diagnostic[];
+  readonly errors: readonly Diagnostic[];
+}
+
+/** Loads a playbook, and returns the function that evaluates an expression against it. */
+export async function openConsole(call: Call, path: string): Promise<(expression: string) => Evaluation> {
+  const { scope } = await openPlaybook(call, [path]);
+  await scope.variables.compiler.loadParser();
+  return (expression) => evaluate(expression, scope);
+}
+
+function evaluate(expression: string, scope: RenderContext): Evaluation {
+  const text = /^[^'"]*\{\{/.test(expression) ? expression : `{{ ${expression} }}`;
+  const findings = new Findings();
+  const value = new Renderer({ ...scope, findings }).shown(
+    scalarNode(text, { origin: new Origin('console', text), offset: 0 }),
+  );
+  const { hideTokens, attributes } = scope.variables;
+  const worded = (item: Diagnostic) => ({
+    ...item,
+    ...hideTokens({ detail: `${expression}: ${item.detail}`, hint: item.hint }),
+  });
+  return {
+    value: value === undefined ? undefined : hideTokens(display(value)),
+    warnings: attributes.takeWarnings().map(worded),
+    errors: findings.list().map(worded),
+  };
+}
