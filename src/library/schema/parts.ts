@@ -1,4 +1,4 @@
-// The building blocks of the schemas in results.ts.
+// The building blocks of the schemas of results.
 import * as z from 'zod/mini';
 import { GAP_REASONS } from '../../core/documents/gaps.ts';
 
