@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Cloud, expectExit } from '../../../support/e2e/cloud.ts';
+import { type Cloud, expectExit, openCloudInside } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
@@ -125,6 +125,16 @@ it.each([
 ])('blocks %j: %s', async (edit, why) => {
   const { change, diagnostics } = await (await open()).plan(edit);
   expect([change, diagnostics[0]?.detail]).toEqual(['blocked', expect.stringContaining(why)]);
+});
+
+it('refuses a second service account or external address, at its place', async () => {
+  const cloud = await openCloudInside();
+  const serviceAccounts = [{ email: 'app@acme.example' }, { email: 'web@acme.example' }];
+  const input = { name: `${PROJECT}/${ZONE}/instances/app`, serviceAccounts, ...nics({ accessConfigs: [{}, {}] }) };
+  cloud.write({ steps: [google('app', 'compute.instances.ensure', input)] });
+  const ended = await cloud.run(['plan', 'playbook.yaml', '--offline']);
+  expectExit(ended, 3);
+  expect(ended.stderr).toMatch(/web@acme\.example.*only one service account.*only one access config/s);
 });
 
 it("blocks a template's new image", async () => {

@@ -1,3 +1,4 @@
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import {
   canonicalJson,
   isJsonObject,
@@ -51,7 +52,8 @@ export function splitShared({ input, fits }: Merger, node: FieldNode, declared: 
     !claimed.includes(index) &&
     !remembered.includes(sharedPath(node, element)) &&
     (mayBeTheirs === true || mayBeTheirs(element, input.declared));
-  return { ours: live.filter((element, index) => !isForeign(element, index)), foreign: live.filter(isForeign) };
+  const foreign = live.filter(isForeign).flatMap((element) => copiesOf(element, node));
+  return { ours: live.filter((element, index) => !isForeign(element, index)), foreign };
 }
 
 /** The path by which a fact remembers one element of a shared list. */
@@ -71,6 +73,7 @@ export class ListMerge {
   readonly #pairs: Pairs;
   /** The last applied element, by the position of its live one. */
   readonly #applied = new Map<number, Json | undefined>();
+  #pairedTexts: ReadonlySet<string> | undefined;
 
   constructor(merger: Merger, node: FieldNode, declared: readonly Json[]) {
     const { field } = node;
@@ -99,13 +102,15 @@ export class ListMerge {
       return element === undefined || isChanged(element) ? value : (element.normalized ?? null);
     });
     const managed = elements.map((element) => element.managed ?? null);
+    const written = elements.filter((_, our) => !this.#isRepeated(our));
+    const repeats = this.#liveRepeats(byLive);
     const inner = elements.flatMap(({ findings }, our) => (this.#pairs.has(our) ? findings : []));
-    const findings = [...this.#membership(seen, managed), ...inner, ...this.#respellings()];
+    const findings = [...this.#membership(seen, managed, repeats.going), ...inner, ...this.#respellings()];
     const foreign = this.#foreign.map((element) => sentBack(element, this.#node.field.item));
     const isLive = this.#node.live !== undefined || this.#node.field.rules.lists.shared?.[this.#node.field.path];
     return {
-      next: [...elements.map(({ next }) => next ?? null), ...foreign],
-      managed,
+      next: [...written.map(({ next }) => next ?? null), ...repeats.staying, ...foreign],
+      managed: written.map((element) => element.managed ?? null),
       seen: isLive ? seen : undefined,
       normalized: isLive ? normalized : undefined,
       findings: isChanged({ findings }) ? [...findings, ...this.#doubts()] : findings,
@@ -135,27 +140,47 @@ export class ListMerge {
   }
 
   /** The elements that come, go or change places. A list of plain values is one leaf. */
-  #membership(seen: readonly Json[], managed: readonly Json[]): Finding[] {
+  #membership(seen: readonly Json[], managed: readonly Json[], goingRepeats: readonly number[]): Finding[] {
     const { ours, theirs } = unpaired(this.#pairs, this.#declared, this.#live);
     const added = ours.filter((our) => !this.#isRepeated(our));
     const positions = this.#declared.flatMap((_, our) => this.#pairs.get(our) ?? []);
     const isReordered = this.#node.field.isOrdered && positions.some((their, at) => their < (positions[at - 1] ?? 0));
-    if (added.length + theirs.length === 0 && !isReordered) return [];
+    if (added.length + theirs.length + goingRepeats.length === 0 && !isReordered) return [];
     const names = (list: readonly Json[]) => list.map((element) => idOf(element, this.#key) ?? element);
     const live = this.#node.field.isOrdered ? seen : inDeclaredOrder(seen, positions);
-    const whole = changed(this.#node, this.#node.live && names(live), names(managed));
+    const whole = changed(
+      this.#node,
+      this.#node.live && names(live),
+      names(managed.filter((_, our) => !this.#isRepeated(our))),
+    );
     if (![...seen, ...managed].some(isJsonObject)) return [whole];
     return [
       ...theirs.map((their) => changed(this.#placeOf(their, their), seen[their], null)),
+      ...goingRepeats.map((their, at) => changed(this.#placeOf(seen.length + at, their), seen[their], null)),
       ...added.map((our) => changed(this.#placeOf(our, undefined, this.#declared[our]), null, managed[our])),
       ...(isReordered ? [whole] : []),
     ];
   }
 
+  /** A declared element that a set has already is neither shown nor sent. Two hidden secrets only look equal. */
   #isRepeated(our: number): boolean {
-    if (!this.#node.field.isIn('sets')) return false;
-    const textOf = (position: number) => canonicalJson(this.#declared[position] ?? null);
-    return [...this.#pairs.keys()].some((paired) => textOf(paired) === textOf(our));
+    if (this.#pairs.has(our) || !this.#node.field.isIn('sets')) return false;
+    this.#pairedTexts ??= new Set([...this.#pairs.keys()].map((one) => canonicalJson(this.#declared[one] ?? null)));
+    const text = canonicalJson(this.#declared[our] ?? null);
+    return this.#pairedTexts.has(text) && !text.includes(REDACTED);
+  }
+
+  /** The further copies in a live set stay while their element is unchanged. `going` has its position for each other one. */
+  #liveRepeats(byLive: ReadonlyMap<number, Merged | undefined>) {
+    const [staying, going]: [Json[], number[]] = [[], []];
+    if (listOf(this.#node.live).length === this.#live.length + this.#foreign.length) return { staying, going };
+    for (const [their, element] of this.#live.entries()) {
+      const merged = byLive.get(their);
+      const copies = copiesOf(element, this.#node).slice(1);
+      if (merged === undefined || isChanged(merged)) going.push(...copies.map(() => their));
+      else staying.push(...copies.map(() => merged.next ?? null));
+    }
+    return { staying, going };
   }
 
   /** Texts, or keys of elements, that stand in each other's place. */
@@ -211,6 +236,11 @@ function inDeclaredOrder(live: readonly Json[], positions: readonly number[]): r
 
 function combinations(ours: readonly number[], theirs: readonly number[]): (readonly [number, number])[] {
   return ours.flatMap((our) => theirs.map((their) => [our, their] as const));
+}
+
+/** A live element, as often as a set has it. */
+function copiesOf(element: Json, { field, live }: FieldNode): readonly Json[] {
+  return field.isIn('sets') ? listOf(live).filter((other) => jsonEquals(other, element)) : [element];
 }
 
 function distinct(list: readonly Json[]): readonly Json[] {

@@ -1,6 +1,15 @@
 import { shortList } from '../../../../core/diagnostics.ts';
-import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import {
+  isMap,
+  type JsonObject,
+  listOf,
+  objectOf,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { externalAddress, protects } from '../../../kit/dangers.ts';
+import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { opensIfOn, protectsIfOn } from '../../../kit/switches.ts';
 import { type CallsFor, callWithQuery, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { within } from '../../generic/model/common-rules.ts';
@@ -11,9 +20,33 @@ import { usersAmong } from './users.ts';
 const defaultAccount: Same = (declared, live) =>
   declared === 'default' && /^\d+-compute@developer\.gserviceaccount\.com$/.test(String(live));
 
-const accountCalls: CallsFor = () => [
-  { method: 'setServiceAccount', content: (after) => ({ body: elementAt(after, 'serviceAccounts', 0) }) },
-];
+/** The API has lists for these, but Google allows one element, and the methods that change them take one. */
+function surplusElements({ serviceAccounts, networkInterfaces }: ValueObject): readonly LinkProblem[] {
+  const atMostOne = (list: Value | undefined, path: readonly string[], detail: string, hint: string) =>
+    Array.isArray(list) && list.length > 1 ? [problem([...path, '1'], detail, 'INVALID_VALUE', hint)] : [];
+  const nics: readonly Value[] = Array.isArray(networkInterfaces) ? networkInterfaces : [];
+  return [
+    ...atMostOne(
+      serviceAccounts,
+      ['serviceAccounts'],
+      'Google gives a machine only one service account.',
+      'keep one account, and grant it the roles of the others',
+    ),
+    ...nics.flatMap((nic, position) =>
+      atMostOne(
+        isMap(nic) ? nic['accessConfigs'] : undefined,
+        ['networkInterfaces', String(position), 'accessConfigs'],
+        'Google gives a network interface only one access config.',
+        'keep one, and lead other addresses to the machine by forwarding rules',
+      ),
+    ),
+  ];
+}
+
+const accountCalls: CallsFor = (edit) =>
+  listOf(edit.after({})['serviceAccounts']).length > 1
+    ? null
+    : [{ method: 'setServiceAccount', content: (after) => ({ body: elementAt(after, 'serviceAccounts', 0) }) }];
 
 const diskCalls: CallsFor = (edit) => {
   const { added, removed, edited, isReordered } = elementChanges(edit, 'disks');
@@ -43,6 +76,8 @@ const diskCalls: CallsFor = (edit) => {
 const interfaceCalls: CallsFor = (edit) => {
   const { added, removed, edited, isReordered } = elementChanges(edit, 'networkInterfaces');
   if (added.length + removed.length > 0 || isReordered) return null;
+  const nics = listOf(edit.after({})['networkInterfaces']).map(objectOf);
+  if (nics.some((nic) => listOf(nic['accessConfigs']).length > 1)) return null;
   return edited.flatMap(({ position, members }) => {
     const nicOf = (machine: JsonObject) => elementAt(machine, 'networkInterfaces', position);
     const name = String(nicOf(edit.before)['name'] ?? `nic${position}`);
@@ -85,6 +120,7 @@ const LOGIN_GUARDS = ['enable-oslogin', 'enable-oslogin-2fa', 'block-project-ssh
 const ORDERED = ['disks', 'networkInterfaces'];
 
 const machine = refine('compute.instances', {
+  input: { check: surplusElements },
   changes: {
     knownInDepth: true,
     fixed: [

@@ -8,7 +8,62 @@ const running = (...containers: JsonObject[]) => ({ template: { containers } });
 const DEPLOYED = { '@create_only': ['template.containers.image'] };
 const PRUNE = { prunes: true };
 
+describe('a repeated element of a set', () => {
+  const [on, all, none] = [{ enforce: true }, { allowAll: true }, { denyAll: true }];
+  const policy = (rules: JsonObject[], more = {}) => ({ spec: { rules, ...more } });
+
+  it.each([
+    ['stays live beside a new element', [on, on], [on, all], [on, all, on], [[null, all]]],
+    ['is not sent beside a new element', [on], [on, on, all], [on, all], [[null, all]]],
+    [
+      'is shown as often as it goes',
+      [on, on, all],
+      [all],
+      [all],
+      [
+        [on, null],
+        [on, null],
+      ],
+    ],
+    [
+      'is not edited unseen',
+      [on, on],
+      [{ ...on, ...none }],
+      [{ ...on, ...none }],
+      [
+        [on, null],
+        [null, true],
+      ],
+    ],
+  ])('%s', async (_, live, declared, rules, diff) => {
+    const { sent, leaves } = await merging('orgpolicy.policies', policy(declared), policy(live));
+    expect(sent[0]?.body).toMatchObject(policy(rules));
+    expect(leaves.map(({ actual, desired }) => [actual, desired])).toEqual(diff);
+  });
+
+  it('is no change, and stays when another field changes', async () => {
+    const inheriting = policy([on], { inheritFromParent: true });
+    const { sent, changes } = await merging('orgpolicy.policies', inheriting, policy([on, on]));
+    expect(changes).toEqual({ 'spec.inheritFromParent': [null, true] });
+    expect(sent[0]?.body).toMatchObject(policy([on, on]));
+  });
+
+  it('is not a second secret, although both are hidden alike', async () => {
+    const [declared, live] = [[REDACTED, REDACTED], ['X-One: 1']].map((list) => ({ customRequestHeaders: list }));
+    const { changes } = await merging('compute.backendServices', declared ?? {}, live ?? {});
+    expect(Object.keys(changes)).toEqual(['customRequestHeaders']);
+  });
+});
+
 describe('lists', () => {
+  it.each([
+    { serviceAccounts: [{ email: 'a' }, { email: 'b' }] },
+    { networkInterfaces: [{ name: 'nic0', accessConfigs: [{ name: 'a' }, { name: 'b' }] }] },
+  ])('sends no part of %j to a machine, whose methods take one element', async (declared) => {
+    const live = { status: 'TERMINATED', networkInterfaces: [{ name: 'nic0' }] };
+    expect(await merging('compute.instances', declared, live)).toMatchObject({ sent: [], codes: ['UNSUPPORTED'] });
+  });
+
   it('gives each container its own image when a sidecar comes first', async () => {
     const proxy = { name: 'proxy', image: 'proxy:1' };
     const declared = { ...running(proxy, { name: 'app', image: 'app:1' }), ...DEPLOYED };
