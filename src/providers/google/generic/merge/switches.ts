@@ -1,15 +1,22 @@
 import { type Setting, type UndeclaredFields, withValueAt } from '../../../../core/changes/baseline.ts';
 import { memberAt } from '../../../../core/secrets/secret.ts';
-import { type Json, listOf, objectOf } from '../../../../core/values/value.ts';
+import { type Json, listOf, objectOf, once } from '../../../../core/values/value.ts';
+import type { DangerRules } from '../../../kit/dangers.ts';
 import { switchIn } from '../../../kit/switches.ts';
 import type { MergeInput } from './field-node.ts';
 
+const switchesOf = once((dangers: DangerRules | undefined) =>
+  Object.entries(dangers ?? {}).flatMap(([list, rules]) =>
+    [rules].flat().flatMap(({ switches = [] }) => switches.map((name) => ({ list, name }))),
+  ),
+);
+
 /** A metadata item is remembered by its name alone, unless a danger depends on whether it is on. */
 export function withSwitches(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
-  const switches = Object.entries(schema.rules.dangers ?? {}).flatMap(([list, rules]) =>
-    [rules].flat().flatMap(({ switches = [] }) => switches.map((name) => ({ list, name }))),
+  return switchesOf(schema.rules.dangers).reduce(
+    (known, { list, name }) => withSwitch(known, live, list, name),
+    fields,
   );
-  return switches.reduce((known, { list, name }) => withSwitch(known, live, list, name), fields);
 }
 
 /** The item is added once more with its state, also if it is not set, so that its removal can be judged. */
