@@ -7,7 +7,7 @@ import type { Gap } from './gaps.ts';
 import type { ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
-import type { UnmanagedEntry } from './watching.ts';
+import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
 
 /** Emitted while a verb runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
@@ -65,8 +65,7 @@ export type StreamEvent =
 /** The limits of a verb's counts. */
 export interface Coverage {
   readonly gaps?: readonly Gap[] | undefined;
-  /** The keys of the verb's JSON that say what a search found and left out. */
-  readonly searched?: object | undefined;
+  readonly searched?: SearchCoverage | undefined;
 }
 
 /** One difference between the reviewed plan and the current one. */

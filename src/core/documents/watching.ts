@@ -35,3 +35,6 @@ export interface UnmanagedReport {
   /** Kinds and places that may have more. */
   readonly notSearched: readonly string[];
 }
+
+/** The limits of a search. Only a search for unmanaged resources counts those that it does not list. */
+export type SearchCoverage = Pick<UnmanagedReport, 'notSearched'> | Omit<UnmanagedReport, 'resources'>;

@@ -2,6 +2,7 @@ import { failure } from '../../core/diagnostics.ts';
 import { ALL_KINDS, partialListLines } from '../../core/documents/inventory.ts';
 import { runImport } from '../../verbs/import.ts';
 import { envelope } from '../../views/json/diagnostic.ts';
+import { searchedKeys } from '../../views/json/reports.ts';
 import { count } from '../../views/text.ts';
 import { EXIT, type ExitCode } from '../exit-codes.ts';
 import { completeCommands } from '../hints/next-command.ts';
@@ -56,6 +57,11 @@ async function fromScope(call: Call): Promise<ImportReport> {
   const left = result.leftOut.reduce((sum, { what }) => sum + what.length, 0);
   const note = `${count(result.steps, 'step')} for ${result.scope}; ${left} left out, as the playbook's comment says.`;
   const { notSearched = [] } = result;
-  const keys = { not_searched: notSearched };
-  return { ...result, keys, coverage: { searched: keys }, notes: [note, ...partialListLines(notSearched)] };
+  const searched = { notSearched };
+  return {
+    ...result,
+    keys: searchedKeys(searched),
+    coverage: { searched },
+    notes: [note, ...partialListLines(notSearched)],
+  };
 }

@@ -10,7 +10,7 @@ export async function inventory(call: Call): Promise<ExitCode> {
   const { warnings, ...found } = await withScope(call, runInventory);
   const report = { ...found, diagnostics: warnings };
   for (const resource of report.resources) call.output.stream({ type: 'inventory_result', resource });
-  streamCounts(call.output, { resources: report.resources }, { searched: { not_searched: report.notSearched ?? [] } });
+  streamCounts(call.output, { resources: report.resources }, { searched: { notSearched: report.notSearched ?? [] } });
   await call.output.result(report, {
     view: () => inventoryView(report),
     json: () => inventoryDocument(report, warnings),

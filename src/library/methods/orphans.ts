@@ -9,7 +9,7 @@ import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withOrphanAuthors } from '../../verbs/authors.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
-import { orphansDocument, searchedKeys } from '../../views/json/reports.ts';
+import { orphansDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
@@ -117,7 +117,7 @@ async function printReport(
   const unmanaged = report.unmanaged?.resources;
   for (const grant of grants) output.stream({ type: 'grant_result', grant });
   for (const resource of unmanaged ?? []) output.stream({ type: 'unmanaged_result', resource });
-  const coverage = { gaps: orphansGaps(report), searched: report.unmanaged && searchedKeys(report.unmanaged) };
+  const coverage = { gaps: orphansGaps(report), searched: report.unmanaged };
   streamCounts(output, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) }, coverage);
   await output.result(report, {
     view: ({ verbose }) =>

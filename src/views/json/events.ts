@@ -5,7 +5,7 @@ import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, notChecked, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';
-import { grantDocument, unmanagedDocument } from './reports.ts';
+import { grantDocument, searchedKeys, unmanagedDocument } from './reports.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
@@ -59,7 +59,9 @@ function payload(event: StreamEvent): object {
     case 'summary':
       return {
         summary: event.summary,
-        ...('execution_id' in event ? { execution_id: event.execution_id } : event.searched),
+        ...('execution_id' in event
+          ? { execution_id: event.execution_id }
+          : event.searched && searchedKeys(event.searched)),
         ...gapKeys(event),
       };
     case 'grant_result':

@@ -16,7 +16,7 @@ import {
   type RecoverReport,
   type UncoveredGrant,
 } from '../../core/documents/reports.ts';
-import type { Authored, UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
+import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { Forgotten } from '../model/verbs/forget.ts';
 import type { VerifyReport } from '../model/verbs/log.ts';
 import { envelope } from './diagnostic.ts';
@@ -73,9 +73,11 @@ export function unmanagedDocument(entry: UnmanagedEntry): object {
   return { urn, name, kind, ...authorsOf(entry) };
 }
 
-export function searchedKeys({ managed, leftOut, notSearched }: UnmanagedReport): object {
-  const left_out = leftOut.map(({ why, what }) => ({ reason: why, count: what.length }));
-  return { managed, left_out, not_searched: notSearched };
+export function searchedKeys(search: SearchCoverage): object {
+  const keys = { not_searched: search.notSearched };
+  if (!('managed' in search)) return keys;
+  const left_out = search.leftOut.map(({ why, what }) => ({ reason: why, count: what.length }));
+  return { managed: search.managed, left_out, ...keys };
 }
 
 export function orphansDocument(report: OrphansReport): object {
@@ -159,7 +161,8 @@ export function inventoryDocument(
   { resources, notSearched = [] }: Inventory,
   diagnostics: readonly Diagnostic[],
 ): object {
-  return envelope('inventory', { resources: resources.map(resourceDocument), not_searched: notSearched }, diagnostics);
+  const keys = { resources: resources.map(resourceDocument), ...searchedKeys({ notSearched }) };
+  return envelope('inventory', keys, diagnostics);
 }
 
 function resourceDocument(resource: ProviderResource): object {
