@@ -72,6 +72,8 @@ export interface Target {
   readonly operationState?: OperationState | null | undefined;
   /** The fact that an earlier run's create or update intended, if the log has no outcome for it. */
   readonly interrupted?: ProviderFact | undefined;
+  /** The open intent's request, if `findLostOperation` did not find its operation. */
+  readonly untraced?: LostRequest | undefined;
   /** The desired values of the grants that a stack owns or the playbook declares. */
   readonly grants?: (() => readonly JsonObject[]) | undefined;
   /** The id that the resource had when the log recorded its deletion. */

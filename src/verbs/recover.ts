@@ -6,20 +6,12 @@ import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isPolicyError, type Policies } from '../core/policies/findings.ts';
-import type { ComparedObservation } from '../core/steps/resource.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
-import { ownedGrants } from '../ownership/grants.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
-import {
-  findByNonce,
-  type IntentEvidence,
-  isCertain,
-  settleIntent,
-  traceOperation,
-} from '../plan/decide/open-intents.ts';
+import { type IntentEvidence, isCertain, readEvidence, settleIntent } from '../plan/decide/open-intents.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
@@ -152,28 +144,14 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
 /** Reads the resource of an open intent, going by the log alone. */
 async function settleByReading(recovering: Recovering, open: OpenIntent): Promise<[Settlement, IntentEvidence]> {
   const { ownership } = recovering;
-  const { urn, stack, operation, provider_fact: fact } = open.intent;
+  const { stack, provider_fact: fact } = open.intent;
   const access = await accessTo(recovering, fact);
   if ('code' in access) {
     const evidence: IntentEvidence = { seen: { kind: 'unreadable', why: access }, finding: null };
     return [{ open, verdict: 'unresolved', facts: [] }, evidence];
   }
-  const recorded = ownership.model.owned.get(urn)?.lastDesired;
-  const trace = await traceOperation(open, access.provider);
-  const target = {
-    ...access.target,
-    recorded,
-    interrupted: operation === 'delete' ? undefined : fact,
-    grants: () => ownedGrants(ownership),
-    deletedId: ownership.model.tombstones.get(urn)?.resource_id,
-    wasRestarting: open.intent.restarts,
-    pendingCreate: operation === 'create' ? open.operationName : null,
-    ...trace,
-  };
-  const finding = await findByNonce(open, access.provider, target);
-  const seen: ComparedObservation =
-    finding === null ? await access.provider.openSession().observe(target) : { kind: 'absent' };
-  const evidence = { seen, finding, ...trace };
+  const target = { ...access.target, wasRestarting: open.intent.restarts };
+  const evidence = await readEvidence(open, access.provider, target, ownership);
   return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, evidence), evidence];
 }
 

@@ -5,6 +5,7 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
+import { ownedGrants } from '../../ownership/grants.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { recordedTarget } from '../../ownership/readers.ts';
 import type {
@@ -28,7 +29,7 @@ export interface IntentEvidence extends OperationTrace {
 }
 
 /** The cloud's operation behind an open intent. */
-interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate'> {
+interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate' | 'untraced'> {
   /** Its name, if the log lacks it and the cloud's list of operations has it. */
   readonly lostOperation?: string | null;
 }
@@ -45,8 +46,10 @@ export async function traceOperation(
   const isFollowUp = logged.operationState === 'succeeded';
   if (sentAt == null || (operationName !== null && !isFollowUp)) return logged;
   const { operation: change, provider_fact: fact } = open.intent;
-  const found = await recovery?.findLostOperation?.({ change, fact, sentAt, isFollowUp });
-  if (found == null || (isFollowUp && found.state !== 'running')) return logged;
+  const request = { change, fact, sentAt, isFollowUp };
+  const found = await recovery?.findLostOperation?.(request);
+  if (found == null) return { ...logged, untraced: request };
+  if (isFollowUp && found.state !== 'running') return logged;
   const pendingCreate = change === 'create' ? found.name : null;
   return { operationState: found.state, lostOperation: found.name, pendingCreate };
 }
@@ -80,15 +83,38 @@ async function searchUpdate(
   const { urn, provider_fact: fact } = open.intent;
   const declaration = item.catalogue.declarationOf(fact.resource_type, urn, fact.desired);
   if (declaration === null) return null;
+  // The target does not tell of an interrupted restart: a machine that it left stopped can be deleted as it is.
+  return await readEvidence(
+    open,
+    provider,
+    recordedTarget(declaration, fact.resource_id ?? null, fact.memory),
+    ownership,
+  );
+}
+
+/** Traces an open intent and reads its resource, going by the log alone. `logged` is the target that its fact describes. */
+export async function readEvidence(
+  open: OpenIntent,
+  provider: LifecycleProvider,
+  logged: Target,
+  ownership: Ownership,
+): Promise<IntentEvidence> {
+  const { urn, operation, provider_fact: fact } = open.intent;
   const trace = await traceOperation(open, provider);
-  // A session of its own, because a shared read may be older than the trace.
-  const seen = await provider.openSession().observe({
-    ...recordedTarget(declaration, fact.resource_id ?? null, fact.memory),
+  const target = {
+    ...logged,
     recorded: ownership.model.owned.get(urn)?.lastDesired,
-    interrupted: fact,
+    interrupted: operation === 'delete' ? undefined : fact,
+    grants: () => ownedGrants(ownership),
+    deletedId: ownership.model.tombstones.get(urn)?.resource_id,
+    pendingCreate: operation === 'create' ? open.operationName : null,
     ...trace,
-  });
-  return { seen, finding: null, ...trace };
+  };
+  const finding = await findByNonce(open, provider, target);
+  // A session of its own, because a shared read may be older than the trace.
+  const seen: ComparedObservation =
+    finding === null ? await provider.openSession().observe(target) : { kind: 'absent' };
+  return { seen, finding, ...trace };
 }
 
 export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {

@@ -4,7 +4,7 @@ import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
-import type { LostRequest, OperationFinding, ReadSession, Target, TracedOperation } from '../lifecycle-provider.ts';
+import type { LostRequest, OperationFinding, Target, TracedOperation } from '../lifecycle-provider.ts';
 import { findKind, kindOf } from './actions.ts';
 import { findLostOperation, findRunning } from './children/lost-operation.ts';
 import { ENTRIES_TO_REMOVE } from './children/observe.ts';
@@ -12,40 +12,26 @@ import type { KindDefinition } from './model.ts';
 import { completionWords, setAfterCreate } from './yc/commands.ts';
 import { readWhole, type Yc } from './yc/reads.ts';
 
-/** Keeps such a write's intent open, until a read shows its effect or the user abandons it. */
-export class LostWrites {
-  readonly #yc: Yc;
-  /** By URN. The engine asks for a lost request's operation before it reads the resource. */
-  readonly #untraced = new Map<string, LostRequest>();
+/** Null if the lists of operations don't tell. */
+export async function traceLostWrite(yc: Yc, request: LostRequest): Promise<TracedOperation | null> {
+  const definition = kindOfLost(request);
+  return definition && (await findLostOperation(yc, definition, request));
+}
 
-  constructor(yc: Yc) {
-    this.#yc = yc;
-  }
+/** Keeps an untraced write's intent open, until a read shows its effect or the user abandons it. */
+export function unlessUndecided(seen: ComparedObservation, target: Target): ComparedObservation {
+  const { untraced: lost } = target;
+  if (lost === undefined || seen.kind !== 'present') return seen;
+  const definition = kindOfLost(lost);
+  if (definition === null || !needsOperation(definition, lost)) return seen;
+  const isUndecided = lost.change === 'delete' ? isUnsafeToDelete(seen, lost) : !showsUpdate(seen, lost, target);
+  return isUndecided ? { kind: 'unreadable', why: undecided(lost) } : seen;
+}
 
-  async trace(request: LostRequest): Promise<TracedOperation | null> {
-    const definition = findKind(request.fact.resource_type);
-    if (definition === null || (request.isFollowUp && !hasFollowUps(definition, request))) return null;
-    const found = await findLostOperation(this.#yc, definition, request);
-    if (found === null && needsOperation(definition, request)) this.#untraced.set(request.fact.urn, request);
-    else this.#untraced.delete(request.fact.urn);
-    return found;
-  }
-
-  guard(session: ReadSession): ReadSession {
-    return { ...session, observe: async (target) => this.#judge(target, await session.observe(target)) };
-  }
-
-  #judge(target: Target, seen: ComparedObservation): ComparedObservation {
-    const lost = this.#untraced.get(target.declaration.urn ?? '');
-    if (lost === undefined || seen.kind === 'unreadable') return seen;
-    if (
-      seen.kind === 'present' &&
-      (lost.change === 'delete' ? isUnsafeToDelete(seen, lost) : !showsUpdate(seen, lost, target))
-    )
-      return { kind: 'unreadable', why: undecided(lost) };
-    this.#untraced.delete(lost.fact.urn);
-    return seen;
-  }
+/** Null if the kind is unknown, or has no further command that could have been lost. */
+function kindOfLost(request: LostRequest): KindDefinition | null {
+  const definition = findKind(request.fact.resource_type);
+  return definition === null || (request.isFollowUp && !hasFollowUps(definition, request)) ? null : definition;
 }
 
 /** A slow child has one command, and a delete ends with its only slow one. `unlessCompleting` sees to a create. */

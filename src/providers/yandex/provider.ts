@@ -23,7 +23,7 @@ import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
 import { withArticle } from './kind.ts';
 import type { Live } from './live.ts';
-import { LostWrites, unlessCompleting } from './lost-writes.ts';
+import { traceLostWrite, unlessCompleting } from './lost-writes.ts';
 import type { KindDefinition } from './model.ts';
 import { Search } from './search.ts';
 import { openSession } from './session.ts';
@@ -87,14 +87,12 @@ async function partial<T>(search: () => Promise<{ found: T; notSearched: readonl
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
   const sleep = yc.sleep ?? systemSleep;
   const turns = new Turns();
-  const lostWrites = new LostWrites(yc);
   const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
     turns.take(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
     callsBeforeSend: true,
-    openSession: () => lostWrites.guard(openSession(yc)),
     write: (operations, hooks) =>
       Promise.all(
         operations.map((one) =>
@@ -107,7 +105,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
       findOperation: (target, nonce) =>
         findCreated(yc, target, nonce).catch((error: unknown) => ({ kind: 'unreadable', why: causeOf(error) })),
       stateOf: async (operation) => (await readOperation(yc, operation))?.state ?? null,
-      findLostOperation: (request) => lostWrites.trace(request),
+      findLostOperation: (request) => traceLostWrite(yc, request),
       rollBack: (target, made, timeoutMs) =>
         carryOut(
           new Write(yc, { ...target, ...made, change: 'delete', timeoutMs, isRollback: true }, { hooks: {}, sleep }),

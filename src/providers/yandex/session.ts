@@ -15,6 +15,7 @@ import { addressIdOf, deletionBlockers } from './deletion.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
+import { unlessUndecided } from './lost-writes.ts';
 import { withMetadata } from './metadata.ts';
 import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
@@ -27,7 +28,7 @@ export function openSession(yc: Yc): ReadSession {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
     observe: (target) =>
       observe(target, needsOwnReads(target) ? openReads(yc) : reads).then(
-        (seen) => withLeaves(compared(seen, target, yandexCatalogue), target),
+        (seen) => unlessUndecided(withLeaves(compared(seen, target, yandexCatalogue), target), target),
         (error: unknown) => ({
           kind: 'unreadable',
           why: about(target.declaration, causeOf(error)),

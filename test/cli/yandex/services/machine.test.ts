@@ -64,6 +64,15 @@ test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost t
   expect((await cloud.plan()).plan.steps.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
 });
 
+test('a machine that an interrupted resize left stopped can be destroyed', async () => {
+  const cloud = await cloudWith(MACHINE);
+  declare(cloud, RESIZED);
+  cloud.fake.addFaults({ match: 'compute instance update', nth: 1, action: { kind: 'exit', when: 'after' } });
+  expectExit(await cloud.converge(), 7);
+  expectExit(await destroy(cloud), 0);
+  expect(census(cloud)).toEqual({});
+});
+
 test('a machine that somebody stopped has lost its address, and a resize leaves it stopped', async () => {
   const cloud = await cloudWith(MACHINE);
   await cloud.yc('compute', 'instance', 'stop', '--name', 'machine');
