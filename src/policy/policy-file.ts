@@ -17,6 +17,8 @@ export interface Policy {
   readonly description: string;
   readonly resourceTypes: readonly string[];
   readonly methods: readonly Method[];
+  /** Google also checks it when tags change. A step's resource has no tags to judge. */
+  readonly governsTags: boolean;
   readonly condition: string;
   readonly expression: Expression;
   readonly actionType: 'ALLOW' | 'DENY';
@@ -33,7 +35,7 @@ const choice = <const Word extends string>(...words: Word[]) => valueType(words.
 const REMARK = valueType('a text', () => z.string().check(z.maxLength(2000)));
 const TYPES = valueType('a list', () => z.array(textUpTo(200).schema()).check(z.minLength(1), z.maxLength(100)));
 const METHODS = valueType('a list', () =>
-  z.array(z.enum(['CREATE', 'UPDATE', 'DELETE', 'REMOVE_GRANT'])).check(z.minLength(1)),
+  z.array(z.enum(['CREATE', 'UPDATE', 'DELETE', 'REMOVE_GRANT', 'GOVERN_TAGS'])).check(z.minLength(1)),
 );
 
 export const POLICY_KEYS = {
@@ -49,6 +51,7 @@ export const POLICY_KEYS = {
   description: optional(REMARK, 'Shown with each violation.'),
   displayName: optional(REMARK, 'Shown if there is no description.'),
   updateTime: optional(REMARK, 'Google sets it. It has no effect.'),
+  etag: optional(REMARK, 'It has no effect.'),
 };
 type Values = ValuesOf<typeof POLICY_KEYS>;
 
@@ -87,7 +90,11 @@ function readPolicy(map: MapNode, findings: Findings): Policy | null {
   };
   const [fullName, resourceTypes] = [read('name'), read('resourceTypes')];
   const [condition, actionType] = [read('condition'), read('actionType')];
-  const methods = (read('methodTypes') ?? ['CREATE', 'UPDATE']).map((one) => (one === 'REMOVE_GRANT' ? 'DELETE' : one));
+  const methodTypes = read('methodTypes') ?? ['CREATE', 'UPDATE'];
+  const methods = methodTypes
+    .filter((one) => one !== 'GOVERN_TAGS')
+    .map((one) => (one === 'REMOVE_GRANT' ? 'DELETE' : one));
+  const governsTags = methodTypes.includes('GOVERN_TAGS');
   const description = (read('description') || read('displayName') || '').trim();
   const severity = read('severity') ?? 'error';
   const nodeOf = (key: string) => entries.get(key)?.value ?? map;
@@ -95,13 +102,29 @@ function readPolicy(map: MapNode, findings: Findings): Policy | null {
   if (typeof expression === 'string')
     return findings.add('POLICY_INVALID', `The condition is not valid CEL: ${expression}.`, nodeOf('condition'));
   if (!(fullName && resourceTypes && condition && expression && actionType) || findings.reports > before) return null;
-  const name = fullName.replace(/^.*\//s, '').replace(/^custom\./, '') || fullName;
+  const name = policyName(fullName);
   const places = {
     name: positionOf(nodeOf('name')),
     resourceTypes: positionOf(nodeOf('resourceTypes')),
     condition: positionOf(nodeOf('condition')),
   };
-  return { name, description, resourceTypes, methods, condition, expression, actionType, severity, places };
+  return {
+    name,
+    description,
+    resourceTypes,
+    methods,
+    governsTags,
+    condition,
+    expression,
+    actionType,
+    severity,
+    places,
+  };
+}
+
+/** `organizations/1/customConstraints/custom.noSsh` is called `noSsh`. */
+export function policyName(fullName: string): string {
+  return fullName.replace(/^.*\//s, '').replace(/^custom\./, '') || fullName;
 }
 
 /** By the key in camel case. */

@@ -62,7 +62,7 @@ export class Targets {
 
   /** A policy in infra's own spelling has to be right. One for Google may be about types and shapes that infra lacks. */
   problems(): readonly Diagnostic[] {
-    const { name, resourceTypes, places, condition, expression } = this.#policy;
+    const { name, resourceTypes, places, condition, expression, governsTags } = this.#policy;
     const unknown = resourceTypes.filter((type) => this.kindsNamed(type).next().done);
     const found = unknown.map((type) => {
       const source = places.resourceTypes;
@@ -77,6 +77,10 @@ export class Targets {
       return diagnostic('POLICY_INVALID', `${name}: there is no kind ${type}.`, { source, hint });
     });
     const hasOwnKinds = found.length === 0 && !resourceTypes.some(isVendorType);
+    if (governsTags) {
+      const detail = `${name}: infra does not judge tags, so GOVERN_TAGS has no effect.`;
+      found.push(diagnostic('POLICY_UNUSED', detail, { source: places.name }));
+    }
     const wrongField = hasOwnKinds ? wrongRead(this.#allReads, () => this.#shapes()) : null;
     // Google's libraries never read `step`, and are spared the search.
     const wrong = wrongField ?? (condition.includes('step') ? wrongStepValue(expression, this.#catalogues) : null);

@@ -26,6 +26,6 @@ export const POLICIES = {
   ),
   POLICY_UNUSED: warn(
     'A policy or an exemption has no effect',
-    "The policy names a resource type of Google's that infra does not know, a file of policies is not read, or an exemption has ended.",
+    "The policy names a resource type of Google's that infra does not know, or it governs tags. Or a file of policies is not read, or an exemption has ended or names no policy.",
   ),
 } as const satisfies Record<string, CodeEntry>;

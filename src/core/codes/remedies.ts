@@ -197,7 +197,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   POLICY_INVALID: "Correct the policy at the position shown. `infra explain google.<service>.<kind>` lists a kind's fields.",
   POLICY_EXEMPTED: 'Make the resource suit the policy, and remove its exemption.',
   POLICY_DEFERRED: 'To have the answer in the plan, write the value out, or apply the earlier step with `--target`.',
-  POLICY_UNUSED: 'Correct the resource type or the file name, or remove the exemption that has ended.',
+  POLICY_UNUSED: 'Correct the resource type, the file name or the exemption, or remove an exemption that has ended.',
 
   // Plans
   CONTENTS_GO: 'Save what you still need before you confirm, or set `protect: true` on the step.',

@@ -1,6 +1,6 @@
 // The policies of a run: those of `--policy`, of infra.yaml, and of its stacks.
 import { dirname } from 'node:path';
-import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import type { Policies } from '../../core/policies/findings.ts';
 import type { Exemption, ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack } from '../../playbook/config/stacks.ts';
@@ -30,9 +30,10 @@ export async function openPolicies(
   if (flags.policies.length === 0 && !hasPolicies(rules) && !hasPolicies(project))
     return { policies: undefined, notices: [] };
 
-  const [{ PolicySources }, { Judge }] = await Promise.all([
+  const [{ PolicySources }, { Judge }, { unknownExemptions }] = await Promise.all([
     import('../../policy/sources.ts'),
     import('../../policy/judge.ts'),
+    import('../../policy/exemptions.ts'),
   ]);
   const sources = new PolicySources(host.cwd, flags.untrusted);
   const ofCaller: Policy[] = [];
@@ -54,7 +55,27 @@ export async function openPolicies(
   throwErrors(problems);
   const ended = exempt.filter((one) => !isCurrent(one)).map(endedWarning);
   const unread = [...new Set([sources, ownSources])].flatMap((one) => one.unreadWarnings());
-  return { policies: judge, notices: [...problems, ...unread, ...ended] };
+  const unknown = await unknownExemptions(exempt.filter(isCurrent), {
+    ofCaller,
+    inForce: inForce.all,
+    ofEveryStack: () => readEveryStack(new PolicySources(host.cwd, flags.untrusted), rules),
+  });
+  return { policies: judge, notices: [...problems, ...unread, ...ended, ...unknown] };
+}
+
+/** Null if a file is missing or broken: that stops only the runs of its own stack. */
+async function readEveryStack(sources: PolicySources, project: ProjectConfig | null) {
+  const levels = project === null ? [] : [project, ...project.stacks.values()];
+  const all: Policy[] = [];
+  try {
+    for (const pattern of new Set(levels.flatMap(({ policies }) => policies)))
+      all.push(...(await sources.ofPattern(pattern, dirname(project?.path ?? ''))));
+    sources.requireValid();
+    return all;
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
 }
 
 /** Null: those of the top level. */

@@ -208,6 +208,44 @@ it('shows an exemption, which ends, and never holds against --policy', async () 
   }
 });
 
+it.each([
+  ['eu-onyl', ['did you mean "eu-only"?']],
+  ['organizations/1/customConstraints/custom.eu-only', ['did you mean "eu-only"?']],
+  ['of-prdo', ['did you mean "of-prod"?']],
+  ['of-caller', [expect.stringContaining('--policy')]],
+  ['other', [expect.stringContaining('remove')]],
+  ['eu-only', []],
+  ['of-prod', []],
+])('warns of an exemption from %s only if no stack has that policy', async (name, hints) => {
+  const exempt = [{ policy: name, urn: '*', reason: 'It moves in May.' }];
+  const cloud = await withBucket([EU_ONLY], { exempt, stacks: { dev: {}, 'prod-*': { policies: ['prod.yaml'] } } });
+  cloud.writeText('prod.yaml', policy('of-prod', '*', 'false'));
+  cloud.writeText('caller.yaml', policy('of-caller', '*', 'false'));
+  const { plan } = await cloud.plan('--offline', '--stack', 'dev', '--policy', 'caller.yaml');
+  expect(plan.diagnostics.filter(({ code }) => code === 'POLICY_UNUSED').map(({ hint }) => hint)).toEqual(hints);
+});
+
+it("is not stopped by another stack's broken policy, which an exemption may name", async () => {
+  const exempt = [{ policy: 'of-prod', urn: '*', reason: 'It moves in May.' }];
+  const stacks = { dev: {}, prod: { policies: ['prod.yaml'] } };
+  const cloud = await withBucket([policy('lax', '*', 'false')], { exempt, stacks });
+  cloud.writeText('prod.yaml', policy('of-prod', '*', '=='));
+  const { code, stdout } = await cloud.plan('--offline', '--stack', 'dev');
+  expect([code, stdout.includes('POLICY_')]).toEqual([0, false]);
+});
+
+it('reads constraints as Google answers them, and warns that one on tags is not judged', async () => {
+  const tags = policy('tagged', 'storage.googleapis.com/Bucket', "!resource.hasDirectTagKey('1/owner')", {
+    methodTypes: ['GOVERN_TAGS'],
+  });
+  const cloud = await withBucket([`${EU_ONLY}etag: CJ3x-rEGEPDy\nupdateTime: '2026-01-31T12:00:00.123456Z'\n`, tags]);
+  const { plan } = await cloud.plan('--offline');
+  expect(findings(plan)).toEqual(['logs VIOLATED eu-only']);
+  expect(plan.diagnostics).toContainEqual(
+    expect.objectContaining({ code: 'POLICY_UNUSED', detail: expect.stringMatching(/^tagged: .*GOVERN_TAGS/) }),
+  );
+});
+
 it("adds a stack's policies, also where only the playbook names the stack", async () => {
   const cloud = await withBucket([EU_ONLY], { policies: [], stacks: { dev: {}, prod: { policies: ['policies'] } } });
   expectExit(await cloud.plan('--stack', 'dev'), 0);
