@@ -76,3 +76,14 @@ test.each<readonly [StreamEvent, string]>([
 ])('level of %j', (event, level) => {
   expect(JSON.parse(ndjsonLine(event, TIME))['@level']).toBe(level);
 });
+
+test('a summary says what an inventory or import has not searched, and has no counts of other searches', () => {
+  const line = ndjsonLine({ type: 'summary', summary: { steps: 1 }, searched: { notSearched: ['grants'] } }, 'now');
+  expect(JSON.parse(line)).toEqual({
+    type: 'summary',
+    '@timestamp': 'now',
+    '@level': 'info',
+    summary: { steps: 1 },
+    not_searched: ['grants'],
+  });
+});
