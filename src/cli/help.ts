@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { fitted } from '../views/human/fit.ts';
+import { commandLines, fitted } from '../views/human/fit.ts';
 import { hanging, pad, wrap } from '../views/text.ts';
 import { type Host, styleOf } from './host/host.ts';
 
@@ -15,6 +15,11 @@ export function fitHelp(program: Command, host: Host): void {
       getOutHelpWidth: () => style.width,
       writeOut: (text) => host.stdout.write(fitted(text, style)),
     });
+}
+
+/** An example stays a command that can be pasted. */
+export function foldExample(line: string, host: Host): string {
+  return commandLines(line, styleOf(host.stdout, host.env, { color: false })).join('\n');
 }
 
 function itemLines(term: string, column: number, description: string, width: number): readonly string[] {

@@ -1,4 +1,5 @@
 import { Argument, Command, CommanderError } from 'commander';
+import { advice, finished } from '../core/advice.ts';
 import { type DiagnosticError, failure } from '../core/diagnostics.ts';
 import { withoutPassword } from '../core/text/urls.ts';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
@@ -68,8 +69,11 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
   const program = rootCommand(host);
   try {
     let code: ExitCode = EXIT.done;
-    if (argv.length === 0 || argv.includes('--help') || argv.includes('-h'))
-      (await import('./help.ts')).fitHelp(program, host);
+    const asksForHelp = argv.length === 0 || argv.includes('--help') || argv.includes('-h');
+    const help = asksForHelp ? await import('./help.ts') : null;
+    help?.fitHelp(program, host);
+    const fold = (example: string) => help?.foldExample(example, host) ?? example;
+    program.addHelpText('after', examplesText(EXAMPLES, fold));
     for (const [name, summary, load] of VERBS) {
       const parser = program
         .command(name)
@@ -78,6 +82,7 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
         .helpOption('-h, --help', 'show this help');
       if (name !== verb) continue;
       const { command } = await load();
+      parser.addHelpText('after', examplesText(command.examples, fold));
       const repeats = watchRepeats(configure(parser, command));
       parser.action(async () => {
         const operands = parser.processedArgs.flat().filter((item) => typeof item === 'string');
@@ -112,7 +117,6 @@ function rootCommand(host: Host): Command {
     .description(ABOUT)
     .version(VERSION, '--version', 'print the version')
     .helpOption('-h, --help', 'show this help')
-    .addHelpText('after', examplesText(EXAMPLES))
     .helpCommand(false)
     .exitOverride()
     .configureOutput({
@@ -123,17 +127,18 @@ function rootCommand(host: Host): Command {
     });
 }
 
-function configure(parser: Command, { operands, flags, examples }: CommandSpec): Command {
+function configure(parser: Command, { operands, flags }: CommandSpec): Command {
   for (const [syntax, help, choices] of operands) {
     const operand = new Argument(syntax, help);
     parser.addArgument(choices === undefined ? operand : operand.choices(choices));
   }
   addFlags(parser, flags);
-  return parser.addHelpText('after', examplesText(examples));
+  return parser;
 }
 
-function examplesText(examples: readonly string[]): string {
-  return `\n${examples.length === 1 ? 'Example' : 'Examples'}:\n${examples.map((line) => `  $ ${line}\n`).join('')}`;
+function examplesText(examples: readonly string[], fold: (line: string) => string): string {
+  const lines = examples.map((example) => `${fold(`  $ ${example}`)}\n`);
+  return `\n${examples.length === 1 ? 'Example' : 'Examples'}:\n${lines.join('')}`;
 }
 
 const QUOTED_URL = /[a-z][a-z0-9]+:\/\/.*(?=')/gi;
@@ -146,15 +151,16 @@ function wordOf(message: string): string {
 /** Commander's message becomes the detail, and its suggestion the hint. */
 function usageError({ code, message }: CommanderError, verb: string | undefined): DiagnosticError {
   const help = verb === undefined ? 'infra --help' : `infra ${verb} --help`;
+  const seeHelp = advice`see ${finished(help)}`;
   const word = wordOf(message);
   if (code === 'commander.help') return failure('USAGE', `A command is missing. \`${help}\` lists them.`);
   if (code === 'commander.unknownOption' && verb !== undefined && isCommonFlag(word))
-    return failure('USAGE', `${word} has no meaning for infra ${verb}.`, `see ${help}`);
+    return failure('USAGE', `${word} has no meaning for infra ${verb}.`, seeHelp);
   const [problem = '', suggestion = ''] = message
     .replace(/^error: /, '')
     .replace(QUOTED_URL, withoutPassword)
     .split('\n');
   const meant = /\(Did you mean (?:one of )?(.+)\?\)/.exec(suggestion)?.[1];
-  const hint = meant === undefined ? `see ${help}` : `did you mean ${meant}?`;
+  const hint = meant === undefined ? seeHelp : `did you mean ${meant}?`;
   return failure('USAGE', `${problem.charAt(0).toUpperCase()}${problem.slice(1).replace(/\.$/, '')}.`, hint);
 }

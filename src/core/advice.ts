@@ -1,5 +1,6 @@
 // Advice that names a command. The command stays data, so that advice given on the emulator never acts on the real cloud:
 // the library adds the flags of the run to an `infra` command, and leaves out a command of the cloud's own tools.
+// The layout keeps each command on a line, so that it can be pasted.
 
 export type SuggestedVerb =
   | 'plan'
@@ -23,13 +24,13 @@ export interface Command {
   readonly words: readonly Word[];
 }
 
-/** A command of `gcloud` or `yc`, or a page of a cloud's console. */
-interface CloudCommand {
+/** A command that gets no more flags, such as one of `gcloud` or `yc`, or a page of a cloud's console. */
+interface FinishedCommand {
   readonly text: string;
   readonly isHarmless: boolean;
 }
 
-export type Advice = readonly (string | Command | CloudCommand)[];
+export type Advice = readonly (string | Command | FinishedCommand)[];
 
 /** A plain text, or one with commands. */
 export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
@@ -56,21 +57,28 @@ export function harmless(text: string): Advice {
   return [{ text, isHarmless: true }];
 }
 
+/** An `infra` command that takes none of the run's flags, or has them already. */
+export function finished(text: string): Advice {
+  return [{ text, isHarmless: true }];
+}
+
 /** The tag of a template that has commands: advice`Then run ${infra('recover')}.` */
 export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Advice {
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
 }
 
-export function hintText(hint: Hint, write: (command: Command) => string = commandText): string {
+export function hintText(hint: Hint): string {
   if (typeof hint === 'string') return hint;
-  return hint.map((part) => (typeof part === 'string' ? part : 'verb' in part ? write(part) : part.text)).join('');
+  return hint
+    .map((part) => (typeof part === 'string' ? part : 'verb' in part ? commandText(part) : part.text))
+    .join('');
 }
 
 export function distinctHints(hints: readonly Hint[]): readonly Hint[] {
   return [...new Map(hints.map((hint) => [hintText(hint), hint])).values()];
 }
 
-export function joinHints(hints: readonly Hint[], separator: string): Hint {
+export function joinHints(hints: readonly Hint[], separator: Hint): Hint {
   const parts = hints.flatMap((hint, index) => (index === 0 ? hint : [separator, hint].flat()));
   return parts.every((part) => typeof part === 'string') ? parts.join('') : parts;
 }
@@ -92,7 +100,7 @@ export function commandText({ verb, words }: Command, quote = quoteArgument): st
 export interface Hinted {
   /** Null if there is nothing to suggest. */
   readonly hint: HintText | null;
-  /** The same with its commands as data, until they have the flags of the run. Not part of the JSON. */
+  /** The same with its commands as data. Not part of the JSON. */
   readonly advice?: Advice | undefined;
 }
 

@@ -1,3 +1,4 @@
+import { type Hint, hintText, reword } from '../core/advice.ts';
 import type { SourcePosition } from '../core/diagnostics.ts';
 
 // Control and format characters (bidi controls, zero-width ones, tags), lone surrogates, line and paragraph separators.
@@ -35,6 +36,10 @@ function escapeRunnerCommands(line: string): string {
 export function escapeText(text: string): string {
   const visible = isUnsafe(text) ? text.replace(unsafe(), escapeCharacter) : text;
   return escapeRunnerCommands(visible);
+}
+
+export function escapeHint(hint: Hint): Hint {
+  return reword(hint, escapeText);
 }
 
 /** Joins escaped lines. Runner commands are escaped again, because harmless parts may combine into one. */
@@ -88,35 +93,26 @@ export function alignColumns(rows: readonly (readonly string[])[], limit: number
   return rows.map((row) => row.map((cell, index) => pad(cell, widths[index] ?? 0)));
 }
 
-const VERB = 'plan|apply|adopt|destroy|drift|orphans|forget|recover|doctor|why|unlock|log (?:show|verify|owned|copy)';
-const QUOTED = String.raw`\$'(?:[^'\\]|\\.)*'|(?:'[^']*'|\\')+`;
-const BARE = String.raw`[\w@%+=:,./-]*[\w/]`;
-const ARGUMENT = [
-  `--(?:eventlog|config|credential|stack|target|replace|set|workload|yc) (?:${QUOTED}|[\\w.-]+=\\.{3}|${BARE})`,
-  '--[a-z-]+',
-  '<[a-z :<>]+?>(?!:)',
-  QUOTED,
-  // A path, a URN or a URL; a digest or a lock's id.
-  String.raw`[\w-]*[:./]${BARE}`,
-  '[0-9a-f]{12,}',
-].join('|');
-
 /** Any blank but that between a time and its unit. */
 const BREAKABLE_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
 
-/** An `infra` command inside a finished sentence. It serves only the layout, which keeps a command on one line. */
-const COMMAND = new RegExp(String.raw`\binfra (${VERB})\b((?: (?:${ARGUMENT}))*)`, 'g');
-const GCLOUD = String.raw`\bgcloud(?: [a-z][a-z-]+){2}(?: [^ \`;]*[^ \`;.,])*`;
-/** A command that a person may paste. */
-export const PASTED = `[(\`]?(?:${COMMAND.source}|${GCLOUD})`;
-const WORD = new RegExp(`(?<=^| )(?:${PASTED})?[^ ]*`, 'g');
+/** A command is one word, together with the brackets and punctuation that touch it. */
+function wordsOf(sentence: Hint): readonly string[] {
+  const words: string[] = [];
+  for (const part of [sentence].flat()) {
+    const [first = '', ...rest] = typeof part === 'string' ? part.split(BREAKABLE_BLANK) : [hintText([part])];
+    words.push((words.pop() ?? '') + first, ...rest);
+  }
+  return words;
+}
 
 /** Breaks at blanks, but never inside a command, so that lines take at most `width` columns; a longer word gets a line of its own. */
-export function wrap(text: string, width: number): readonly string[] {
+export function wrap(sentence: Hint, width: number): readonly string[] {
+  const text = hintText(sentence);
   if (!text.startsWith(' ') && displayWidth(text) <= width) return [text];
   const lines: string[] = [];
   let line = '';
-  for (const word of /infra |gcloud /.test(text) ? (text.match(WORD) ?? []) : text.split(BREAKABLE_BLANK)) {
+  for (const word of wordsOf(sentence)) {
     const joined = line === '' ? word : `${line} ${word}`;
     if (line !== '' && displayWidth(joined) > width) {
       lines.push(line);
@@ -129,13 +125,8 @@ export function wrap(text: string, width: number): readonly string[] {
 }
 
 /** Wraps a text that is already escaped, each line indented. */
-export function hanging(text: string, indent: string, width: number): readonly string[] {
+export function hanging(text: Hint, indent: string, width: number): readonly string[] {
   return wrap(text, Math.max(20, width - indent.length)).map((line) => `${indent}${line}`);
-}
-
-/** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
-export function paragraph(text: string, indent: string, width: number): readonly string[] {
-  return hanging(escapeText(text), indent, width);
 }
 
 export function position(source: SourcePosition): string {

@@ -29,6 +29,14 @@ test('a suggested command is written with `infra` of core/advice.ts', () => {
   expect(found.map(({ path }) => path)).toEqual(EXCEPTIONS);
 });
 
+// Only a command that is data stays on one line. These take no flags of the run.
+test('a hint that names `infra emulator reset` or `infra explain` is written with `finished`', () => {
+  const asText = /(?<!finished\(['`])infra (emulator reset|explain)\b/;
+  const found = SOURCES.filter(({ path, code }) => !NOT_SEARCHED.test(path) && asText.test(code));
+  // A detail names the command, beside the hint with the nearest kind.
+  expect(found.map(({ path }) => path)).toEqual(['providers/google/describe/explain.ts']);
+});
+
 /** A call of `onRealCloud` or `harmless`, up to the end of its first text. */
 const AS_DATA = /\b(onRealCloud|harmless)\(\s*(?:commandLine\()?(['"`])(.*?)\2/g;
 const CLOUD_COMMAND = new RegExp(

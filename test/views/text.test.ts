@@ -1,16 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  block,
-  columnWidth,
-  count,
-  displayWidth,
-  escapeText,
-  pad,
-  paragraph,
-  truncate,
-  wrap,
-} from '../../src/views/text.ts';
+import { advice, infra } from '../../src/core/advice.ts';
+import { paragraph } from '../../src/views/human/fit.ts';
+import { block, columnWidth, count, displayWidth, escapeText, pad, truncate, wrap } from '../../src/views/text.ts';
 import { anyName } from './support/hostile.ts';
 
 describe('escapeText', () => {
@@ -92,8 +84,8 @@ describe('width', () => {
 describe('paragraph', () => {
   test('wraps at blanks, keeps lines, never cuts a word', () => {
     expect(wrap('one two three', 7)).toEqual(['one two', 'three']);
-    expect(paragraph(`one ${'y'.repeat(40)} z`, '  ', 30)).toEqual(['  one', `  ${'y'.repeat(40)}`, '  z']);
-    expect(paragraph('one\nerror[FAKE]: two', '  ', 60)).toEqual(['  one\\nerror[FAKE]: two']);
+    expect(paragraph(`one ${'y'.repeat(40)} z`, '  ', { width: 30 })).toEqual(['  one', `  ${'y'.repeat(40)}`, '  z']);
+    expect(paragraph('one\nerror[FAKE]: two', '  ', { width: 60 })).toEqual(['  one\\nerror[FAKE]: two']);
   });
 });
 
@@ -107,5 +99,6 @@ test('count', () => {
 
 test('log copy stays on one line, so that it can be copied', () => {
   const command = 'infra log copy .infra/eventlog.jsonl gs://acme-log/prod';
-  expect(wrap(`create the bucket, then: ${command}`, 40)).toContain(command);
+  const copy = infra('log copy', '.infra/eventlog.jsonl', 'gs://acme-log/prod');
+  expect(wrap(advice`create the bucket, then: ${copy}`, 40)).toContain(command);
 });

@@ -1,3 +1,4 @@
+import { advice, finished } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
@@ -43,7 +44,11 @@ async function complete(call: Invocation, verbs: readonly Verb[]): Promise<ExitC
   }
   const [, , load] = verbs.find(([name]) => name === verb) ?? [];
   if (load === undefined)
-    throw failure('USAGE', `There is no verb "${verb}" to complete.`, `run infra completion ${shell}`);
+    throw failure(
+      'USAGE',
+      `There is no verb "${verb}" to complete.`,
+      advice`run ${finished(`infra completion ${shell}`)}`,
+    );
   const { command } = await load();
   const line = readLine(command, words);
   const values = await valuesFor(call, command, line);

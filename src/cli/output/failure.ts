@@ -1,3 +1,4 @@
+import { type Hint, hinted } from '../../core/advice.ts';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
 import { PIPELINE_FORMATS } from '../../library/flag-values.ts';
@@ -12,7 +13,7 @@ export async function reportFailure(
   argv: readonly string[],
   command: string,
   error: unknown,
-  pointer?: string,
+  pointer?: Hint,
 ): Promise<ExitCode> {
   const message = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   const diagnostics = error instanceof DiagnosticError ? error.diagnostics : [diagnostic('BUG', message)];
@@ -36,7 +37,7 @@ export async function reportFailure(
   if (error instanceof DiagnosticError) {
     const { renderDiagnostics } = await import('../../views/human/diagnostics.ts');
     const style = styleOf(host.stderr, host.env, { color: !argv.includes('--no-color') });
-    const shown = diagnostics.map((item) => ({ ...item, hint: pointer ?? item.hint }));
+    const shown = diagnostics.map((item) => ({ ...item, ...(pointer && hinted(pointer)) }));
     host.stderr.write(renderDiagnostics(shown, style));
     return exitOfDiagnostics(diagnostics);
   }

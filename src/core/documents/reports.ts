@@ -1,4 +1,4 @@
-import type { Hinted } from '../advice.ts';
+import type { Hint, Hinted } from '../advice.ts';
 import type { FieldDetails, FieldDiff, UnmanagedField } from '../changes/change.ts';
 import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
@@ -189,7 +189,7 @@ export type CheckStatus = 'ok' | 'warn' | 'fail' | 'skipped';
 export interface Check {
   readonly name: string;
   readonly status: CheckStatus;
-  readonly detail: string;
+  readonly detail: Hint;
 }
 
 export interface DoctorReport {

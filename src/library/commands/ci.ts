@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { advice, finished } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { listAt, mapAt, objectOf, textAt } from '../../core/values/value.ts';
 import { trackDrift } from '../../forge/drift-issue.ts';
@@ -30,7 +31,11 @@ export async function runJob(request: JobRequest, verb: string): Promise<ExitCod
   if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
     return exitOfPlanJob(await runVerb(request, verb, words));
   if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
-    throw failure('USAGE', 'infra ci runs in a job of GitHub Actions or GitLab CI.', `elsewhere, run infra ${verb}`);
+    throw failure(
+      'USAGE',
+      'infra ci runs in a job of GitHub Actions or GitLab CI.',
+      advice`elsewhere, run ${finished(`infra ${verb}`)}`,
+    );
 
   const http = new HttpClient({}, readProxy(env));
   try {

@@ -1,9 +1,8 @@
-import { advice, type Hint, hintOf } from '../../core/advice.ts';
+import { advice, hintOf } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Check } from '../../core/documents/reports.ts';
 
-export interface Finding extends Omit<Check, 'detail'> {
-  readonly detail: Hint;
+export interface Finding extends Check {
   readonly why?: Diagnostic;
 }
 

@@ -12,7 +12,7 @@ import { doctorDocument } from '../../views/json/reports.ts';
 import { doctorView } from '../../views/model/verbs/doctor.ts';
 import { count } from '../../views/text.ts';
 import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { completeCommands, completeHints } from '../hints/next-command.ts';
+import { completeAdvice, completeHints } from '../hints/next-command.ts';
 import type { Call } from '../run/call.ts';
 import { readTargetState } from '../run/log-target.ts';
 import { type OpenedLogs, withLogs } from '../wiring/logs.ts';
@@ -29,7 +29,7 @@ export async function doctor(call: Call, nodeVersion: string): Promise<ExitCode>
   const findings = [checkNode(nodeVersion), ...(await checkLog(call, workspace))];
   const providers = call.flags.provider === null ? ['google', 'yandex'] : [call.flags.provider];
   for (const provider of providers) findings.push(...(await checkCloud(call, workspace, provider)));
-  const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeCommands(call, detail) }));
+  const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeAdvice(call, detail) }));
   const problems = findings.flatMap(({ why }) => why ?? []);
   const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
   const report: DoctorReport = { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };

@@ -1,5 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { advice, finished } from '../../core/advice.ts';
 import { DiagnosticError, failure, messageOf } from '../../core/diagnostics.ts';
 import type { GoogleEmulator } from '../../emulator/google/server.ts';
 import type { FakeYcSeed } from '../../emulator/yc/options.ts';
@@ -30,7 +31,7 @@ export async function installYc(request: Request): Promise<string> {
   });
 }
 
-const STATE_HINT = 'name another file with --state, or delete the state of --emulator with `infra emulator reset`';
+const STATE_HINT = advice`name another file with --state, or delete the state of --emulator with \`${finished('infra emulator reset')}\``;
 
 /** Reads the seed, and returns the function that starts the emulator. */
 export async function prepareGoogle(request: Request): Promise<() => Promise<GoogleEmulator>> {

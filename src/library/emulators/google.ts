@@ -1,4 +1,5 @@
 import { lstat } from 'node:fs/promises';
+import { finished, type Hint } from '../../core/advice.ts';
 import { type Code, failure, shortList } from '../../core/diagnostics.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { isUnknown, once, type Value } from '../../core/values/value.ts';
@@ -27,11 +28,11 @@ export async function startEmbeddedEmulator({
     assumed: assumedBy(steps, roots),
     onAssumed: (names) => onAssumed(shortList(names)),
   };
-  return startEmulator({ seed, operationPolls: 0, ...(hasState && { stateFile }) }, 'infra emulator reset');
+  return startEmulator({ seed, operationPolls: 0, ...(hasState && { stateFile }) }, finished('infra emulator reset'));
 }
 
 /** Throws DiagnosticError, with `hint` as its hint, if the state file is unusable. */
-export async function startEmulator(options: GoogleEmulatorOptions, hint: string): Promise<GoogleEmulator> {
+export async function startEmulator(options: GoogleEmulatorOptions, hint: Hint): Promise<GoogleEmulator> {
   try {
     return await startGoogleEmulator(options);
   } catch (error) {

@@ -3,6 +3,7 @@ import { copyFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { finished } from '../../core/advice.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { sha256Hex, type ValueObject } from '../../core/values/value.ts';
@@ -45,7 +46,11 @@ function checkState(stateFile: string): void {
   try {
     if (existsSync(stateFile)) readState(stateFile);
   } catch (error) {
-    throw failure('FILE_UNREADABLE', `The emulator can't start: ${messageOf(error)}.`, 'infra emulator reset');
+    throw failure(
+      'FILE_UNREADABLE',
+      `The emulator can't start: ${messageOf(error)}.`,
+      finished('infra emulator reset'),
+    );
   }
 }
 

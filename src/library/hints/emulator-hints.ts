@@ -1,4 +1,4 @@
-import { type Hint, hintText } from '../../core/advice.ts';
+import { type Hint, hintText, joinHints } from '../../core/advice.ts';
 import type { Code, Diagnostic } from '../../core/diagnostics.ts';
 
 // Providers word their advice for the real cloud. A rehearsal's names are real ones, so that advice would work there.
@@ -27,16 +27,17 @@ export function withoutConsoleLinks(quoting: string): string {
 export function emulatorHint(
   hint: Hint | null,
   { code, severity }: Partial<Pick<Diagnostic, 'code' | 'severity'>>,
-  write: (hint: Hint) => string = hintText,
-): string | null {
+): Hint | null {
   const isMissing = severity === 'error' && MISSING.has(code ?? '');
   if (hint === null) return isMissing ? HOW_TO_ADD : null;
-  const [whole, safe] = [write(hint), write(withoutRealCloud(hint))];
-  if (isMissing) return safe !== whole ? HOW_TO_ADD : followedBy(whole, HOW_TO_ADD);
-  if (safe === whole) return whole;
-  return safe === LEFT_OUT ? HOW_TO_CHANGE : followedBy(safe, HOW_TO_CHANGE);
+  const safe = withoutRealCloud(hint);
+  const isWhole = hintText(safe) === hintText(hint);
+  if (isMissing) return isWhole ? followedBy(hint, HOW_TO_ADD) : HOW_TO_ADD;
+  if (isWhole) return hint;
+  return hintText(safe) === LEFT_OUT ? HOW_TO_CHANGE : followedBy(safe, HOW_TO_CHANGE);
 }
 
-function followedBy(hint: string, advice: string): string {
-  return hint.includes(advice) ? hint : `${hint.replace(/\.$/, '')}. ${advice}`;
+function followedBy(hint: Hint, sentence: string): Hint {
+  const text = hintText(hint);
+  return text.includes(sentence) ? hint : joinHints([hint, sentence], text.endsWith('.') ? ' ' : '. ');
 }

@@ -2,11 +2,14 @@ import { dirname, sep } from 'node:path';
 import {
   type Command,
   commandText,
+  finished,
   type Hint,
   type Hinted,
+  hinted,
   hintOf,
   hintText,
   PLAYBOOK,
+  reword,
   type Word,
 } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
@@ -25,13 +28,22 @@ export interface HintContext {
   readonly loaded?: LoadedPlaybook | null;
 }
 
-/** The hint's text, with the run's flags in each of its commands. */
-export function completeCommands(run: HintContext, hint: Hint): string {
-  return run.flags.emulator ? withoutConsoleLinks(withRunFlags(run, withoutRealCloud(hint))) : withRunFlags(run, hint);
+/** The hint with the run's flags in each of its commands. */
+export function completeAdvice(run: HintContext, hint: Hint): Hint {
+  const completed = withRunFlags(run, hint);
+  return run.flags.emulator ? reword(withoutRealCloud(completed), withoutConsoleLinks) : completed;
 }
 
-function withRunFlags(run: HintContext, hint: Hint): string {
-  return hintText(hint, (command) => commandText(completeCommand(run, command), shellQuote));
+/** The same as a text, for a file or a line of JSON. */
+export function completeCommands(run: HintContext, hint: Hint): string {
+  return hintText(completeAdvice(run, hint));
+}
+
+function withRunFlags(run: HintContext, hint: Hint): Hint {
+  if (typeof hint === 'string') return hint;
+  return hint.flatMap((part) =>
+    typeof part !== 'string' && 'verb' in part ? finished(commandText(completeCommand(run, part), shellQuote)) : part,
+  );
 }
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
@@ -51,19 +63,18 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
 
 type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail'>>;
 
-/** The result has no `advice`, so completing it again on its way out changes nothing. */
+/** The result's commands are finished, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
   if (item.advice === undefined && !emulator) return item;
-  const given = hintOf(item);
-  const write = (one: Hint) => withRunFlags(run, one);
-  const hint = emulator ? emulatorHint(given, item, write) : given && write(given);
+  const safe = emulator ? emulatorHint(hintOf(item), item) : hintOf(item);
+  const { hint, advice } = hinted(safe && withRunFlags(run, safe));
   // A detail may repeat the hint.
   const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
   return {
     ...item,
     hint,
-    advice: undefined,
+    advice,
     ...(detail && { detail: emulator ? withoutConsoleLinks(detail) : detail }),
   };
 }

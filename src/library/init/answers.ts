@@ -1,3 +1,4 @@
+import { advice, finished } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { FLAGS, type Flags, flagWords } from '../flags.ts';
 
@@ -89,6 +90,8 @@ type Key = keyof typeof QUESTIONS;
 export type Answers = Readonly<Record<Key, string>>;
 const ENTRIES = Object.entries(QUESTIONS) as readonly [Key, Question][];
 
+const SEE_HELP = advice`see ${finished('infra init --help')}`;
+
 interface Collected {
   readonly answers: Answers;
   /** The flags whose values in the files are made up. */
@@ -102,7 +105,7 @@ export type Ask = (question: Question) => Promise<string | null>;
 export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected | null> {
   for (const [key, { pattern, expected }] of ENTRIES) {
     if (flags[key] !== null && !pattern.test(flags[key]))
-      throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, 'see infra init --help');
+      throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, SEE_HELP);
   }
   const answers: Partial<Record<Key, string>> = {};
   const placeholders: string[] = [];

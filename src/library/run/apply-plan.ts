@@ -1,4 +1,4 @@
-import { infra } from '../../core/advice.ts';
+import { advice, finished, hinted, infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
 import { isPending, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
@@ -98,5 +98,6 @@ export async function applyPlan(
 function withEmulatorHint(item: Diagnostic): Diagnostic {
   if (item.code !== 'GUARD' || item.hint !== null || !/ is called ".*", but the guard pins /s.test(item.detail))
     return item;
-  return { ...item, hint: 'infra emulator reset: the emulator still has the organisation of an earlier run' };
+  const hint = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
+  return { ...item, ...hinted(hint) };
 }

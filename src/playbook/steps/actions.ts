@@ -1,3 +1,4 @@
+import { advice, finished, type Hint } from '../../core/advice.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
@@ -77,12 +78,12 @@ function checkRuntime(node: TreeNode | null, renderer: Renderer): boolean {
   return value !== undefined && readValue(TOOL_KEYS.runtime, { key: 'runtime', value, node, findings }) !== null;
 }
 
-function actionHint(name: string, service: string | null, catalogue: ActionCatalogue): string {
+function actionHint(name: string, service: string | null, catalogue: ActionCatalogue): Hint {
   const domain = service?.split('.', 1)[0];
   const full = domain === undefined ? name : `${catalogue.provider}.${domain}.${name}`;
   const names = catalogue.actionNames(name.startsWith(`${catalogue.provider}.`) ? name : full);
   const completed = names.find((known) => known.endsWith(`.${name}`));
   if (service === null && completed) return `did you mean "${completed}"? The short form needs \`service:\``;
   const near = didYouMean(full, names) ?? didYouMean(name, names) ?? didYouMean(`${catalogue.provider}.${name}`, names);
-  return near ?? '`infra explain UNKNOWN_ACTION`, docs/reference/actions.md lists all';
+  return near ?? advice`\`${finished('infra explain UNKNOWN_ACTION')}\`, docs/reference/actions.md lists all`;
 }

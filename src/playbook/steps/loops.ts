@@ -1,3 +1,4 @@
+import { advice, finished } from '../../core/advice.ts';
 import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson } from '../../core/values/value.ts';
@@ -16,7 +17,7 @@ import { child, type MapNode, nodeAt, type TreeNode } from '../yaml/tree.ts';
 
 /** The most steps in a playbook after loops and list inputs. */
 export const MAX_STEPS = 250_000;
-export const SPLIT_HINT = 'split the playbook; infra import --from folders/ID writes one folder at a time';
+export const SPLIT_HINT = advice`split the playbook; ${finished('infra import --from folders/ID')} writes one folder at a time`;
 
 const MAX_KEY = 300;
 const KEY_FIELDS = ['key', 'id', 'name'];

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { finished } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import type { Explanation } from '../../core/documents/reports.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
@@ -15,7 +16,7 @@ export function explainYandex(name: string): Explanation {
     const names = ALL_KINDS.map(kindName).sort();
     const kinds = names.filter((kind) => kind.startsWith(`${name}.`));
     if (kinds.length > 0) return { name, facts: { kinds }, fields: [], example: null };
-    throw failure('USAGE', `There is no kind ${name}.`, didYouMean(name, names) ?? 'infra explain yandex');
+    throw failure('USAGE', `There is no kind ${name}.`, didYouMean(name, names) ?? finished('infra explain yandex'));
   }
   const key = name.slice(kindName(definition).length + 1);
   if (key === '' || ACTIONS.has(name)) return explainKind(definition);

@@ -1,4 +1,5 @@
 // A row that opens to its diff, and the sections that are not part of the tree.
+import { hintText } from '../../core/advice.ts';
 import { ruleWords } from '../graph/drawing.ts';
 import { unquoted } from '../model/values.ts';
 import type { Section } from '../model/view.ts';
@@ -42,7 +43,7 @@ function bodyOf({ entry, section, member }: Row, rows: Rows): Content {
   return [
     desc !== null && html`<p>${desc}</p>`,
     entry.details.length > 0 && html`<div class="diff">${entry.details.map(detailLine)}</div>`,
-    entry.remarks.map((remark) => html`<p>${remark}</p>`),
+    entry.remarks.map((remark) => html`<p>${hintText(remark)}</p>`),
     diagnosticList(entry.diagnostics, null),
     member !== null && linksTo('Depends on', rows.dependenciesOf(member)),
     member !== null && linksTo('Needed by', rows.dependantsOf(member)),

@@ -1,13 +1,14 @@
+import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
 import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Difference } from '../../core/documents/events.ts';
 import { groupBy } from '../../core/graph.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { Ink } from '../model/view.ts';
-import { alignColumns, block, count, displayWidth, escapeText, paragraph, position, truncate } from '../text.ts';
+import { alignColumns, block, count, displayWidth, escapeText, position, truncate } from '../text.ts';
 import { detailLines } from './details.ts';
 import { excerptLines, pointerLines } from './excerpt.ts';
-import { fitted } from './fit.ts';
+import { fitted, paragraph } from './fit.ts';
 import { paint, type Style } from './style.ts';
 
 const ORDER: readonly Severity[] = ['error', 'warning', 'note'];
@@ -49,7 +50,6 @@ export function stepDiagnostics(
 /** One diagnostic, with the positions of its repeats. */
 function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: string, style: Style): readonly string[] {
   if (item === undefined) return [];
-  const { width } = style;
   const inner = `${indent}  `;
   const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
   const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
@@ -57,15 +57,22 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);
   if (repeats.length > 0) lines.push(`${inner}and ${placesOf(repeats, item.source)}`);
-  if (item.detail !== '') lines.push(...paragraph(detailWithUses(item), inner, width));
-  if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, width));
+  if (item.detail !== '') lines.push(...paragraph(detailOf(item), inner, style));
+  if (item.operation !== null) lines.push(...paragraph(`operation: ${item.operation}`, inner, style));
   // Only this hint ends with a line to copy; any other line break may come from outside, and is escaped.
-  const [hint, ...toCopy] = item.code === 'MAYBE_RENAMED' ? (item.hint ?? '').split('\n') : [item.hint];
-  if (hint !== null) lines.push(...paragraph(`hint: ${hint}`, inner, width));
-  lines.push(...toCopy.map((line) => `${inner}  ${escapeText(line ?? '')}`));
+  const [hint, ...toCopy]: readonly [(Hint | null)?, ...string[]] =
+    item.code === 'MAYBE_RENAMED' ? (item.hint ?? '').split('\n') : [hintOf(item)];
+  if (hint) lines.push(...paragraph(joinHints(['hint:', hint], ' '), inner, style));
+  lines.push(...toCopy.map((line) => `${inner}  ${escapeText(line)}`));
   lines.push(...pointerLines(item, inner, style));
   if (item.retryable === true) lines.push(`${inner}It may work when tried again.`);
   return lines;
+}
+
+/** A detail may repeat the hint, and so its commands. */
+function detailOf(item: Diagnostic): Hint {
+  const [detail, hint] = [detailWithUses(item), hintOf(item)];
+  return hint ? joinHints(detail.split(hintText(hint)), hint) : detail;
 }
 
 /** The instances of a loop share their position, so they are named by their addresses. */

@@ -1,10 +1,10 @@
-import { displayWidth, PASTED } from '../text.ts';
+import type { Hint } from '../../core/advice.ts';
+import { displayWidth, escapeHint, hanging } from '../text.ts';
 import type { Style } from './style.ts';
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
 const COLOUR = /\u001b\[[\d;]*m/g;
 const SHELL_WORD = /(?:\$'(?:[^'\\]|\\.)*'|'[^']*'|\\.|[^ ])+/g;
-const STARTS_WITH_COMMAND = new RegExp(String.raw`^ *(?:\$ infra |${PASTED})`);
 const CONTINUATION = ' \\';
 
 export function visibleWidth(text: string): number {
@@ -14,11 +14,31 @@ export function visibleWidth(text: string): number {
 /** Breaks the lines that are wider than the window, at blanks. Without a window they stay whole, for `grep`. */
 export function fitted(text: string, { hasWindow, width }: Style): string {
   if (!hasWindow) return text;
-  const fit = (line: string) => {
+  const fit = (line: string, index: number, lines: readonly string[]) => {
     if (visibleWidth(line) <= width) return line;
-    return STARTS_WITH_COMMAND.test(line) ? foldCommand(line, width) : foldLine(line, width);
+    // Another break would end the command that `foldCommand` has continued.
+    const isContinued = line.endsWith(CONTINUATION) || lines[index - 1]?.endsWith(CONTINUATION);
+    return isContinued ? pulledLeft(line, width) : foldLine(line, width);
   };
   return text.split('\n').flatMap(fit).join('\n');
+}
+
+export type Room = Pick<Style, 'width' | 'hasWindow'>;
+
+/** Wraps and indents a sentence that is already escaped. A command that is too long gets lines of its own. */
+export function sentenceLines(sentence: Hint, indent: string, room: Room): readonly string[] {
+  const lines = hanging(sentence, indent, room.width);
+  return typeof sentence === 'string' ? lines : lines.flatMap((line) => commandLines(line, room));
+}
+
+/** Escapes, wraps and indents. Line breaks are escaped too, so that foreign text can't forge a line of output. */
+export function paragraph(sentence: Hint, indent: string, room: Room): readonly string[] {
+  return sentenceLines(escapeHint(sentence), indent, room);
+}
+
+/** Without a window, a command stays on one line. */
+export function commandLines(line: string, { hasWindow, width }: Room): readonly string[] {
+  return hasWindow ? foldCommand(line, width) : [line];
 }
 
 /** Continues a command with backslashes, so that it can still be pasted. No word is broken. */
@@ -32,8 +52,8 @@ export function foldCommand(line: string, width: number): readonly string[] {
 
 function foldLine(line: string, width: number): readonly string[] {
   const indent = indentOf(line);
-  const hanging = ' '.repeat(Math.min(indent.length + 4, width >> 1));
-  return fill(line.match(/ *[^ ]+/g) ?? [], indent, hanging, width).map((one) => pulledLeft(one, width));
+  const deeper = ' '.repeat(Math.min(indent.length + 4, width >> 1));
+  return fill(line.match(/ *[^ ]+/g) ?? [], indent, deeper, width).map((one) => pulledLeft(one, width));
 }
 
 /** A name is never broken, so that it can be copied. A long one gives up its indent, or is left to the terminal. */
@@ -43,7 +63,7 @@ function pulledLeft(line: string, width: number): string {
 }
 
 /** Each piece has its leading blanks, which are dropped at the start of a line. */
-function fill(pieces: readonly string[], first: string, hanging: string, width: number): readonly string[] {
+function fill(pieces: readonly string[], first: string, deeper: string, width: number): readonly string[] {
   const [head = '', ...rest] = pieces;
   const lines: string[] = [];
   let line = first + head.trimStart();
@@ -53,7 +73,7 @@ function fill(pieces: readonly string[], first: string, hanging: string, width: 
       continue;
     }
     lines.push(line.trimEnd());
-    line = hanging + piece.trimStart();
+    line = deeper + piece.trimStart();
   }
   return [...lines, line];
 }

@@ -1,8 +1,9 @@
+import { joinHints } from '../../core/advice.ts';
 import { type DangerLine, dangerGroups } from '../model/danger-kinds.ts';
-import { entryHead, type Line, type View } from '../model/view.ts';
-import { block, hanging } from '../text.ts';
+import type { Line, View } from '../model/view.ts';
+import { block } from '../text.ts';
 import { renderDiagnostics } from './diagnostics.ts';
-import { fitted, foldCommand } from './fit.ts';
+import { commandLines, fitted, type Room, sentenceLines } from './fit.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 
@@ -32,17 +33,21 @@ function dangerLines(dangers: readonly DangerLine[], options: HumanOptions): rea
     const listed = isLong ? members.filter(({ quotes }) => quotes?.length) : members;
     if (listed.length === 0) return `${heading} see above`;
     const rest = listed.length < members.length ? [`  … and ${members.length - listed.length} more: see above`] : [];
-    return [heading, ...listed.flatMap((danger) => wrappedDanger(danger, '  ', options.width)), ...rest];
+    return [heading, ...listed.flatMap((danger) => wrappedDanger(danger, '  ', options)), ...rest];
   });
 }
 
-export function wrappedDanger(danger: DangerLine, indent: string, width: number): readonly string[] {
-  const [first = '', ...rest] = hanging(entryHead(danger), `${indent}    `, width);
+export function wrappedDanger(
+  { name, text, sentence = text }: DangerLine,
+  indent: string,
+  room: Room,
+): readonly string[] {
+  const [first = '', ...rest] = sentenceLines(joinHints([name, sentence], ': '), `${indent}    `, room);
   return [indent + first.trimStart(), ...rest];
 }
 
 function closingLines(line: Line, options: HumanOptions): readonly string[] {
   if (typeof line === 'string') return [line];
-  if ('command' in line) return foldCommand(`  ${line.command}`, options.hasWindow ? options.width : Infinity);
+  if ('command' in line) return commandLines(`  ${line.command}`, options);
   return [paint(options, 'warning', line.warning)];
 }

@@ -1,7 +1,8 @@
 import type { Entry, EntrySection, Section } from '../model/view.ts';
-import { alignColumns, columnWidth, displayWidth, hanging, pad } from '../text.ts';
+import { alignColumns, columnWidth, displayWidth, pad } from '../text.ts';
 import { detailLines } from './details.ts';
 import { stepDiagnostics } from './diagnostics.ts';
+import { sentenceLines } from './fit.ts';
 import { groupSteps } from './step-groups.ts';
 import { groupLines } from './step-layout.ts';
 import { type HumanOptions, paint } from './style.ts';
@@ -57,7 +58,7 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
 function bodyLines(item: Entry, indent: string, options: HumanOptions): readonly string[] {
   return [
     ...detailLines(item.details, indent, options.width),
-    ...item.remarks.flatMap((remark) => hanging(remark, indent, options.width)),
+    ...item.remarks.flatMap((remark) => sentenceLines(remark, indent, options)),
     ...stepDiagnostics({ address: item.name, source: item.source }, item.diagnostics, indent, options),
   ];
 }

@@ -1,3 +1,4 @@
+import { hintText } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
 import {
@@ -171,7 +172,7 @@ function resourceDocument(resource: ProviderResource): object {
 }
 
 export function doctorDocument(report: DoctorReport): object {
-  const checks = report.checks.map(({ name, status, detail }) => ({ name, status, detail }));
+  const checks = report.checks.map(({ name, status, detail }) => ({ name, status, detail: hintText(detail) }));
   return envelope('doctor', { checks }, report.diagnostics);
 }
 

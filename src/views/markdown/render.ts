@@ -1,3 +1,4 @@
+import { hintText } from '../../core/advice.ts';
 import { type Diagnostic, detailWithUses, isError, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { diagnosticKey, sortDiagnostics } from '../human/diagnostics.ts';
@@ -86,7 +87,7 @@ function dangerParts(dangers: readonly DangerLine[]): readonly Part[] {
   return dangerGroups(dangers).map(({ title, isKept, members }) => ({
     name: title,
     priority: isKept ? PRIORITY.deletionsAndGrants : PRIORITY.problems,
-    lines: members.flatMap((danger) => wrappedDanger(danger, '', WIDTH)).map(preformatted),
+    lines: members.flatMap((danger) => wrappedDanger(danger, '', { width: WIDTH })).map(preformatted),
     shorter: () => [
       members.map(({ text, parts }) =>
         preformatted(parts.every((part) => text.includes(part)) ? text : parts.join(' ')),
@@ -175,7 +176,7 @@ function tableBody(section: EntrySection): Body {
   const cellsOf = ({ text, details, remarks }: Entry) =>
     section.layout === 'table'
       ? details.map(code)
-      : [[code(text), ...details.map(code), ...remarks.map(plain)].filter(Boolean).join('<br>')];
+      : [[code(text), ...details.map(code), ...remarks.map(hintText).map(plain)].filter(Boolean).join('<br>')];
   const rowsOf = ({ entries }: EntrySection) => entries.map((item) => row([code(item.name), ...cellsOf(item)]));
   return {
     lines: rowsOf(section),

@@ -1,3 +1,4 @@
+import type { Hint } from '../../core/advice.ts';
 import type { DangerKind } from '../../core/changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -27,6 +28,8 @@ export interface DangerLine {
   /** The step's address, or the resource's URN. */
   readonly name: string;
   readonly text: string;
+  /** The text again, with the commands of its hints as data. */
+  readonly sentence?: Hint;
   /** The least that identifies it, in parts that many dangers may share: member, role, resource. */
   readonly parts: readonly string[];
   readonly source: SourcePosition | null;

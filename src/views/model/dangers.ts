@@ -1,3 +1,4 @@
+import { distinctHints, type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import { type Danger, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
@@ -5,7 +6,7 @@ import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import { objectOf } from '../../core/values/value.ts';
-import { escapeText } from '../text.ts';
+import { escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
 import type { DangerLine } from './danger-kinds.ts';
 import { valueText } from './values.ts';
@@ -25,7 +26,8 @@ export function stepDangerLines<Step extends PlanStep>(
       const line = doubt === null ? text : `${text} (${doubt})`;
       const quotes = step.diagnostics.filter((item) => isQuotedBy(danger, item));
       const name = escapeText(step.address);
-      return { kind: danger.kind, name, text: line + codesAndHints(quotes), parts, source: step.source, quotes };
+      const sentence = withCodesAndHints(line, quotes);
+      return { kind: danger.kind, name, text: hintText(sentence), sentence, parts, source: step.source, quotes };
     }),
   );
   return ranked(lines);
@@ -36,10 +38,10 @@ function isQuotedBy(danger: Danger, { severity, detail }: Diagnostic): boolean {
   return 'contents' in danger ? danger.contents.includes(detail) : danger.text === detail;
 }
 
-function codesAndHints(quotes: readonly Diagnostic[]): string {
+function withCodesAndHints(line: string, quotes: readonly Diagnostic[]): Hint {
   const codes = new Set(quotes.map(({ code }) => ` [${code}]`));
-  const hints = new Set(quotes.flatMap(({ hint }) => (hint === null ? [] : ` Hint: ${hint}`)));
-  return escapeText([...codes, ...hints].join(''));
+  const hints = distinctHints(quotes.map(hintOf).filter((hint) => hint !== null));
+  return joinHints([line + escapeText([...codes].join('')), ...hints.map(escapeHint)], ' Hint: ');
 }
 
 /** The steps without the warnings that `dangers` print. */

@@ -1,4 +1,5 @@
 // A verb's result, apart from any format. Every text in a view has passed `escapeText`; diagnostics have not.
+import type { Hint } from '../../core/advice.ts';
 import type { Diagnostic, SourcePosition } from '../../core/diagnostics.ts';
 import type { HierarchyNode, Locatable } from '../../core/documents/places.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
@@ -33,7 +34,7 @@ export interface Entry {
   /** Fields and values, a line each. In a table, the cells after the name. */
   readonly details: readonly string[];
   /** Sentences, which may be wrapped. */
-  readonly remarks: readonly string[];
+  readonly remarks: readonly Hint[];
   readonly diagnostics: readonly Diagnostic[];
   readonly source: SourcePosition | null;
   /** The key of the resource that it is about. */

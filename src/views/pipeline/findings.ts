@@ -1,3 +1,4 @@
+import { hintText } from '../../core/advice.ts';
 import type { Severity } from '../../core/codes/entry.ts';
 import { type Diagnostic, detailWithUses, type SourcePosition } from '../../core/diagnostics.ts';
 import { DANGERS } from '../model/danger-kinds.ts';
@@ -89,7 +90,7 @@ export function diagnosticFinding(item: Diagnostic, owner?: Pick<Entry, 'name' |
 export function entryTexts(item: Entry, section: Section): readonly string[] {
   const labels = section.layout === 'table' ? (section.columns ?? []).slice(1) : [];
   const details = item.details.map((detail, at) => (labels[at] ? `${labels[at]}: ${detail}` : detail));
-  return [entryHead(item), ...details, ...item.remarks];
+  return [entryHead(item), ...details, ...item.remarks.map(hintText)];
 }
 
 /** The entries that are no findings, such as an inventory's resources. */

@@ -10,6 +10,8 @@ const LEFT_OUT = '[left out: it would change the real cloud]';
 const INSTEAD = 'On the emulator, make that change with a step of a playbook.';
 const REMOVE = onRealCloud('gcloud storage rm gs://acme/**');
 
+const onEmulator = (...given: Parameters<typeof emulatorHint>) => hinted(emulatorHint(...given)).hint;
+
 it.each<[Hint, string]>([
   [onRealCloud('gcloud services enable run.googleapis.com --project=acme-shop'), INSTEAD],
   [onRealCloud('gcloud compute instances start list --zone a'), INSTEAD],
@@ -22,8 +24,8 @@ it.each<[Hint, string]>([
   [advice`${harmless('gcloud organizations list')} shows the number.`, 'gcloud organizations list shows the number.'],
   [harmless('yc compute disk list; yc operation get e1'), 'yc compute disk list; yc operation get e1'],
 ])('rewords hint %# once', (hint, expected) => {
-  expect(emulatorHint(hint, {})).toBe(expected);
-  expect(emulatorHint(expected, {})).toBe(expected);
+  expect(onEmulator(hint, {})).toBe(expected);
+  expect(onEmulator(expected, {})).toBe(expected);
 });
 
 it("leaves out the link to the console in Google's own message", () => {
@@ -35,18 +37,18 @@ it('still knows a command from which a secret was scrubbed', () => {
   const why = diagnostic('IN_USE', 'Refused.', { hint: onRealCloud('gcloud storage rm gs://hunter2-files') });
   const scrubbed = new OpenSecrets(new Map([['password', 'hunter2']]), []).scrub(why);
   expect(JSON.stringify(scrubbed)).not.toContain('hunter2');
-  expect(emulatorHint(hintOf(scrubbed), scrubbed)).toBe(INSTEAD);
+  expect(onEmulator(hintOf(scrubbed), scrubbed)).toBe(INSTEAD);
 });
 
 it('still knows a command among the remedies of several contents', () => {
   const occupant = (remedy: Hint) => ({ relation: 'contents', name: 'a', id: null, urn: null, remedy }) as const;
   const [why = hinted(null)] = occupiedBy([REMOVE, 'Wait.', [...REMOVE]].map(occupant));
   expect(why.hint).toBe(`${hintText(REMOVE)} Wait.`);
-  expect(emulatorHint(hintOf(why), {})).toBe(`${LEFT_OUT} Wait. ${INSTEAD}`);
+  expect(onEmulator(hintOf(why), {})).toBe(`${LEFT_OUT} Wait. ${INSTEAD}`);
 });
 
 it('still knows a command in the advice on an unread step', () => {
   const why = diagnostic('BILLING_REQUIRED', 'Refused.', { hint: onRealCloud('gcloud billing projects link acme') });
   expect(hintText(wayToRead(why))).toBe('gcloud billing projects link acme.');
-  expect(emulatorHint(wayToRead(why), {})).toBe(`${LEFT_OUT}. ${INSTEAD}`);
+  expect(onEmulator(wayToRead(why), {})).toBe(`${LEFT_OUT}. ${INSTEAD}`);
 });

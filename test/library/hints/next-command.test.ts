@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { advice, infra } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { flagsFrom } from '../../../src/library/flags.ts';
-import { completeHints } from '../../../src/library/hints/next-command.ts';
+import { completeAdvice, completeHints } from '../../../src/library/hints/next-command.ts';
 import { wrap } from '../../../src/views/text.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, grant } from '../../support/e2e/playbooks.ts';
@@ -32,7 +32,8 @@ it("does not bring back a hint that a diagnostic's copy has replaced", () => {
 });
 
 it('keeps a command on one line', () => {
-  expect(wrap(`Run infra recover ${FLAGS} first`, 20)).toEqual(['Run', `infra recover ${FLAGS}`, 'first']);
+  const hint = completeAdvice(run, advice`Run ${infra('recover')} first`);
+  expect(wrap(hint, 20)).toEqual(['Run', `infra recover ${FLAGS}`, 'first']);
 });
 
 it('the commands of a clean-up playbook and of a hint stay on the emulator and its log', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { hintText } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { failureView } from '../../../src/views/model/failure.ts';
 import { verbatimView } from '../../../src/views/model/verbatim.ts';
@@ -56,7 +57,11 @@ function textsOf({ title, summary, dangers, sections, diagnostics, closing }: Vi
   return [
     ...[title, summary, ...sections.map(({ note }) => note)].map((text) => text ?? ''),
     ...dangers.flatMap(({ name, text }) => [name, text]),
-    ...entries.flatMap(({ name, details, remarks }) => [name === 'result' ? '' : name, ...details, ...remarks]),
+    ...entries.flatMap(({ name, details, remarks }) => [
+      name === 'result' ? '' : name,
+      ...details,
+      ...remarks.map(hintText),
+    ]),
     ...entries.map((entry) => ('subject' in entry ? String(entry.subject) : entry.text)),
     ...problems.flatMap(({ code, detail, hint }) => [code, detail, hint ?? '']).map(escapeText),
     ...closing.map(lineText),

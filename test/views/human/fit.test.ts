@@ -1,12 +1,18 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { advice, infra, onRealCloud } from '../../../src/core/advice.ts';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
 import { renderDiagnostics } from '../../../src/views/human/diagnostics.ts';
 import { fitted, foldCommand, visibleWidth } from '../../../src/views/human/fit.ts';
+import { renderText } from '../../../src/views/human/render.ts';
 import { paint } from '../../../src/views/human/style.ts';
+import { stepDangerLines } from '../../../src/views/model/dangers.ts';
+import { doctorView } from '../../../src/views/model/verbs/doctor.ts';
+import { view } from '../../../src/views/model/view.ts';
 import { shellCommand } from '../../../src/views/shell.ts';
 import { escapeText } from '../../../src/views/text.ts';
+import { planStep } from '../support/plans.ts';
 
 const window = (width: number) => ({ width, color: true, hasWindow: true });
 
@@ -40,7 +46,32 @@ test('a shell reads the same words from a folded command', () => {
 
 test("a hint's gcloud command can be pasted", () => {
   const command = 'gcloud projects add-iam-policy-binding acme-shop --member=MEMBER --role=roles/pubsub.editor';
-  const refusal = [diagnostic('PERMISSION_DENIED', 'no', { hint: `Ask an owner to run: ${command}` })];
+  const refusal = [
+    diagnostic('PERMISSION_DENIED', 'no', { hint: advice`Ask an owner to run: ${onRealCloud(command)}` }),
+  ];
   expect(renderDiagnostics(refusal, { width: 100, color: false })).toContain(`\n  ${command}\n`);
   expect(renderDiagnostics(refusal, window(60)).replace(/ \\\n +/g, ' ')).toContain(`\n  ${command}\n`);
+});
+
+const URN = `google:storage:bucket:${'long-name-'.repeat(5)}with blanks in it`;
+const FORGET = `infra forget '${URN}' --stack prod`;
+const hint = advice`Give it up: ${infra('forget', URN, '--stack', 'prod')}`;
+const warning = diagnostic('NOT_PRUNED', 'It stays.', { hint });
+const endangered = {
+  ...planStep({ diagnostics: [warning] }),
+  dangers: [{ kind: 'deletion', contents: 'It stays.' }] as const,
+};
+const checks = [{ name: 'locks', status: 'fail', detail: hint }] as const;
+
+test.each([
+  ['a hint', view({ diagnostics: [warning] }), 1],
+  ['a detail that repeats its hint', view({ diagnostics: [{ ...warning, detail: `So. ${warning.hint}` }] }), 2],
+  ['a danger', view({ dangers: stepDangerLines([endangered], () => null) }), 1],
+  ['a check', doctorView({ format_version: '1.0', command: 'doctor', checks, diagnostics: [] }), 1],
+  ['the closing lines', view({ closing: [{ command: FORGET }] }), 1],
+])('the command in %s can be pasted, even if an argument is wider than the window', (_, shown, times) => {
+  for (const style of [{ width: 100, color: false }, window(40)]) {
+    const text = renderText(shown, { ...style, verbose: false, showReads: false });
+    expect(text.replace(/ \\\n */g, ' ').split(FORGET)).toHaveLength(times + 1);
+  }
 });

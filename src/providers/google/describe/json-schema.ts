@@ -1,4 +1,5 @@
 // Google's part of the playbook's JSON Schema. Written kinds give their zod schemas, and generic kinds their tables.
+import { advice, finished } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
 import {
@@ -44,7 +45,8 @@ function describesFields({ naming, input, changes, compare, lists, choices, heal
 function knownService(given: string): string {
   const service = given.replace(/^google\.|\.googleapis\.com$/g, '');
   if (serviceNames().includes(service)) return service;
-  const hint = didYouMean(service, serviceNames()) ?? '`infra explain google` lists the services';
+  const hint =
+    didYouMean(service, serviceNames()) ?? advice`\`${finished('infra explain google')}\` lists the services`;
   throw failure('USAGE', `Google has no service "${given}".`, hint);
 }
 

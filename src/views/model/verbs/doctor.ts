@@ -1,6 +1,6 @@
 import { gapsOf } from '../../../core/documents/gaps.ts';
 import type { CheckStatus, DoctorReport } from '../../../core/documents/reports.ts';
-import { count, escapeText } from '../../text.ts';
+import { count, escapeHint, escapeText } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { entry, type Ink, type Status, type View, view } from '../view.ts';
 
@@ -18,7 +18,7 @@ export function doctorView({ checks }: DoctorReport): View {
       sign: status,
       ink: INKS[status],
       status: STATUSES[status],
-      remarks: [escapeText(detail)],
+      remarks: [escapeHint(detail)],
     }),
   );
   const bad = checks.filter(({ status }) => status === 'fail').length;

@@ -1,5 +1,6 @@
+import { hintOf } from '../../../core/advice.ts';
 import type { RecoverEntry, RecoverReport, RecoverVerdict } from '../../../core/documents/reports.ts';
-import { count, escapeText, nonZero } from '../../text.ts';
+import { count, escapeHint, escapeText, nonZero } from '../../text.ts';
 import { entry, list, type Section, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
 
@@ -74,9 +75,10 @@ function requestList(
 ): Section {
   const { title, ink, status } = LISTS[rule];
   const entries = requests.map((request) => {
-    const { urn, address, resource_id, hint } = request;
+    const { urn, address, resource_id } = request;
+    const hint = hintOf(request);
     const id = resource_id === null ? '' : ` (${resource_id})`;
-    const remarks = [`${words(request)}${id}`, ...(hint === null ? [] : [hint])].map(escapeText);
+    const remarks = [`${words(request)}${id}`, ...(hint === null ? [] : [hint])].map(escapeHint);
     return entry(escapeText(address), { text: escapeText(urn), status, rule, remarks });
   });
   return list(title, ink, entries);

@@ -1,3 +1,4 @@
+import { advice, finished, type Hint } from '../../../../core/advice.ts';
 import type { Code } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { MODIFIER_KEYS } from '../../../../core/steps/step.ts';
@@ -32,7 +33,7 @@ export class Validator {
     this.#kind = kind;
   }
 
-  report(code: Code, path: Path, detail: string, hint: string | null = null): null {
+  report(code: Code, path: Path, detail: string, hint: Hint | null = null): null {
     this.problems.push({ code, path, detail, isFormat: false, ...(hint === null ? {} : { hint }) });
     return null;
   }
@@ -98,10 +99,10 @@ export class Validator {
       return this.report('UNKNOWN_KEY', path, `${quote(path)} is output only: Google sets it.`, hint);
     }
     const isModifier = parent.length === 0 && MODIFIER_KEYS.includes(key);
+    const explain = finished(`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}`);
     const hint = isModifier
       ? `write "${key}" beside "input", not inside it`
-      : (didYouMean(key, field.writableKeys) ??
-        `\`infra explain google.${[this.#kind, field.path].filter(Boolean).join('.')}\` lists the fields`);
+      : (didYouMean(key, field.writableKeys) ?? advice`\`${explain}\` lists the fields`);
     return this.report('UNKNOWN_KEY', path, `google.${this.#kind} has no field ${quote(path)}.`, hint);
   }
 }
