@@ -1,6 +1,5 @@
 // Gives seeded inputs to the readers of test/fuzz: npm run fuzz -- [--inputs N] [--from SEED] [--minutes M] [reader...]
 import { mkdtempSync, rmSync } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -13,6 +12,7 @@ export { tryYaml as yaml } from './test/fuzz/yaml.ts';
 export { tryJson as json } from './test/fuzz/json.ts';
 export { tryTemplate as templates } from './test/fuzz/templates.ts';
 export { tryLog as logs } from './test/fuzz/logs.ts';
+export { OpenFile } from './src/eventlog/open-file.ts';
 `;
 const MOST_FAILURES = 10;
 
@@ -31,10 +31,10 @@ if (![inputs, from, minutes].every(Number.isSafeInteger) || !names.every((name) 
 }
 
 process.chdir(root);
-const readers = await loadSource(ENTRY);
+const { OpenFile, ...readers } = await loadSource(ENTRY);
 const folder = mkdtempSync(join(tmpdir(), 'infra-fuzz-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-const scratch = await open(join(folder, 'log.jsonl'), 'w+');
+const scratch = new OpenFile(join(folder, 'log.jsonl'), 'a+');
 const deadline = performance.now() + minutes * 60_000;
 const tallies = names.map((name) => ({ name, tried: 0, failed: 0 }));
 const total = (key) => tallies.reduce((sum, tally) => sum + tally[key], 0);
@@ -44,7 +44,7 @@ const isOver = () => total('tried') >= inputs || total('failed') >= MOST_FAILURE
 while (!isOver())
   for (const tally of tallies)
     for (let turn = 0; turn < SHARES[tally.name] && !isOver(); turn += 1) await tryNext(tally);
-await scratch.close();
+scratch.close();
 for (const { name, tried, failed } of tallies) console.log(`${name}: ${tried} inputs, ${failed} failed`);
 const seconds = [process.uptime(), process.cpuUsage().user / 1e6].map(Math.round);
 console.log(`${total('tried')} of ${inputs} inputs in ${seconds[0]} s, with ${seconds[1]} s of processor time`);

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Diagnostic, diagnostic, failure, shortList, throwErrors } from '../core/diagnostics.ts';
 import { REDACTED } from '../core/secrets/redaction.ts';
 import { hideCopies } from '../core/secrets/secret-places.ts';
@@ -6,7 +7,7 @@ import type { FileLog, FileLogOptions } from './file/file-log.ts';
 import { historyRow } from './history.ts';
 import { hasOtherRows } from './problems.ts';
 import { readTail } from './rows/chain.ts';
-import { bytesOf, type Line, type LogFile, linesIn, readRange } from './rows/lines.ts';
+import { bytesOf, type Line, type LogFile, linesIn } from './rows/lines.ts';
 import { losslessText } from './rows/lossless.ts';
 import { isDocument, type ParsedRow, type ReadOptions } from './rows/read-log.ts';
 import { Replica } from './shared/replica.ts';
@@ -43,9 +44,9 @@ export async function copyLog(from: ChainedLog, to: CopyTarget, options: CopyOpt
   const { rows, diagnostics } = await from.walk(null);
   throwErrors(diagnostics);
   const report = await from.withFile(null, async (file) => {
-    const source = await wholeRowsOf(file);
+    const source = wholeRowsOf(file);
     const warnings = await inspect(source, options);
-    const start = await to.withFile(0, (existing) => lengthAsBeginning(existing, source));
+    const start = await to.withFile(0, async (existing) => lengthAsBeginning(existing, source));
     let copied = 0;
     async function* counted() {
       for await (const chunk of chunksOf(source, start)) {
@@ -60,36 +61,37 @@ export async function copyLog(from: ChainedLog, to: CopyTarget, options: CopyOpt
   return report;
 }
 
-async function wholeRowsOf(file: LogFile): Promise<Source> {
-  if (await isDocument(file, true))
+function wholeRowsOf(file: LogFile): Source {
+  if (isDocument(file, true))
     throw failure('USAGE', `${file.path} is one JSON document, not JSON lines.`, 'read it with --read-eventlog');
-  const { lastRow } = await readTail(file, false);
+  const { lastRow } = readTail(file, false);
   return { file, size: lastRow === null ? 0 : lastRow.offset + bytesOf(lastRow).length + 1 };
 }
 
-async function bytesBetween({ file }: Source, start: number, end: number): Promise<Buffer> {
-  const bytes = await readRange(file, start, Math.min(end, file.size));
+function bytesBetween({ file }: Source, start: number, end: number): Buffer {
+  const bytes = file.handle.read(start, Math.min(end, file.size));
   return end > file.size ? Buffer.concat([bytes, Buffer.from('\n')]) : bytes;
 }
 
-/** Cuts at line ends. A longer row makes a longer chunk. */
+/** Cuts at line ends. A longer row makes a longer chunk. Between two chunks, signals and timers get a turn. */
 async function* chunksOf(source: Source, from: number): AsyncGenerator<Buffer> {
   for (let start = from, length = SEGMENT_BYTES; start < source.size; ) {
     const end = Math.min(start + length, source.size);
-    const bytes = await bytesBetween(source, start, end);
+    const bytes = bytesBetween(source, start, end);
     const whole = bytes.lastIndexOf('\n') + 1;
     if (whole > 0) yield bytes.subarray(0, whole);
     else if (end === source.size) throw failure('LOG_INVALID', `${source.file.path} changed while it was copied.`);
     start += whole;
     length = whole > 0 ? SEGMENT_BYTES : length * 2;
+    await nextTurn();
   }
 }
 
-async function lengthAsBeginning(existing: LogFile, source: Source): Promise<number> {
+function lengthAsBeginning(existing: LogFile, source: Source): number {
   if (existing.size > source.size) throw hasOtherRows(existing.path);
   for (let start = 0; start < existing.size; start += SEGMENT_BYTES) {
     const end = Math.min(start + SEGMENT_BYTES, existing.size);
-    const isSame = (await readRange(existing, start, end)).equals(await bytesBetween(source, start, end));
+    const isSame = existing.handle.read(start, end).equals(bytesBetween(source, start, end));
     if (!isSame) throw hasOtherRows(existing.path);
   }
   return existing.size;

@@ -1,10 +1,9 @@
 import { deepStrictEqual, equal, ok } from 'node:assert/strict';
-import { writeSync } from 'node:fs';
-import type { FileHandle } from 'node:fs/promises';
 import { DiagnosticError } from '../../src/core/diagnostics.ts';
 import type { LogState } from '../../src/eventlog/event-log.ts';
 import { FileLog, type FileLogOptions } from '../../src/eventlog/file/file-log.ts';
 import type { HistoryRow } from '../../src/eventlog/history.ts';
+import type { OpenFile } from '../../src/eventlog/open-file.ts';
 import type { LogFile } from '../../src/eventlog/rows/lines.ts';
 import { ProviderCatalogues } from '../../src/library/wiring/catalogues.ts';
 import { damaged, failedOn, someLines, textsIn } from './damage.ts';
@@ -20,26 +19,23 @@ const MEMBER = /("\w+": ?)("(?:[^"\\]|\\.)*"|[\w.-]+|(?=[[{]))/g;
 
 const { toOurs } = await new ProviderCatalogues().loadAll();
 
-/** Reads without the thread pool, which would take most of the time. `fd` has the same bytes, for synchronous reads. */
-class LogInMemory extends FileLog<FileLogOptions & { readonly bytes: Buffer; readonly fd: number }> {
+/** The file stays open from one seed to the next. */
+class ScratchLog extends FileLog<FileLogOptions & { readonly handle: OpenFile }> {
   withFile<T>(_missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
-    const { bytes, fd } = this.options;
-    const read = async (buffer: Buffer, at: number, length: number, position: number) => ({
-      buffer,
-      bytesRead: bytes.copy(buffer, at, position, position + length),
-    });
-    return body({ handle: { read, fd } as unknown as FileHandle, size: bytes.length, path: 'log.jsonl' });
+    const { handle } = this.options;
+    return body({ handle, size: handle.stat().size, path: 'log.jsonl' });
   }
 }
 
 /** Throws unless each way to read the seed's log gives its rows or a diagnostic, and the ways agree. */
-export async function tryLog(seed: number, scratch: FileHandle): Promise<void> {
+export async function tryLog(seed: number, scratch: OpenFile): Promise<void> {
   const draw = drawFrom(seed);
   const whole = logFrom(draw);
   const text = draw(2) === 0 ? damaged(draw, whole, SNIPPETS) : withOtherValues(draw, whole);
   const bytes = Buffer.from(text);
-  writeSync(scratch.fd, bytes, 0, bytes.length, 0);
-  const open = (skipInvalid: boolean) => new LogInMemory({ mapForeign: toOurs, skipInvalid, bytes, fd: scratch.fd });
+  scratch.truncate(0);
+  scratch.write(bytes);
+  const open = (skipInvalid: boolean) => new ScratchLog({ mapForeign: toOurs, skipInvalid, handle: scratch });
   try {
     // Without --skip-invalid, plain facts are scanned and not parsed.
     const [scanned, parsed] = [

@@ -1,6 +1,6 @@
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { OpenFile } from '../../src/eventlog/open-file.ts';
 import { casesOf } from '../support/soak.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { tryJson } from './json.ts';
@@ -16,7 +16,7 @@ test('damaged JSON is read as the libraries read it', () => {
 });
 
 test('a damaged log gives rows or a diagnostic, and the same by every way of reading', async () => {
-  const scratch = await open(join(temporaryFolder(), 'log.jsonl'), 'w+');
+  const scratch = new OpenFile(join(temporaryFolder(), 'log.jsonl'), 'a+');
   onTestFinished(() => scratch.close());
   for (let seed = 0; seed < casesOf(1000); seed += 1) await expect(tryLog(seed, scratch)).resolves.toBeUndefined();
 });

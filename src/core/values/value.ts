@@ -66,10 +66,10 @@ export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   };
 }
 
-/** Builds a schema at its first use, which keeps that work out of the start-up. */
-export function lazily<Schema extends object>(build: () => Schema): () => Schema {
-  let schema: Schema | undefined;
-  return () => (schema ??= build());
+/** Builds a value at its first use, which keeps that work out of the start-up. */
+export function lazily<T extends object>(build: () => T): () => T {
+  let built: T | undefined;
+  return () => (built ??= build());
 }
 
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */

@@ -1,7 +1,7 @@
-import type { FileHandle } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { LogRow, NoteBody, RowBody, RowContext } from '../event-log.ts';
+import type { OpenFile } from '../open-file.ts';
 import { hasOtherRows, reason } from '../problems.ts';
 import { readTail } from '../rows/chain.ts';
 import { encodeRow } from '../rows/encode.ts';
@@ -23,11 +23,11 @@ export async function appendRows(
   requests: readonly AppendRequest[],
   now: () => Date,
 ): Promise<readonly (readonly LogRow[])[]> {
-  const { handle, created } = await openForAppending(path);
+  const { handle, created } = openForAppending(path);
   try {
     if (created) await syncFolder(dirname(path));
-    const { size } = await handle.stat();
-    let { sequence, prev, lastRow, torn } = await readTail({ handle, size, path }, true);
+    const { size } = handle.stat();
+    let { sequence, prev, lastRow, torn } = readTail({ handle, size, path }, true);
     const note = torn === null ? null : await setTornAside(handle, torn, `${path}.torn-${sequence + 1}`);
     const recordedAt = now().toISOString();
     let text = lastRow?.terminated === false ? '\n' : '';
@@ -46,12 +46,12 @@ export async function appendRows(
     if (error instanceof DiagnosticError) throw error;
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);
   } finally {
-    await handle.close();
+    handle.close();
   }
 }
 
 /** Copies an unfinished last line to its own file, syncs that file, and only then truncates the log. */
-async function setTornAside(handle: FileHandle, torn: Line, name: string): Promise<NoteBody> {
+async function setTornAside(handle: OpenFile, torn: Line, name: string): Promise<NoteBody> {
   const bytes = bytesOf(torn);
   let aside = name;
   for (let attempt = 1; !writeNewFile(aside, bytes, true); attempt += 1) aside = `${name}.${attempt}`;
@@ -62,10 +62,9 @@ async function setTornAside(handle: FileHandle, torn: Line, name: string): Promi
 }
 
 /** Truncates a partial write (a full disk), so that the log always ends with a whole row. */
-async function writeWhole(handle: FileHandle, size: number, bytes: Buffer): Promise<void> {
+async function writeWhole(handle: OpenFile, size: number, bytes: Buffer): Promise<void> {
   try {
-    let written = 0;
-    while (written < bytes.length) written += (await handle.write(bytes, written, bytes.length - written)).bytesWritten;
+    handle.write(bytes);
     await handle.sync();
   } catch (error) {
     // If this fails too, the next append sets the unfinished line aside.
@@ -74,22 +73,22 @@ async function writeWhole(handle: FileHandle, size: number, bytes: Buffer): Prom
   }
 }
 
-async function truncate(handle: FileHandle, size: number): Promise<void> {
-  await handle.truncate(size);
+async function truncate(handle: OpenFile, size: number): Promise<void> {
+  handle.truncate(size);
   await handle.sync();
 }
 
 /** Appends whole lines as they are, to a log of `size` bytes. The caller holds the append lock. */
 export async function appendBytes(path: string, size: number, chunks: AsyncIterable<Buffer>): Promise<void> {
-  const { handle, created } = await openForAppending(path);
+  const { handle, created } = openForAppending(path);
   try {
     if (created) await syncFolder(dirname(path));
-    if ((await handle.stat()).size !== size) throw hasOtherRows(path);
+    if (handle.stat().size !== size) throw hasOtherRows(path);
     for await (const bytes of chunks) await writeWhole(handle, size, bytes);
   } catch (error) {
     if (error instanceof DiagnosticError) throw error;
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);
   } finally {
-    await handle.close();
+    handle.close();
   }
 }

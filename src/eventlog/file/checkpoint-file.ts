@@ -6,7 +6,7 @@ import { sha256Hex } from '../../core/values/value.ts';
 import type { LogState } from '../event-log.ts';
 import { CHECKPOINT_FORMAT, decodeResources, encodeResources } from '../fold/checkpoint.ts';
 import { type Checkpoint, type FoldOptions, foldFile } from '../fold/fold-log.ts';
-import { eachChunk, type LogFile, readRange } from '../rows/lines.ts';
+import { eachChunk, type LogFile } from '../rows/lines.ts';
 import { openForReading } from './safe-file.ts';
 
 const MIN_BYTES = 8 << 20;
@@ -52,7 +52,7 @@ export async function foldCached(file: LogFile, options: FoldOptions, cache?: Ch
   // A checkpoint can't count the broken lines that it covers, or go back in time.
   if (cache === undefined || file.size < minBytes || options.skipInvalid || options.until !== undefined)
     return (await foldFile(file, options)).state;
-  const log = { ...file, cache, stats: await file.handle.stat({ bigint: true }), target: options.target };
+  const log = { ...file, cache, stats: file.handle.exactStat(), target: options.target };
   // The file grew since it was opened, so its change time does not describe the bytes that are read.
   if (log.stats.size !== BigInt(file.size)) return (await foldFile(file, options)).state;
   // Trouble with the cache only costs time, so it is not an error.
@@ -65,7 +65,7 @@ export async function foldCached(file: LogFile, options: FoldOptions, cache?: Ch
 
 /** Undefined if there is any doubt that the checkpoint matches the log. */
 async function loadCheckpoint(log: CachedLog): Promise<Checkpoint | undefined> {
-  const bytes = await readPrivateFile(await checkpointPath(log), log.cache);
+  const bytes = readPrivateFile(await checkpointPath(log), log.cache);
   if (bytes === null) return undefined;
   const body = bytes.subarray(0, -CHECKSUM_LINE);
   if (bytes.toString('latin1', body.length, bytes.length - 1) !== sha256Hex(body)) return undefined;
@@ -146,15 +146,15 @@ function* linesOf(bytes: Buffer): Generator<string> {
   }
 }
 
-async function readPrivateFile(path: string, cache: CheckpointCache): Promise<Buffer | null> {
-  const handle = await openForReading(path);
+function readPrivateFile(path: string, cache: CheckpointCache): Buffer | null {
+  const handle = openForReading(path);
   if (handle === null) return null;
   try {
-    const stats = await handle.stat();
+    const stats = handle.stat();
     const isTrusted = isPrivate(stats, cache) && stats.nlink === 1 && stats.size <= MAX_BYTES;
-    return isTrusted ? await readRange({ handle }, 0, stats.size) : null;
+    return isTrusted ? handle.read(0, stats.size) : null;
   } finally {
-    await handle.close();
+    handle.close();
   }
 }
 

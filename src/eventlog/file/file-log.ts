@@ -30,7 +30,7 @@ export abstract class FileLog<Options extends FileLogOptions> {
   abstract withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T>;
 
   protected async fold(file: LogFile, options: FoldOptions): Promise<LogState> {
-    return { ...(await foldCached(file, options, this.options.cache)), head: await readHead(file) };
+    return { ...(await foldCached(file, options, this.options.cache)), head: readHead(file) };
   }
 
   read(target: string): Promise<LogState> {
@@ -43,7 +43,7 @@ export abstract class FileLog<Options extends FileLogOptions> {
   }
 
   head(): Promise<string | null> {
-    return this.withFile(null, readHead);
+    return this.withFile(null, async (file) => readHead(file));
   }
 
   verify(): Promise<void> {
@@ -58,7 +58,7 @@ export abstract class FileLog<Options extends FileLogOptions> {
     let chain = emptyChain(head);
     return this.withFile<CheckedLog>({ ...chain, diagnostics: [] }, async (file) => {
       try {
-        const hasChain = !(await isDocument(file));
+        const hasChain = !isDocument(file);
         if (hasChain) chain = await walkChain(file, head);
         if (chain.firstBad !== null) return { ...chain, diagnostics: [brokenChain(chain.firstBad, file.path)] };
         if (hasChain && chain.unsealed === 0) return { ...chain, diagnostics: tornNote(chain.torn, file.path) };
@@ -110,11 +110,11 @@ export abstract class FileLog<Options extends FileLogOptions> {
   /** Reads backwards. Gives up on any problem, because only a pass from the start knows line numbers. */
   newest(limit: number): Promise<readonly HistoryRow[] | null> {
     return this.withFile<readonly HistoryRow[] | null>([], async (file) => {
-      if (await isDocument(file)) return null;
+      if (isDocument(file)) return null;
       const reader = new RowReader(file, this.options);
       const rows: HistoryRow[] = [];
       try {
-        for await (const line of linesFromEnd(file)) {
+        for (const line of linesFromEnd(file)) {
           for (const row of reader.parse(line).toReversed()) rows.push(historyRow(line.number, row));
           if (rows.length >= limit) break;
         }
@@ -129,8 +129,8 @@ export abstract class FileLog<Options extends FileLogOptions> {
 }
 
 /** `<sequence>:<hash>` of a log's last row; null for a log without rows, and for a document, which has no chain. */
-async function readHead(file: LogFile): Promise<string | null> {
-  if (await isDocument(file)) return null;
-  const { lastRow, sequence, prev } = await readTail(file, false);
+function readHead(file: LogFile): string | null {
+  if (isDocument(file)) return null;
+  const { lastRow, sequence, prev } = readTail(file, false);
   return lastRow === null ? null : `${sequence}:${prev}`;
 }

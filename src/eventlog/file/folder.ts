@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
-import { constants, type Stats } from 'node:fs';
-import { access, lstat, mkdir, realpath, stat } from 'node:fs/promises';
+import { constants, existsSync, lstatSync, mkdirSync, type Stats } from 'node:fs';
+import { access, realpath } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import { reason, systemCode } from '../problems.ts';
@@ -12,7 +12,7 @@ const GIT_TIMEOUT_MS = 10_000;
 export async function prepareInfraFolder(path: string): Promise<void> {
   await checkInfraFolder(path);
   try {
-    await mkdir(path, { recursive: true, mode: 0o700 });
+    mkdirSync(path, { recursive: true, mode: 0o700 });
     if (writeNewFile(join(path, '.gitignore'), Buffer.from('*\n'), true)) await syncFolder(path);
   } catch (error) {
     if (systemCode(error) === null) throw error;
@@ -22,7 +22,7 @@ export async function prepareInfraFolder(path: string): Promise<void> {
 
 /** Refuses a `.infra` that others control: another user's, a world-writable one, or one that git tracks. */
 export async function checkInfraFolder(path: string): Promise<void> {
-  const stats = await refuseLink(path);
+  const stats = refuseLink(path);
   if (stats === null) return;
   const uid = process.getuid?.() ?? stats.uid;
   if (stats.uid !== uid) throw failure('UNSAFE_PATH', `${path} belongs to another user (uid ${stats.uid}).`);
@@ -36,11 +36,20 @@ export async function checkInfraFolder(path: string): Promise<void> {
 }
 
 /** Throws DiagnosticError (UNSAFE_PATH) if the path exists and is not a real folder. */
-export async function refuseLink(path: string): Promise<Stats | null> {
-  const stats = await lstat(path).catch(() => null);
+export function refuseLink(path: string): Stats | null {
+  const stats = statsOf(path);
   if (stats !== null && !stats.isDirectory())
     throw failure('UNSAFE_PATH', `${path} is a symbolic link or not a folder; infra doesn't follow it.`);
   return stats;
+}
+
+/** Null where the path can't be seen. Whatever opens it then says why. */
+function statsOf(path: string): Stats | null {
+  try {
+    return lstatSync(path, { throwIfNoEntry: false }) ?? null;
+  } catch {
+    return null;
+  }
 }
 
 /** Throws DiagnosticError (UNSAFE_PATH) for a file that is world-writable, or owned by neither the user nor root. */
@@ -52,15 +61,15 @@ export function refuseOthers({ uid, mode }: Stats, path: string): void {
 
 async function isTracked(path: string): Promise<boolean> {
   const parent = dirname(resolve(path));
-  const repository = await repositoryOf(parent);
+  const repository = repositoryOf(parent);
   const git = repository === null ? null : await findGit(repository);
   if (git === null) return false;
   return (await runGit(git, parent, ['ls-files', '-z', '--', `:(literal)${relative(parent, resolve(path))}`])) !== '';
 }
 
-async function repositoryOf(start: string): Promise<string | null> {
+function repositoryOf(start: string): string | null {
   for (let folder = start; ; folder = dirname(folder)) {
-    if (await stat(join(folder, '.git')).catch(() => null)) return folder;
+    if (existsSync(join(folder, '.git'))) return folder;
     if (folder === dirname(folder)) return null;
   }
 }

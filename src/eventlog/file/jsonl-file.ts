@@ -79,7 +79,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 
   /** A row appended to a JSON document, such as a saved reply, would break the document. */
   async #refuseDocument(file: LogFile): Promise<void> {
-    if (!(await isDocument(file, true))) return;
+    if (!isDocument(file, true)) return;
     // A broken document is reported as broken, not as read-only.
     await new RowReader(file, this.options).each(() => undefined);
     await refuseWriting(`${this.#path} is one JSON document, not JSON lines, so it`);
@@ -87,18 +87,18 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 
   async withFile<T>(missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {
     const { infraFolder } = this.options;
-    const handle = await openForReading(this.#path);
+    const handle = openForReading(this.#path);
     if (handle === null) {
-      if (infraFolder !== null) await refuseLink(infraFolder);
+      if (infraFolder !== null) refuseLink(infraFolder);
       return missing;
     }
     try {
       if (infraFolder !== null) await checkInfraFolder(infraFolder);
-      const stats = await handle.stat();
+      const stats = handle.stat();
       refuseOthers(stats, this.#path);
       return await body({ handle, size: stats.size, path: this.#path });
     } finally {
-      await handle.close();
+      handle.close();
     }
   }
 
@@ -110,7 +110,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 /** Opens the folded file again and scans its bytes for the digest, so that the fold need not remember any row. */
 async function factsUnder(digest: string, folded: LogFile, options: FoldOptions): Promise<readonly ProviderFact[]> {
   if (!/^[0-9a-f]{64}$/.test(digest)) return [];
-  const handle = await openForReading(folded.path);
+  const handle = openForReading(folded.path);
   if (handle === null) throw failure('LOG_INVALID', `${folded.path} was removed while infra was reading it.`);
   const file = { ...folded, handle };
   const reader = new RowReader(file, { ...options, skipInvalid: true });

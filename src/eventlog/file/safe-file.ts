@@ -1,7 +1,7 @@
-import { closeSync, constants, fstatSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { type FileHandle, open } from 'node:fs/promises';
+import { closeSync, constants, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import { OpenFile } from '../open-file.ts';
 import { reason, systemCode } from '../problems.ts';
 
 // Non-blocking, so that a pipe in the log's place is refused instead of waited for.
@@ -10,19 +10,21 @@ const NEW = GUARDED | constants.O_CREAT | constants.O_EXCL;
 const NOT_A_FILE = new Set(['ELOOP', 'EMLINK', 'EISDIR', 'ENXIO', 'ENODEV']);
 
 /** Opens a regular file for reading, never through a symlink; null where there is none. */
-export async function openForReading(path: string): Promise<FileHandle | null> {
+export function openForReading(path: string): OpenFile | null {
   return openGuarded(path, constants.O_RDONLY);
 }
 
 /** Opens a regular file for reading and appending; made with mode 0600 where it is missing. */
-export async function openForAppending(
-  path: string,
-): Promise<{ readonly handle: FileHandle; readonly created: boolean }> {
+export function openForAppending(path: string): { readonly handle: OpenFile; readonly created: boolean } {
   const flags = constants.O_RDWR | constants.O_APPEND;
-  const existing = await openGuarded(path, flags);
+  const existing = openGuarded(path, flags);
   if (existing !== null) return { handle: existing, created: false };
-  const made = await open(path, flags | NEW, 0o600).catch((error: unknown) => throwUnlessExists(error, path));
-  return made === undefined ? openForAppending(path) : { handle: made, created: true };
+  try {
+    return { handle: new OpenFile(path, flags | NEW), created: true };
+  } catch (error) {
+    throwUnlessExists(error, path);
+    return openForAppending(path);
+  }
 }
 
 /** Creates a file (0600); false if it exists. On failure it removes the file and throws DiagnosticError (LOG_WRITE). */
@@ -57,7 +59,7 @@ export function makeFolder(path: string): void {
 
 /** Makes a folder's entries durable. */
 export async function syncFolder(path: string): Promise<void> {
-  const handle = await open(path, constants.O_RDONLY | constants.O_DIRECTORY);
+  const handle = new OpenFile(path, constants.O_RDONLY | constants.O_DIRECTORY);
   await handle.sync().finally(() => handle.close());
 }
 
@@ -66,16 +68,19 @@ function throwUnlessExists(error: unknown, path: string): void {
     throw failure('LOG_WRITE', `${path} can't be made in ${dirname(path)}: ${reason(error)}.`);
 }
 
-async function openGuarded(path: string, flags: number): Promise<FileHandle | null> {
-  const handle = await open(path, flags | GUARDED).catch((error: unknown) => {
+function openGuarded(path: string, flags: number): OpenFile | null {
+  let handle: OpenFile;
+  try {
+    handle = new OpenFile(path, flags | GUARDED);
+  } catch (error) {
     const code = systemCode(error);
     if (code === 'ENOENT') return null;
     if (code !== null && NOT_A_FILE.has(code)) throw unsafe(path);
     const isRead = flags === constants.O_RDONLY;
     throw failure(isRead ? 'LOG_INVALID' : 'LOG_WRITE', `${path} can't be opened: ${reason(error)}.`);
-  });
-  if (handle === null || fstatSync(handle.fd).isFile()) return handle;
-  await handle.close();
+  }
+  if (handle.stat().isFile()) return handle;
+  handle.close();
   throw unsafe(path);
 }
 

@@ -31,7 +31,7 @@ export class StreamLog extends FileLog<StreamLogOptions> implements InspectableL
   async close(): Promise<void> {
     const spool = this.#spool;
     this.#spool = null;
-    await (await spool)?.handle.close();
+    (await spool)?.handle.close();
   }
 
   async withFile<T>(_missing: T, body: (file: LogFile) => Promise<T>): Promise<T> {

@@ -40,13 +40,21 @@ export const LOST: LockHolder = {
   since: 'unknown',
 };
 
+// Every append takes a lock, and these don't change while the process lives.
+const ownStart = lazily(() => ({ started: readProcess(process.pid)?.started ?? null }));
+const thisSystem = lazily(() => ({
+  boot: attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()),
+  machine: attempt(() => readFileSync('/etc/machine-id', 'utf8').trim() || null),
+  pid_namespace: attempt(() => readlinkSync('/proc/self/ns/pid')),
+}));
+
 /** A fresh holder: this process. */
 export function thisProcess(locks: string, actor: { readonly user: string; readonly host: string }): LockHolder {
   return {
     id: randomBytes(6).toString('hex'),
     locks,
     pid: process.pid,
-    started: readProcess(process.pid)?.started ?? null,
+    ...ownStart(),
     ...thisSystem(),
     host: actor.host,
     user: actor.user,
@@ -73,14 +81,6 @@ export function livenessOf(holder: LockHolder, host: string): Liveness {
 
 export function describeHolder(holder: LockHolder): string {
   return `${holder.user}@${holder.host} (pid ${holder.pid}, lock ${holder.id}) since ${holder.since}`;
-}
-
-function thisSystem(): Pick<LockHolder, 'boot' | 'machine' | 'pid_namespace'> {
-  return {
-    boot: attempt(() => readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()),
-    machine: attempt(() => readFileSync('/etc/machine-id', 'utf8').trim() || null),
-    pid_namespace: attempt(() => readlinkSync('/proc/self/ns/pid')),
-  };
 }
 
 function exists(pid: number): boolean {

@@ -104,9 +104,9 @@ export interface Tail {
 }
 
 /** With `isStrict`, a last line that is terminated but not JSON throws DiagnosticError (LOG_INVALID). */
-export async function readTail(file: LogFile, isStrict: boolean): Promise<Tail> {
+export function readTail(file: LogFile, isStrict: boolean): Tail {
   const tail: Tail = { sequence: 0, prev: FIRST_PREV, lastRow: null, torn: null };
-  for await (const line of linesFromEnd(file)) {
+  for (const line of linesFromEnd(file)) {
     const sequence = sequenceIn(line);
     if (sequence === undefined && !line.terminated) tail.torn = line;
     else if (tail.lastRow === null) {

@@ -1,4 +1,5 @@
-import type { FileHandle } from 'node:fs/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { OpenFile } from '../open-file.ts';
 import { UnreadableLog } from '../problems.ts';
 
 const NEWLINE = 0x0a;
@@ -9,7 +10,7 @@ const MAX_ROW_MIB = 64;
 
 /** An open log file. Readers stop at `size`, so rows that are appended meanwhile do not disturb them. */
 export interface LogFile {
-  readonly handle: FileHandle;
+  readonly handle: OpenFile;
   readonly size: number;
   /** The file's name in diagnostics. */
   readonly path: string;
@@ -91,36 +92,29 @@ export function linesIn(buffer: Buffer, before = 0): readonly Line[] {
   return lines;
 }
 
-/** Reads the next chunk while `onChunk` works on this one. Two buffers take turns, so a chunk must not be kept. */
+/** One buffer serves all chunks, so a chunk must not be kept. Between two chunks, signals and timers get a turn. */
 export async function eachChunk(
   { handle, size }: LogFile,
   from: number,
   onChunk: (chunk: Buffer, position: number) => void,
 ): Promise<void> {
-  const length = Math.min(CHUNK_BYTES, size - from);
-  const read = (into: Buffer, position: number) => handle.read(into, 0, Math.min(length, size - position), position);
-  let spare: Buffer = Buffer.allocUnsafe(length);
-  let current = await read(Buffer.allocUnsafe(length), from);
-  for (let position = from; current.bytesRead > 0; ) {
-    const { buffer, bytesRead } = current;
-    const next = read(spare, position + bytesRead);
-    try {
-      onChunk(buffer.subarray(0, bytesRead), position);
-    } finally {
-      current = await next;
-    }
-    spare = buffer;
-    position += bytesRead;
+  const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, size - from));
+  for (let position = from; position < size; ) {
+    if (position > from) await nextTurn();
+    const chunk = handle.readInto(buffer.subarray(0, size - position), position);
+    if (chunk.length === 0) return;
+    onChunk(chunk, position);
+    position += chunk.length;
   }
 }
 
 /** Reads the file's non-blank lines lazily, from last to first. */
-export async function* linesFromEnd(file: LogFile): AsyncGenerator<Line> {
+export function* linesFromEnd(file: LogFile): Generator<Line> {
   const pieces: Buffer[] = [];
   let terminated = false;
   for (let end = file.size; end > 0; end -= TAIL_BYTES) {
     const position = Math.max(0, end - TAIL_BYTES);
-    let rest = await readRange(file, position, end);
+    let rest = file.handle.read(position, end);
     for (let at = rest.lastIndexOf(NEWLINE); at !== -1; at = rest.lastIndexOf(NEWLINE)) {
       const line = lineOf(
         Buffer.concat([rest.subarray(at + 1), ...pieces.splice(0)]),
@@ -137,17 +131,6 @@ export async function* linesFromEnd(file: LogFile): AsyncGenerator<Line> {
   }
   const first = lineOf(Buffer.concat(pieces), 0, 0, terminated);
   if (!isBlank(first)) yield first;
-}
-
-export async function readRange({ handle }: Pick<LogFile, 'handle'>, start: number, end: number): Promise<Buffer> {
-  const buffer = Buffer.allocUnsafe(end - start);
-  let read = 0;
-  while (read < buffer.length) {
-    const { bytesRead } = await handle.read(buffer, read, buffer.length - read, start + read);
-    if (bytesRead === 0) break;
-    read += bytesRead;
-  }
-  return buffer.subarray(0, read);
 }
 
 /** Bounds the memory that a file without line ends can take. */

@@ -1,5 +1,4 @@
 import { isUtf8 } from 'node:buffer';
-import { readSync } from 'node:fs';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import { encodingOf } from '../../core/text/text-encoding.ts';
 import { eachDocumentRow, wrapsRows } from '../foreign/document.ts';
@@ -7,7 +6,7 @@ import { exportedFact, type ForeignMap, foreignEntry, NO_STACK } from '../foreig
 import { Coverage, NotALog, wrappedRecords } from '../foreign/replies.ts';
 import { UnreadableLog } from '../problems.ts';
 import { isTorn, startsOurLog } from './chain.ts';
-import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine, readRange } from './lines.ts';
+import { bytesOf, eachLine, type Line, type LinePlace, type LogFile, lineOf, type OnLine } from './lines.ts';
 import { isLosslessObject, type LosslessJson, parseLossless, sequenceIn, tryParse } from './lossless.ts';
 import { type Entry, isOwnRow, ownEntry } from './own-rows.ts';
 
@@ -60,7 +59,7 @@ export class RowReader {
 
   /** Hands out unparsed rows. Returns where a later read can resume; null for a document. */
   async each(onLine: OnLine, from?: LinePlace): Promise<LinePlace | null> {
-    const isLines = from !== undefined || !(await isDocument(this.#file));
+    const isLines = from !== undefined || !isDocument(this.#file);
     const end = isLines ? await this.#eachLine(onLine, from) : await this.#eachInDocument(onLine);
     const { shortfall } = this.#coverage;
     if (shortfall === null) return end;
@@ -122,9 +121,7 @@ export class RowReader {
 
   /** Parses a line that `each` has already passed. */
   reread(number: number, offset: number, length: number): Entry | undefined {
-    const bytes = Buffer.allocUnsafe(length);
-    const read = readSync(this.#file.handle.fd, bytes, 0, length, offset);
-    return this.parse(lineOf(bytes.subarray(0, read), number, offset))[0]?.entry;
+    return this.parse(lineOf(this.#file.handle.read(offset, offset + length), number, offset))[0]?.entry;
   }
 
   diagnostics(): readonly Diagnostic[] {
@@ -137,9 +134,8 @@ export class RowReader {
  * Whether the log is one JSON document, over several lines or on one long line. A short one on one line can be read as
  * a line, and counts only with `evenIfShort`. Throws UnreadableLog for an encoding that can't be read.
  */
-export async function isDocument(file: LogFile, evenIfShort = false): Promise<boolean> {
-  const { path, size } = file;
-  const bytes = await readRange(file, 0, Math.min(size, PEEK_BYTES));
+export function isDocument({ handle, path, size }: LogFile, evenIfShort = false): boolean {
+  const bytes = handle.read(0, Math.min(size, PEEK_BYTES));
   if (encodingOf(bytes.subarray(0, 2)) !== 'utf-8')
     throw new UnreadableLog(path, null, 'it is UTF-16 text', 'convert it: iconv -f UTF-16 -t UTF-8');
   const lines = bytes.toString().trimStart().split('\n', 2);

@@ -166,7 +166,8 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
 
   async close(): Promise<void> {
     this.#held?.stop();
-    await Promise.all([this.#reader.rememberHead(), this.#copy?.handle.close(), this.options.store.close()]);
+    this.#copy?.handle.close();
+    await Promise.all([this.#reader.rememberHead(), this.options.store.close()]);
   }
 
   #storeWarnings(): readonly Diagnostic[] {
@@ -226,7 +227,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
 
   async #download(report?: (problem: Diagnostic) => void): Promise<LogFile> {
     const copy = await spool(this.#reader.audit(report), tmpdir(), this.url);
-    await this.#copy?.handle.close();
+    this.#copy?.handle.close();
     this.#copy = copy;
     return copy;
   }

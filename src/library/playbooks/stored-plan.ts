@@ -110,7 +110,7 @@ export async function keepPlan(
   try {
     await folder.prepare();
     const savedAt = new Date(now).toISOString();
-    await savePlan(folder.plans, { ...result, verb: result.plan.command, options, source, savedAt });
+    savePlan(folder.plans, { ...result, verb: result.plan.command, options, source, savedAt });
   } catch (error) {
     throw planWriteError(error, folder.plans);
   }

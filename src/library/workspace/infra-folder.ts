@@ -1,7 +1,6 @@
-import { lstat, mkdir } from 'node:fs/promises';
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { failure } from '../../core/diagnostics.ts';
-import { checkInfraFolder, prepareInfraFolder } from '../../eventlog/file/folder.ts';
+import { checkInfraFolder, prepareInfraFolder, refuseLink } from '../../eventlog/file/folder.ts';
 
 export type InfraFolder = Readonly<ReturnType<typeof infraFolder>>;
 
@@ -24,20 +23,14 @@ export function infraFolder(cwd: string, configFile: string | null, emulator: bo
     /** Throws DiagnosticError (UNSAFE_PATH) if the folder is a link, someone else's or tracked by git. */
     check: async () => {
       await checkInfraFolder(root);
-      for (const part of parts) await refuseLink(part);
+      for (const part of parts) refuseLink(part);
     },
     prepare: async () => {
       await prepareInfraFolder(root);
       for (const part of parts) {
-        await refuseLink(part);
-        await mkdir(part, { recursive: true, mode: 0o700 });
+        refuseLink(part);
+        mkdirSync(part, { recursive: true, mode: 0o700 });
       }
     },
   };
-}
-
-async function refuseLink(path: string): Promise<void> {
-  const stats = await lstat(path).catch(() => null);
-  if (stats === null || stats.isDirectory()) return;
-  throw failure('UNSAFE_PATH', `${path} is a symbolic link or not a folder; infra doesn't follow it.`);
 }

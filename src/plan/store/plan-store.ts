@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, rename } from 'node:fs/promises';
+import { mkdirSync, renameSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
@@ -21,14 +21,14 @@ export interface StoredPlan extends PlanResult {
 const LARGEST_BYTES = 1024 * 1024 * 1024;
 
 /** Stores a plan under its digest, atomically and readable only by its owner. */
-export async function savePlan(folder: string, stored: StoredPlan): Promise<void> {
+export function savePlan(folder: string, stored: StoredPlan): void {
   if (stored.plan.digest === null) return;
   const path = planPath(folder, stored.plan.digest);
   const temporary = `${path}.${randomUUID()}.tmp`;
   try {
-    await mkdir(folder, { recursive: true, mode: 0o700 });
+    mkdirSync(folder, { recursive: true, mode: 0o700 });
     writeNewFile(temporary, Buffer.from(JSON.stringify(encode(stored))), false);
-    await rename(temporary, path);
+    renameSync(temporary, path);
   } catch (error) {
     if (error instanceof DiagnosticError || !(error instanceof Error)) throw error;
     throw failure('LOG_WRITE', `The plan can't be kept in ${folder}: ${error.message}.`, 'plan with --no-save');
@@ -38,7 +38,7 @@ export async function savePlan(folder: string, stored: StoredPlan): Promise<void
 /** Null if no such plan is stored. Throws DiagnosticError if the file does not match the digest. */
 export async function loadPlan(folder: string, digest: string): Promise<StoredPlan | null> {
   const path = planPath(folder, digest);
-  const text = await readText(path);
+  const text = readText(path);
   if (text === null) return null;
   const { parseStoredPlan } = await import('./plan-schema.ts');
   const stored = parseStoredPlan(text, digest);
@@ -99,14 +99,14 @@ function planPath(folder: string, digest: string): string {
   return join(folder, `${digest}.json`);
 }
 
-async function readText(path: string): Promise<string | null> {
-  const handle = await openForReading(path);
+function readText(path: string): string | null {
+  const handle = openForReading(path);
   if (handle === null) return null;
   try {
-    const { size } = await handle.stat();
+    const { size } = handle.stat();
     if (size > LARGEST_BYTES) throw failure('FILE_UNREADABLE', `${path} is too large to be a stored plan.`);
-    return await handle.readFile('utf8');
+    return handle.read(0, size).toString();
   } finally {
-    await handle.close();
+    handle.close();
   }
 }

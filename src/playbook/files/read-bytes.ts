@@ -1,5 +1,4 @@
-import { createReadStream, type Stats } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
+import { createReadStream, readFileSync, type Stats, statSync } from 'node:fs';
 import { failure } from '../../core/diagnostics.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
 
@@ -29,9 +28,9 @@ export async function readBytes(path: string, shownAs: string): Promise<Buffer> 
 }
 
 async function bytesOrReason(path: string): Promise<Buffer | string> {
-  const info = await stat(path);
+  const info = statSync(path);
   if (info.isDirectory()) return 'is a folder';
-  if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFile(path);
+  if (info.isFile()) return info.size > MAX_BYTES ? TOO_LARGE : readFileSync(path);
   if (!SHELL_PIPE.test(path)) return `is a ${specialKind(info)}, not a file`;
   return (await limitedBytes(createReadStream(path))) ?? TOO_LARGE;
 }

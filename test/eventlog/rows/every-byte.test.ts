@@ -1,7 +1,6 @@
-import { writeSync } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { OpenFile } from '../../../src/eventlog/open-file.ts';
 import { FIRST_PREV, walkChain } from '../../../src/eventlog/rows/chain.ts';
 import { encodeRow } from '../../../src/eventlog/rows/encode.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -23,7 +22,7 @@ function threeRows(): readonly string[] {
 test('whichever byte of a row is changed, the chain names that row', async () => {
   const rows = threeRows();
   const path = join(temporaryFolder(), 'log.jsonl');
-  const handle = await open(path, 'w+');
+  const handle = new OpenFile(path, 'a+');
   onTestFinished(() => handle.close());
   const missed: string[] = [];
   // The hash covers every byte except the line feed.
@@ -32,8 +31,9 @@ test('whichever byte of a row is changed, the chain names that row', async () =>
       for (const other of ['x', '0', '"']) {
         if (row[at] === other) continue;
         const changed = `${row.slice(0, at)}${other}${row.slice(at + 1)}`;
-        const size = writeSync(handle.fd, rows.with(index, changed).join(''), 0);
-        const { firstBad } = await walkChain({ handle, size, path });
+        handle.truncate(0);
+        handle.write(Buffer.from(rows.with(index, changed).join('')));
+        const { firstBad } = await walkChain({ handle, size: handle.stat().size, path });
         if (firstBad?.line !== index + 1)
           missed.push(
             `row ${index + 1} of 3, byte ${at} (${row.slice(at - 8, at)}>${row[at]}<${other}): ${JSON.stringify(firstBad)}`,

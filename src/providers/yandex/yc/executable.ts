@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { constants, existsSync } from 'node:fs';
 import { access, realpath, stat } from 'node:fs/promises';
 import { delimiter, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { type Code, diagnostic } from '../../../core/diagnostics.ts';
@@ -62,7 +62,7 @@ async function firstExecutable({ given, path: folders = '', cwd }: ExecutableReq
 async function insideUntrusted(request: ExecutableRequest, found: string, real: string): Promise<string | null> {
   for (const folder of [request.cwd, ...request.untrusted]) {
     const own = await realpath(folder).catch(() => folder);
-    const repository = await repositoryOf(own);
+    const repository = repositoryOf(own);
     for (const path of [found, real]) {
       if (isInside(path, own) || isInside(path, folder)) return `it is inside ${folder}`;
       if (repository !== null && isInside(path, repository)) return `it is inside the repository ${repository}`;
@@ -71,9 +71,9 @@ async function insideUntrusted(request: ExecutableRequest, found: string, real: 
   return null;
 }
 
-async function repositoryOf(folder: string): Promise<string | null> {
+function repositoryOf(folder: string): string | null {
   for (let current = folder; ; current = dirname(current)) {
-    if ((await stat(join(current, '.git')).catch(() => null)) !== null) return current;
+    if (existsSync(join(current, '.git'))) return current;
     if (current === dirname(current)) return null;
   }
 }

@@ -49,21 +49,21 @@ const stored: StoredPlan = {
 
 describe('a stored plan', () => {
   it('round-trips through a file that only its owner can read', async () => {
-    await savePlan(folder, stored);
+    savePlan(folder, stored);
     expect(readdirSync(folder)).toEqual([`${digest}.json`]);
     expect(statSync(join(folder, `${digest}.json`)).mode & 0o777).toBe(0o600);
     expect(await loadPlan(folder, digest)).toEqual(stored);
   });
 
   it('is replaced by the same plan made again', async () => {
-    await savePlan(folder, stored);
+    savePlan(folder, stored);
     const later = { ...stored, savedAt: '2026-02-02T03:04:05.000Z' };
-    await savePlan(folder, later);
+    savePlan(folder, later);
     expect(await loadPlan(folder, digest)).toEqual(later);
   });
 
   it('of a version that did not know --allow-used-services has it unset', async () => {
-    await savePlan(folder, stored);
+    savePlan(folder, stored);
     const path = join(folder, `${digest}.json`);
     writeFileSync(path, readFileSync(path, 'utf8').replace('"allowUsedServices":false,', ''));
     expect(readFileSync(path, 'utf8')).not.toContain('allowUsedServices');
@@ -71,13 +71,13 @@ describe('a stored plan', () => {
   });
 
   it('needs a digest', async () => {
-    await savePlan(folder, { ...stored, plan: { ...plan, digest: null } });
+    savePlan(folder, { ...stored, plan: { ...plan, digest: null } });
     expect(await loadPlan(folder, digest)).toBeNull();
   });
 
   it('that cannot be written gives a workaround', async () => {
     writeFileSync(folder, 'a file in the way');
-    await expect(savePlan(folder, stored)).rejects.toThrow('LOG_WRITE');
+    expect(() => savePlan(folder, stored)).toThrow('LOG_WRITE');
   });
 
   it.each<[string, (text: string) => string]>([
@@ -88,14 +88,14 @@ describe('a stored plan', () => {
     ['a verb that there is not', (text) => text.replace('"verb":"plan"', '"verb":"explode"')],
     ['options that are none', (text) => text.replace('"offline":false', '"offline":"no"')],
   ])('is not trusted with %s', async (_name, change) => {
-    await savePlan(folder, stored);
+    savePlan(folder, stored);
     const path = join(folder, `${digest}.json`);
     writeFileSync(path, change(readFileSync(path, 'utf8')));
     await expect(loadPlan(folder, digest)).rejects.toThrow('FILE_UNREADABLE');
   });
 
   it('is never read through a link', async () => {
-    await savePlan(folder, stored);
+    savePlan(folder, stored);
     symlinkSync(join(folder, `${digest}.json`), join(folder, `${'e'.repeat(64)}.json`));
     await expect(loadPlan(folder, 'e'.repeat(64))).rejects.toThrow('UNSAFE_PATH');
   });
