@@ -74,7 +74,9 @@ export async function runCli(given: readonly string[], host: Host): Promise<Exit
     help?.fitHelp(program, host);
     const fold = (example: string) => help?.foldExample(example, host) ?? example;
     program.addHelpText('after', examplesText(EXAMPLES, fold));
-    for (const [name, summary, load] of VERBS) {
+    // Only the help and the suggestions for a misspelt verb need the other verbs.
+    const offered = verb === undefined || asksForHelp ? VERBS : VERBS.filter(([name]) => name === verb);
+    for (const [name, summary, load] of offered) {
       const parser = program
         .command(name)
         .description(summary)
