@@ -30,21 +30,12 @@ export interface HttpRequest {
   readonly upload?: Media | undefined;
 }
 
-/** An oversize body is still read to its end, so that the client can receive the error. */
 export async function readRequest(request: IncomingMessage): Promise<HttpRequest | 'tooLarge'> {
-  const chunks: Buffer[] = [];
   const isUpload = UPLOAD_PREFIX.test(request.url ?? '');
-  const largest = isUpload ? LARGEST_UPLOAD : LARGEST_BODY;
-  let size = 0;
-  for await (const chunk of request) {
-    if (!Buffer.isBuffer(chunk)) continue;
-    size += chunk.length;
-    if (size <= largest) chunks.push(chunk);
-  }
-  if (size > largest) return 'tooLarge';
-  const bytes = Buffer.concat(chunks);
+  const bytes = await readBody(request, isUpload ? LARGEST_UPLOAD : LARGEST_BODY);
+  if (bytes === 'tooLarge') return bytes;
   const upload = isUpload ? { type: request.headers['content-type'] ?? '', bytes } : undefined;
-  const bodyText = size === 0 || isUpload ? undefined : bytes.toString('utf8');
+  const bodyText = bytes.length === 0 || isUpload ? undefined : bytes.toString('utf8');
 
   const { method = 'GET', url = '/', headers } = request;
   const [path = ''] = url.split('?', 1);
@@ -53,6 +44,20 @@ export async function readRequest(request: IncomingMessage): Promise<HttpRequest
   for (const [key, value] of new URLSearchParams(url.slice(path.length + 1)))
     query[key] = [...(query[key] ?? []), value];
   return { method, url, path, query, headers, bodyText, upload };
+}
+
+/** An oversize body is still read to its end, so that the client can receive the error. */
+function readBody(request: IncomingMessage, largest: number): Promise<Buffer | 'tooLarge'> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    request.on('data', (chunk: Buffer) => {
+      size += chunk.length;
+      if (size <= largest) chunks.push(chunk);
+    });
+    request.on('end', () => resolve(size > largest ? 'tooLarge' : Buffer.concat(chunks)));
+    request.on('error', reject);
+  });
 }
 
 export function jsonAnswer(status: number, value: unknown, pretty: boolean): Answer {
