@@ -50,7 +50,7 @@ workflow:
     loop: { in: "{{ workload.domains }}", iterator: domain }
     action: google.compute.sslCertificates.ensure
     input:
-      name: &certificate "{{ workload.global }}/sslCertificates/{{ workload.name }}-{{ iter.domain | hash(8) }}"
+      name: "{{ workload.global }}/sslCertificates/{{ workload.name }}-{{ iter.domain | hash(8) }}"
       type: MANAGED
       managed: { domains: ["{{ iter.domain }}"] }
   - step: tls_policy
@@ -64,7 +64,7 @@ workflow:
       sslPolicy: "{{ workload.global }}/sslPolicies/{{ workload.name }}"
       sslCertificates:
         - $loop: { in: "{{ workload.domains }}", iterator: domain }
-          $value: *certificate
+          $value: "{{ workload.global }}/sslCertificates/{{ workload.name }}-{{ iter.domain | hash(8) }}"
   - step: redirect
     action: google.compute.urlMaps.ensure
     input:
