@@ -13,11 +13,15 @@ const FRUGAL_OPTIMISER = process.versions.node.startsWith('20.')
   ? ['--interrupt-budget=1000000', '--no-turbo-inlining', '--no-flush-bytecode', '--retain-maps-for-n-gc=100']
   : [];
 
+/** The workers keep the cores busy, so threads of the collector only add work. Larger generations make it run less. */
+const FRUGAL_COLLECTOR = ['--single-threaded-gc', '--max-semi-space-size=64', '--initial-old-space-size=1024'];
+
 export default defineConfig({
   plugins: needsSource ? [] : [compiledSource],
   test: {
     include: ['test/**/*.test.ts'],
     exclude: ['test/servers/**'],
+    globalSetup: ['test/support/run-folder.ts'],
     setupFiles: ['test/support/each-file.ts'],
     // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
     env: { AWS_EC2_METADATA_DISABLED: 'true', METADATA_SERVER_DETECTION: 'none', NODE_EXTRA_CA_CERTS: '' },
@@ -25,8 +29,7 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 60_000,
     pool: 'forks',
-    // A larger young generation saves a tenth of the time.
-    execArgv: ['--max-semi-space-size=64', ...FRUGAL_OPTIMISER],
+    execArgv: [...FRUGAL_COLLECTOR, ...FRUGAL_OPTIMISER],
     // A worker needs seconds to load and compile the source, so it serves the whole run.
     // Keep to one project: vitest ends a worker whenever the next file belongs to another one.
     isolate: false,
