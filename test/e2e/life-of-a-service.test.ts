@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { ensureBuilt, ROOT } from '../support/cli-process.ts';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../support/e2e/cloud.ts';
 import type { PlanDocument } from '../support/e2e/contract.ts';
 import { changesBetween, expectAsPlanned } from '../support/e2e/plan-is-true.ts';
+import { yamlText } from '../support/e2e/playbooks.ts';
 
 const PROJECT = 'projects/acme-shop';
 const APP = `v2/${PROJECT}/locations/europe-west1/services/shop`;
@@ -35,8 +36,7 @@ class Shop {
   }
 
   async infra(verb: string, ...flags: readonly string[]) {
-    // Folded lines would need the slow YAML reader.
-    this.cloud.writeText('playbook.yaml', stringify(this.playbook, { lineWidth: 0 }));
+    this.cloud.writeText('playbook.yaml', yamlText(this.playbook));
     const ended = await this.cloud.run([verb, 'playbook.yaml', '--out', 'json=out.json', ...flags]);
     const json = this.cloud.readText('out.json');
     this.printed += ended.stdout + ended.stderr + json;

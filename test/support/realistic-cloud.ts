@@ -9,6 +9,7 @@ import {
 import { infraInside } from './cli-host.ts';
 import { ROOT } from './cli-process.ts';
 import { Cloud, SEED } from './e2e/cloud.ts';
+import { UNFOLDED } from './e2e/playbooks.ts';
 import { FakeClock } from './fake-clock.ts';
 import { closeAfterwards } from './opened.ts';
 
@@ -44,6 +45,6 @@ export class RealisticCloud extends Cloud {
     visit(playbook, { Pair: (_, { key }) => (String(key) === 'auth' ? visit.REMOVE : undefined) });
     if (!playbook.has('defaults')) playbook.set('defaults', playbook.createNode({}));
     for (const key of ['endpoint', 'auth']) playbook.setIn(['defaults', key], this.defaults[key]);
-    this.writeText('playbook.yaml', String(playbook));
+    this.writeText('playbook.yaml', playbook.toString(UNFOLDED));
   }
 }

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { stringify } from 'yaml';
 import { type Cloud, ORG, openCloudInside } from './e2e/cloud.ts';
+import { yamlText } from './e2e/playbooks.ts';
 
 export const STACKS = `playbooks: [app.yaml]
 stacks:
@@ -52,7 +52,7 @@ export class Stacks {
     const { defaults } = this.cloud;
     this.cloud.writeText(
       file,
-      stringify({ apiVersion: 'infra/v1', metadata: { name: file }, defaults, workflow, ...more }),
+      yamlText({ apiVersion: 'infra/v1', metadata: { name: file }, defaults, workflow, ...more }),
     );
   }
 

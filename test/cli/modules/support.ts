@@ -1,6 +1,6 @@
-import { stringify } from 'yaml';
 import type { Cloud } from '../../support/e2e/cloud.ts';
 import type { Step } from '../../support/e2e/playbooks.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 import { openProject, PROJECT } from '../../support/e2e/resources.ts';
 
 export const TEXT = { type: 'string' };
@@ -25,10 +25,7 @@ export const QUEUE = {
 };
 
 export function writeModule(cloud: Cloud, parts: object, file = 'queue.yaml'): void {
-  cloud.writeText(
-    file,
-    stringify({ apiVersion: 'infra/v1', metadata: { name: 'test' }, ...parts }, { aliasDuplicateObjects: false }),
-  );
+  cloud.writeText(file, yamlText({ apiVersion: 'infra/v1', metadata: { name: 'test' }, ...parts }));
 }
 
 interface RootKeys {

@@ -1,6 +1,5 @@
-import { stringify } from 'yaml';
 import { type Cloud, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { google, type Step } from '../../support/e2e/playbooks.ts';
+import { google, type Step, yamlText } from '../../support/e2e/playbooks.ts';
 
 export const PROJECT = 'acme-shop';
 
@@ -9,7 +8,7 @@ export async function openProject(): Promise<Cloud> {
 }
 
 export function policy(name: string, types: string, condition: string, more: object = {}): string {
-  return stringify({
+  return yamlText({
     name,
     resourceTypes: types.split(' '),
     condition,
@@ -22,7 +21,7 @@ export function policy(name: string, types: string, condition: string, more: obj
 /** Writes the policies into one file, which infra.yaml names. */
 export function setPolicies(cloud: Pick<Cloud, 'writeText'>, policies: readonly string[], config: object = {}): void {
   cloud.writeText('policies/all.yaml', policies.join('---\n'));
-  cloud.writeText('infra.yaml', stringify({ policies: ['policies/*.yaml'], ...config }));
+  cloud.writeText('infra.yaml', yamlText({ policies: ['policies/*.yaml'], ...config }));
 }
 
 export function ensure(step: string, kind: string, input: object, tool: Record<string, unknown> = {}): Step {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { stringify } from 'yaml';
 import { shippedModules } from '../../../src/playbook/modules/describe-shipped.ts';
 import { ACCOUNT, type Cloud, ORG } from '../../support/e2e/cloud.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import { applyInOneRun, SLOW } from './support.ts';
 
@@ -63,10 +63,7 @@ const WORKFLOW = [
 
 function writeModules(cloud: Cloud, workflow: readonly object[] = WORKFLOW): void {
   const defaults = { stack: 'shop', ...cloud.defaults };
-  cloud.writeText(
-    'modules.yaml',
-    stringify({ apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults, workflow }),
-  );
+  cloud.writeText('modules.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'shop' }, defaults, workflow }));
 }
 
 it('uses every shipped module for Google', () => {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { formatsOf } from '../../../src/library/flag-values.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { google } from '../../support/e2e/playbooks.ts';
+import { google, yamlText } from '../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../support/e2e/resources.ts';
 import { CANARY, container, openWatched, SERVICE, SERVICE_URN, service } from './support.ts';
 
@@ -115,7 +115,7 @@ it('follows the canary through $loop, $when, omit and a rendered file', async ()
   ];
   cloud.writeText('dsn.txt', 'app:{{ word }}@db');
   write([service({}, { env: variables })]);
-  cloud.writeText('playbook.yaml', stringify({ ...parse(cloud.readText('playbook.yaml')), files: { dsn: 'dsn.txt' } }));
+  cloud.writeText('playbook.yaml', yamlText({ ...parse(cloud.readText('playbook.yaml')), files: { dsn: 'dsn.txt' } }));
   expect((await run('plan', 'playbook.yaml', '--format', 'json')).text).toContain('fast');
   await converge();
   expect(await liveVariables()).toEqual({

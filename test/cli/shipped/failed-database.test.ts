@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 
 /** The fixture without its app. The database keeps the module's defaults, unless `db` says otherwise. */
@@ -12,7 +13,7 @@ function declare(cloud: Cloud, fixture: string, db = {}): void {
       one.step === 'db' ? { ...one, with: { ...one.with, ...db } } : one,
     );
   const defaults = { ...playbook.defaults, poll: { interval_ms: 60_000 } };
-  cloud.writeText('playbook.yaml', stringify({ ...playbook, outputs: undefined, defaults, workflow }));
+  cloud.writeText('playbook.yaml', yamlText({ ...playbook, outputs: undefined, defaults, workflow }));
 }
 
 it('gives a remedy that works for a failed create of a protected database', async () => {

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 import type { RecordedRequest } from '../../../src/emulator/google/options.ts';
 import { type Cloud, expectExit } from '../../support/e2e/cloud.ts';
 import type { PlanDocument } from '../../support/e2e/contract.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 import { FailingWrites } from '../../support/failing-writes.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 
@@ -18,7 +19,7 @@ const withSteps =
   (change: (steps: Step[]) => object[]): Edit =>
   (text) => {
     const playbook = parse(text);
-    return stringify({ ...playbook, workflow: change(playbook.workflow) });
+    return yamlText({ ...playbook, workflow: change(playbook.workflow) });
   };
 const only = (...names: string[]) => withSteps((steps) => steps.filter(({ step }) => names.includes(step)));
 
@@ -53,7 +54,7 @@ const unprotected: Edit = (text) => {
     if (one.step === 'db') one.with.deletion_protection = false;
     if (one.step !== 'project' && one.step !== 'network') (one.tool ?? one).protect = false;
   }
-  return stringify(playbook);
+  return yamlText(playbook);
 };
 
 const LIVES: Readonly<Record<string, readonly Edit[]>> = {

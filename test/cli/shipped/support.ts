@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { stringify } from 'yaml';
 import { type Cloud, expectExit } from '../../support/e2e/cloud.ts';
 import type { PlanDocument } from '../../support/e2e/contract.ts';
+import { yamlText } from '../../support/e2e/playbooks.ts';
 
 export const STRICT = { strictResources: true, strictWorkloads: true };
 
@@ -11,7 +11,7 @@ export function writePlaybook(cloud: Cloud, parts: { readonly defaults?: object;
   const defaults = { stack: 'shop', ...parts.defaults, ...cloud.defaults, poll: { interval_ms: 1 } };
   cloud.writeText(
     'playbook.yaml',
-    stringify({ apiVersion: 'infra/v1', metadata: { name: 'shop' }, ...parts, defaults }),
+    yamlText({ apiVersion: 'infra/v1', metadata: { name: 'shop' }, ...parts, defaults }),
   );
 }
 

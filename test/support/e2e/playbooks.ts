@@ -35,6 +35,13 @@ export function grant(step: string, input: Keys, tool: Keys = {}): Step {
   return google(step, `cloudresourcemanager.${holder}.iam.ensure_binding`, input, tool);
 }
 
+/** Folded lines and anchors would need the slow YAML reader. */
+export const UNFOLDED = { lineWidth: 0, aliasDuplicateObjects: false };
+
+export function yamlText(value: object): string {
+  return stringify(value, UNFOLDED);
+}
+
 export interface PlaybookParts {
   readonly name?: string;
   readonly steps: readonly Step[];
@@ -43,7 +50,7 @@ export interface PlaybookParts {
 }
 
 export function playbookText({ name = 'test', steps, workload = {}, defaults = {} }: PlaybookParts): string {
-  return stringify({
+  return yamlText({
     apiVersion: 'infra/v1',
     kind: 'Playbook',
     metadata: { name },

@@ -1,5 +1,6 @@
 import { isMap, parseDocument, visit, type YAMLMap } from 'yaml';
 import { type JsonObject, objectOf } from '../../../../src/core/values/value.ts';
+import { UNFOLDED } from '../../../support/e2e/playbooks.ts';
 
 const LABELS = { labels: { edited: 'yes' } };
 const DESCRIBED = { description: 'Edited' };
@@ -35,5 +36,5 @@ export function withEditedSteps(text: string): string {
     for (const [key, value] of Object.entries(objectOf(values))) input.set(key, playbook.createNode(value));
   };
   visit(playbook, { Map: (_, map) => edit(map) });
-  return String(playbook);
+  return playbook.toString(UNFOLDED);
 }
