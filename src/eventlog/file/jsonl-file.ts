@@ -70,10 +70,10 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
 
   async #prepare(): Promise<void> {
     const { infraFolder } = this.options;
-    const isFirst = !this.#isPrepared;
-    if (infraFolder !== null && isFirst) await prepareInfraFolder(infraFolder);
+    if (this.#isPrepared) return;
+    if (infraFolder !== null) await prepareInfraFolder(infraFolder);
     makeFolder(this.folder);
-    if (isFirst) await this.withFile(undefined, (file) => this.#refuseDocument(file));
+    await this.withFile(undefined, (file) => this.#refuseDocument(file));
     this.#isPrepared = true;
   }
 

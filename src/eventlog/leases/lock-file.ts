@@ -1,6 +1,6 @@
 // Every append to the log takes and drops a lock. These calls are synchronous: each one is several times shorter than
 // the trip through Node's thread pool.
-import { closeSync, constants, linkSync, openSync, readSync, unlinkSync } from 'node:fs';
+import { closeSync, constants, linkSync, lstatSync, openSync, readSync, unlinkSync } from 'node:fs';
 import { failure } from '../../core/diagnostics.ts';
 import { writeNewFile } from '../file/safe-file.ts';
 import { reason, systemCode } from '../problems.ts';
@@ -46,6 +46,8 @@ export function dropLockFile(path: string, id: string): boolean {
 export function readLockFile(path: string): LockHolder | null {
   let content: string;
   try {
+    // A lock is mostly free, and an exception costs more than a look.
+    if (lstatSync(path, { throwIfNoEntry: false }) === undefined) return null;
     content = readStart(path);
   } catch (error) {
     if (systemCode(error) === 'ENOENT') return null;

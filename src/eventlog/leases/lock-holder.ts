@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import * as z from 'zod/mini';
 import { lazily } from '../../core/values/value.ts';
@@ -51,7 +51,7 @@ const thisSystem = lazily(() => ({
 /** A fresh holder: this process. */
 export function thisProcess(locks: string, actor: { readonly user: string; readonly host: string }): LockHolder {
   return {
-    id: randomBytes(6).toString('hex'),
+    id: randomUUID().slice(-12),
     locks,
     pid: process.pid,
     ...ownStart(),
