@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import crypto from 'node:crypto';
 
 /** A JSON value as `JSON.parse` gives it; treated as immutable everywhere. */
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject;
@@ -46,7 +46,8 @@ function canonicalObject(value: Record<string, unknown>): string {
 
 /** Lower-case hex SHA-256 of a text (UTF-8) or bytes. */
 export function sha256Hex(data: string | Uint8Array): string {
-  return createHash('sha256').update(data).digest('hex');
+  // `hash` is several times faster for a short text, and exists from Node 20.12.
+  return crypto.hash?.('sha256', data) ?? crypto.createHash('sha256').update(data).digest('hex');
 }
 
 /** The digest that a user confirms: of a plan, of one step under `exec`, or of a `forget`. */
