@@ -6,7 +6,7 @@ import type { Owned, OwnershipModel } from '../log/fold.ts';
 import { localAddress, type Step } from '../steps/step.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
-import { mapLeaves } from './secret.ts';
+import { eachLeaf, mapLeaves } from './secret.ts';
 
 /** A shorter secret is too often part of a public text. */
 const SHORTEST_PART = 10;
@@ -47,7 +47,7 @@ class MoveFinder {
     this.#byAddress = groupBy(ensuring, localAddress);
     this.#stores = new Set(steps.flatMap(({ action, address }) => (mentionsSecret(action) ? address : [])));
     for (const secret of steps.flatMap(({ secrets }) => [...(secrets?.values() ?? [])]))
-      if (secret.refs.length === 0) mapLeaves(secret.reveal() ?? [], (leaf) => this.#secrets.push(String(leaf).trim()));
+      if (secret.refs.length === 0) eachLeaf(secret.reveal() ?? [], (leaf) => this.#secrets.push(String(leaf).trim()));
   }
 
   movedAmong(applied: readonly NamedValue[], owned: Owned): readonly NamedValue[] {

@@ -4,7 +4,7 @@
 
 import type { Json } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
-import { type Keys, mapLeaves, memberAt, placeText, type Rendered } from './secret.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, placeText, type Rendered } from './secret.ts';
 
 /** The fields that hold named values, as a map or as a list of pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;
@@ -37,10 +37,9 @@ export interface NamedValue {
 
 export function namedValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
-  mapLeaves(root, (leaf, keys) => {
+  eachLeaf(root, (leaf, keys) => {
     const named = typeof leaf === 'string' || typeof leaf === 'number' ? namedValueAt(root, keys) : null;
     if (named !== null) found.push(named);
-    return leaf;
   });
   return found;
 }
@@ -87,10 +86,10 @@ function isInsideNamedValue(keys: Keys): boolean {
 /** The arguments, the commands, and the texts inside named values. Each is named by its option, else by its place. */
 export function innerValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
-  mapLeaves(root, (text, keys) => {
-    if (typeof text !== 'string' || !(isInArguments(keys) || isInsideNamedValue(keys))) return text;
+  eachLeaf(root, (text, keys) => {
+    if (typeof text !== 'string' || !(isInArguments(keys) || isInsideNamedValue(keys))) return;
     const isSignature = SIGNATURE.test(keys.at(-1) ?? '') && keys.slice(-3).some((key) => /^\d+$/.test(key));
-    if (isSignature || namedValueAt(root, keys) !== null) return text;
+    if (isSignature || namedValueAt(root, keys) !== null) return;
     const name = optionOf(text);
     found.push({
       keys,
@@ -98,7 +97,6 @@ export function innerValuesIn(root: Json): readonly NamedValue[] {
       id: name === '' ? placeText(root, keys) : placeText(root, keys.slice(0, -1)) + name,
       text,
     });
-    return text;
   });
   return found;
 }
@@ -111,9 +109,8 @@ function pathOf(keys: Keys): string {
 /** The places of the live payloads in fields that none of `declared` has. */
 export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): readonly Pick<NamedValue, 'keys'>[] {
   const found: { keys: Keys }[] = [];
-  mapLeaves(live, (leaf, keys) => {
+  eachLeaf(live, (leaf, keys) => {
     if (typeof leaf === 'string' && leaf !== '' && PAYLOAD.test(pathOf(keys))) found.push({ keys });
-    return leaf;
   });
   if (found.length === 0) return found;
   const known = new Set(declared.flatMap((fields) => undeclaredPayloads(fields).map(({ keys }) => pathOf(keys))));

@@ -79,6 +79,13 @@ export function mapLeaves(
   return mapMembers(value as RenderedObject, (item, key) => mapLeaves(item, change, [...keys, key]));
 }
 
+/** Visits the same leaves as `mapLeaves`, and makes no copy. */
+export function eachLeaf(value: Rendered, visit: (leaf: Rendered, keys: Keys) => void, keys: Keys = []): void {
+  if (isCollection(value))
+    for (const key of Object.keys(value)) eachLeaf((value as RenderedObject)[key] as Rendered, visit, [...keys, key]);
+  else visit(value, keys);
+}
+
 export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined {
   let member = value;
   for (const key of keys)
@@ -104,9 +111,8 @@ export function placeText(root: Rendered, keys: Keys): string {
 /** The keys of each `***redacted***` in a value. */
 export function redactedPlaces(value: Value): readonly Keys[] {
   const places: Keys[] = [];
-  mapLeaves(value, (leaf, keys) => {
+  eachLeaf(value, (leaf, keys) => {
     if (leaf === REDACTED) places.push(keys);
-    return leaf;
   });
   return places;
 }

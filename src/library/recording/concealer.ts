@@ -4,7 +4,7 @@ import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { hideMovedValues } from '../../core/secrets/moved-values.ts';
 import { namedValueAt } from '../../core/secrets/named-values.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import { type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secrets/secret.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secrets/secret.ts';
 import {
   hideCopies,
   hideLike,
@@ -149,7 +149,7 @@ function pathOf(keys: Keys): string {
 
 function leavesOf(value: Json): readonly Rendered[] {
   const leaves: Rendered[] = [];
-  mapLeaves(value, (leaf) => leaves.push(leaf));
+  eachLeaf(value, (leaf) => leaves.push(leaf));
   return leaves;
 }
 

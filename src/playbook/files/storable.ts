@@ -1,5 +1,5 @@
 import { containsSecret, isSensitiveKey, REDACTED } from '../../core/secrets/redaction.ts';
-import { mapLeaves } from '../../core/secrets/secret.ts';
+import { eachLeaf } from '../../core/secrets/secret.ts';
 import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-places.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 
@@ -41,9 +41,8 @@ function suspectMembers(text: string) {
 function shownMembers({ steps }: Playbook): ReadonlySet<string> {
   const shown = new Set<string>();
   for (const { input } of steps.filter(({ modifiers }) => modifiers !== undefined))
-    mapLeaves(input, (leaf, keys) => {
+    eachLeaf(input, (leaf, keys) => {
       if (leaf !== REDACTED) for (const text of [...keys, ...String(leaf).split('/')]) shown.add(text);
-      return leaf;
     });
   return shown;
 }

@@ -1,6 +1,7 @@
 import { compareText } from '../../core/graph.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import {
+  eachLeaf,
   type Keys,
   mapLeaves,
   memberAt,
@@ -46,7 +47,7 @@ export class SecretInput {
     const takesSecrets = action.generic !== undefined || action.secrets !== undefined;
     if (this.#input === null) {
       // The error may quote a variable that turns out to be secret, or miss one that this verb does not need.
-      if (takesSecrets) mapLeaves(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
+      if (takesSecrets) eachLeaf(this.#traced, (_, keys) => this.#markVariables(this.#traced, keys));
       return { input: {} };
     }
     if (!takesSecrets && !renderer.hasSecrets) return { input: this.#input as ValueObject };

@@ -1,7 +1,7 @@
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
-import { type Keys, mapLeaves, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
+import { eachLeaf, type Keys, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
 import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../../../core/values/value.ts';
@@ -57,14 +57,13 @@ interface Declared {
 /** The places of the named values and credential texts that somebody else gave a live resource. */
 function undeclaredPlaces(live: Json, schema: Field, { declared, applied }: Declared): readonly Keys[] {
   const places = undeclaredValues(live, declared, applied).map(({ keys }) => keys);
-  mapLeaves(live, (leaf, keys) => {
+  eachLeaf(live, (leaf, keys) => {
     const isCredential = typeof leaf === 'string' && isCredentialText(leaf);
     if (
       isCredential &&
       !JSON.stringify([declared, applied]).includes(JSON.stringify(leaf).slice(1, -1).replace(/\/$/, ''))
     )
       places.push(keys);
-    return leaf;
   });
   return places.filter((keys) => !fieldsAlong(schema, keys, live).some(({ isOutputOnly }) => isOutputOnly));
 }
@@ -98,9 +97,8 @@ function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): Val
   const note = (leaf: Json, keys: Keys) => {
     const { path } = fieldsAlong(schema, keys, live).at(-1) ?? schema;
     found.set(path, [...(found.get(path) ?? []), leaf]);
-    return leaf;
   };
-  for (const keys of places) mapLeaves(memberAt(live, keys) ?? null, (leaf, inner) => note(leaf as Json, inner), keys);
+  for (const keys of places) eachLeaf(memberAt(live, keys) ?? null, (leaf, inner) => note(leaf as Json, inner), keys);
   return found;
 }
 

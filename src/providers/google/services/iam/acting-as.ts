@@ -1,4 +1,4 @@
-import { mapLeaves } from '../../../../core/secrets/secret.ts';
+import { eachLeaf } from '../../../../core/secrets/secret.ts';
 import type { ValueObject } from '../../../../core/values/value.ts';
 
 /** Whoever has a resource run as an account needs this permission on the account. */
@@ -10,10 +10,9 @@ const OWN_ACCOUNT = /[\w-]+@([a-z][a-z\d-]+)\.iam\.gserviceaccount\.com$/;
 /** The full names of the accounts that a resource's fields have it run as. */
 export function accountsIn(fields: ValueObject): readonly string[] {
   const names: string[] = [];
-  mapLeaves(fields, (leaf, keys) => {
+  eachLeaf(fields, (leaf, keys) => {
     const [email, project] = (ACCOUNT_FIELD.test(keys.join('.')) && OWN_ACCOUNT.exec(String(leaf))) || [];
     if (email !== undefined) names.push(`//iam.googleapis.com/projects/${project}/serviceAccounts/${email}`);
-    return leaf;
   });
   return names;
 }
