@@ -13,10 +13,11 @@ import { Field } from '../../../../../src/providers/google/generic/model/field.t
 import { valueAt } from '../../../../../src/providers/google/generic/model/requests.ts';
 import { mergePatch, serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import type { ApiRequest } from '../../../../../src/providers/google/transport/client.ts';
+import { casesOf } from '../../../../support/soak.ts';
 import { applied, merging } from '../../support/merging.ts';
 
 const SEED = 14;
-const EDITS_PER_KIND = 2;
+const EDITS_PER_KIND = casesOf(2);
 const DEPTH = 4;
 
 /** Makes resources and edits from a field table. Texts and numbers never repeat, so a misplaced one is noticed. */
@@ -153,5 +154,5 @@ it('changes exactly what the diff shows, for every kind with an update', { timeo
   let updates = 0;
   for (const collection of collections)
     for (let edit = 0; edit < EDITS_PER_KIND; edit += 1) updates += Number(await checkEdit(collection, author));
-  expect(updates).toBeGreaterThan(1_000);
+  expect(updates).toBeGreaterThan(500 * EDITS_PER_KIND);
 });
