@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { error, errors, inputOf, load, playbook, projectStep } from './support.ts';
 
 /** Bounds the CPU time, which does not grow with the machine's load. */
@@ -145,12 +145,6 @@ describe('a hostile playbook', { timeout: 240_000 }, () => {
 
 describe('a text of millions of tokens', { timeout: 240_000 }, () => {
   it('is refused before they fill the memory', async () => {
-    // The YAML library looks up a variable for each token, which is far cheaper in a plain object.
-    const { env } = process;
-    process.env = { ...env };
-    onTestFinished(() => {
-      process.env = env;
-    });
     const found = await within(60_000, () => errors(`x-a: [${','.repeat(6_000_000)}]\n`));
     expect(found[0]).toContain('YAML_LIMIT: The text has more than 5000000 tokens in one piece');
   });

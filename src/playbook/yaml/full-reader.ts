@@ -19,6 +19,14 @@ const OPTIONS = { uniqueKeys: false, version: '1.2', merge: false, prettyErrors:
 const TAG_PREFIX = 'tag:yaml.org,2002:';
 const JSON_TAGS = ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => TAG_PREFIX + name);
 
+/** Counts before the parser keeps any token. A character makes at most three lexemes: itself and two markers. */
+function hasTooManyLexemes(text: string): boolean {
+  if (text.length * 3 <= MAX_LEXEMES) return false;
+  const lexemes = new Lexer().lex(text);
+  for (let count = 0; count <= MAX_LEXEMES; count += 1) if (lexemes.next().done) return false;
+  return true;
+}
+
 /** Reads all of YAML, and words its errors. The slices of a file share one reader, and so their anchors. */
 export class FullReader {
   readonly #origin: Origin;
@@ -43,14 +51,12 @@ export class FullReader {
   }
 
   #tokenize(text: string): readonly CST.Token[] | null {
+    if (hasTooManyLexemes(text)) return this.#limit(TOO_MANY, this.#at(0));
     const parser = new Parser();
     const tokens: CST.Token[] = [];
-    let lexemes = 0;
     for (const lexeme of new Lexer().lex(text)) {
-      lexemes += 1;
       for (const token of parser.next(lexeme)) tokens.push(token);
       if (parser.stack.length > MAX_STACK) return this.#limit(TOO_DEEP, this.#at(parser.offset));
-      if (lexemes > MAX_LEXEMES) return this.#limit(TOO_MANY, this.#at(parser.offset));
     }
     return [...tokens, ...parser.end()];
   }
