@@ -45,7 +45,7 @@ it('the demo shows what the README says, and is quiet where that is asked for', 
 });
 
 it('the demo has only human-readable output', async () => {
-  const { code, stdout } = await infra(['demo', '--format', 'json']);
+  const { code, stdout } = await infraInside(['demo', '--format', 'json']);
   expect(code).toBe(3);
   expect(JSON.parse(stdout).diagnostics).toMatchObject([{ code: 'USAGE' }]);
 });
@@ -60,7 +60,7 @@ it('the demo reports a missing temporary folder', async () => {
 it('exec also writes its lines to a file', async () => {
   const cwd = temporaryFolder();
   writeFileSync(join(cwd, 'p.yaml'), FOLDER_PLAYBOOK);
-  const { code, stdout } = await infra(['exec', 'p.yaml', '--offline', '--out', 'json=lines.json'], { cwd });
+  const { code, stdout } = await infraInside(['exec', 'p.yaml', '--offline', '--out', 'json=lines.json'], { cwd });
   expect(code).toBe(0);
   expect(stdout).toContain('"step":"shared"');
   expect(readFileSync(join(cwd, 'lines.json'), 'utf8')).toBe(stdout);

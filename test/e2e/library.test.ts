@@ -28,7 +28,9 @@ beforeAll(async () => {
   const { scripts: _scripts, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   writeFileSync(join(source, 'package.json'), JSON.stringify(manifest));
   for (const name of ['bin', 'types']) cpSync(join(ROOT, name), join(source, name), { recursive: true });
-  cpSync(join(dirname(await builtCli()), '../dist'), join(source, 'dist'), { recursive: true });
+  // Compressing takes most of npm's time, and only a crash report reads the source maps.
+  const filter = (path: string) => !path.endsWith('.map');
+  cpSync(dirname(await builtCli()), join(source, 'dist'), { recursive: true, filter });
   const tarball = run('npm', ['pack', '--silent', '--offline'], { cwd: source }).stdout.trim();
   mkdirSync(installed, { recursive: true });
   expect(run('tar', ['-xzf', join(source, tarball), '-C', installed, '--strip-components=1']).status).toBe(0);

@@ -1,4 +1,4 @@
-import { cpSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
@@ -6,18 +6,7 @@ import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const COPIED = [
-  'src',
-  'scripts',
-  'test',
-  'fixtures',
-  'docs',
-  'types',
-  'README.md',
-  'package.json',
-  'tsconfig.json',
-  'vitest.config.ts',
-];
+const COPIED = ['src', 'scripts', 'test', 'fixtures', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
 const OWN_TEST = 'test/providers/google/services/pubsub/pubsub-schema.test.ts';
 const WRITTEN = [
   'src/providers/google/services/pubsub/pubsub-schema.ts',
@@ -33,6 +22,8 @@ test('a kind as new:kind writes it passes its own test and the test of all examp
   symlinkSync(join(ROOT, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   // A contributor who follows docs/adding-a-kind.md has these files already.
   for (const path of WRITTEN) rmSync(join(cwd, path), { force: true });
+  // The reference pages take seconds to write, and neither test reads them.
+  writeFileSync(join(cwd, 'scripts/docs.mjs'), '');
   // Node parses further certificates at every start.
   const env = { NODE_EXTRA_CA_CERTS: '' };
   const node = (...argv: string[]) => execa(process.execPath, argv, { cwd, env, timeout: 300_000 });

@@ -1,7 +1,7 @@
 // The pipeline of `init --previews`, with each job as the identity that the bootstrap gives it.
-import { cpSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { Principal } from '../../src/emulator/google/options.ts';
 import { startGoogleEmulator } from '../../src/emulator/google/server.ts';
 import { policy } from '../cli/policies/support.ts';
@@ -17,11 +17,11 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 const PREVIEWER = 'infra-preview-4711@acme-shop.iam.gserviceaccount.com';
 const PROD_LOG = 'acme-shop-infra-4711';
 
-async function bootstrapped(kind: ForgeKind) {
-  const forge = await new FakeForge(kind).start();
+async function bootstrap(kind: ForgeKind) {
+  const stateFile = join(temporaryFolder(), 'cloud.json');
   const tokens: Record<string, Principal> = { admin: { name: 'user:admin@acme.example', permissions: '*' } };
   const seed = { organizations: [{ id: '42', displayName: 'acme.example' }] };
-  const cloud = closeAfterwards(await startGoogleEmulator({ seed, tokens, operationPolls: 0 }));
+  const cloud = closeAfterwards(await startGoogleEmulator({ seed, stateFile, tokens, operationPolls: 0 }));
   const cwd = temporaryFolder();
   const as = async (token: string) => ({
     INFRA_ALLOW_ENDPOINT: cloud.url,
@@ -48,6 +48,21 @@ async function bootstrapped(kind: ForgeKind) {
 
   // Stands for the jobs' checkout of the protected branch.
   cpSync(join(cwd, 'infra.yaml'), join(cwd, '.infra-rules/infra.yaml'));
+  return { repository: cwd, cloud, stateFile, state: readFileSync(stateFile), declared, as };
+}
+
+let teams: Readonly<Record<ForgeKind, Awaited<ReturnType<typeof bootstrap>>>>;
+beforeAll(async () => {
+  teams = { github: await bootstrap('github'), gitlab: await bootstrap('gitlab') };
+});
+
+/** A new forge, with the repository and the cloud as the bootstrap left them. */
+async function bootstrapped(kind: ForgeKind) {
+  const { repository, cloud, stateFile, state, declared, as } = teams[kind];
+  const forge = await new FakeForge(kind).start();
+  const cwd = temporaryFolder();
+  cpSync(repository, cwd, { recursive: true });
+  writeFileSync(stateFile, state);
 
   const run = async (job: Job | undefined) => {
     if (job === undefined) throw new Error('The event starts no job.');

@@ -290,7 +290,7 @@ it.concurrent('--out writes several formats from one run', async () => {
 });
 
 it.concurrent('the failure of a verb is one object with all keys', async () => {
-  const cloud = await openCloud();
+  const cloud = await openCloudInside();
   const { failure, code, stdout } = await cloud.fail(['plan', 'none.yaml']);
   expect(code).toBe(3);
   expect(Object.keys(JSON.parse(stdout))).toEqual(

@@ -30,7 +30,7 @@ async function foundation(): Promise<Cloud> {
   return cloud;
 }
 
-it.concurrent('is planned whole from an empty organisation: 41 resources to create, nothing held, blocked or unknown', async () => {
+it.concurrent('is planned whole from an empty organisation, and one apply makes it in the order of its dependencies', async () => {
   const cloud = await foundation();
   const { plan, code } = await cloud.plan();
   expect(code).toBe(0);
@@ -38,11 +38,7 @@ it.concurrent('is planned whole from an empty organisation: 41 resources to crea
   expect(plan.steps).toHaveLength(41);
   expect(plan).toMatchObject({ mode: 'live', stack: 'foundation', stacks: ['foundation'], target: cloud.emulator.url });
   expect(cloud.writes).toEqual([]);
-});
 
-it.concurrent('is applied whole, in one apply, in the order of its dependencies', async () => {
-  const cloud = await foundation();
-  const { plan } = await cloud.plan();
   cloud.resetRequests();
   const applied = await cloud.apply(plan.digest);
   expectExit(applied, 0);
@@ -91,9 +87,7 @@ it.concurrent('is applied whole, in one apply, in the order of its dependencies'
   expect(cloud.membersOf(ORG, 'roles/serviceusage.serviceUsageAdmin')).toEqual(['group:cloud-admins@example.com']);
 });
 
-it.concurrent('has nothing to do the second time, and an apply of that sends no write', async () => {
-  const cloud = await foundation();
-  await cloud.converge();
+async function expectNothingToDo(cloud: Cloud): Promise<void> {
   const { plan, code } = await cloud.plan('--detailed-exitcode');
   expect(code).toBe(0);
   expect(plan.summary).toMatchObject({ none: 41, create: 0, update: 0, held: 0 });
@@ -104,11 +98,13 @@ it.concurrent('has nothing to do the second time, and an apply of that sends no 
   expect(again.report.summary).toMatchObject({ noop: 41, changed: 0 });
   expect(cloud.writes).toEqual([]);
   expect(cloud.rows).toHaveLength(before);
-});
+}
 
-it.concurrent('shows exactly the three out-of-band changes, and reverts them', async () => {
+it.concurrent('has nothing to do the second time, then shows exactly three out-of-band changes and reverts them', async () => {
   const cloud = await foundation();
   await cloud.converge();
+  await expectNothingToDo(cloud);
+
   const { name: dns } = cloud.projectOf('acme-dns-prod');
   await cloud.outOfBand('POST', '/v1/projects/acme-web-dev/services/run.googleapis.com:disable', {});
   await cloud.outOfBand('PATCH', `/v3/${dns}?updateMask=displayName`, { displayName: 'Renamed by hand' });

@@ -104,7 +104,7 @@ it('runs only the fake yc on the emulator, and a plan writes only its plan file'
   expectExit(await cloud.inside.run(['apply', '--emulator', '--confirm', digest], never), 0);
   const again = await cloud.inside.run(['plan', 'playbook.yaml', '--emulator', '--detailed-exitcode'], never);
   expectExit(again, 0);
-  const found = await cloud.run(
+  const found = await cloud.inside.run(
     ['inventory', '--provider', 'yandex', '--folder', FOLDER, '--emulator', '--format', 'json'],
     never,
   );

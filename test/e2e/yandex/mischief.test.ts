@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
 import { codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { everythingIn, openYcCloud } from '../../support/e2e/yandex.ts';
+import { everythingIn, openYcCloud, openYcCloudInside } from '../../support/e2e/yandex.ts';
 
 const SECRET = 'AQVNs3cr3tOfTheVendorxxxxxxxxxxxxxxxxxx';
 
@@ -34,7 +34,7 @@ describe('debug switches in the environment', () => {
       match: 'vpc network list',
       action: { kind: 'exit', stdout: `{"token":"${SECRET}"}`, stderr: `ERROR: ${SECRET}\n` },
     });
-    const { stdout, stderr, code } = await cloud.run(['plan', 'playbook.yaml', '-v'], {
+    const { stdout, stderr, code } = await cloud.run(['plan', 'playbook.yaml', '--target', 'network', '-v'], {
       NODE_DEBUG: sections,
       DEBUG: '*',
       GOOGLE_SDK_NODE_LOGGING: '*',
@@ -81,7 +81,7 @@ describe('a yc that', () => {
 
 describe('the executable', () => {
   it('is refused inside the current folder, even where PATH leads to it first', async () => {
-    const cloud = await openYcCloud();
+    const cloud = await openYcCloudInside();
     mkdirSync(join(cloud.folder, 'node_modules/.bin'), { recursive: true });
     const planted = join(cloud.folder, 'node_modules/.bin/yc');
     copyFileSync(cloud.executable, planted);

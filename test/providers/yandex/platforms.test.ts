@@ -45,22 +45,23 @@ const TABLE: readonly (readonly [string, number, readonly number[], readonly num
   ['highfreq-v4a', 100, [2, 4, 8, 16, 24, 32, 48, 80], [1, 2, 4, 8, 10, 12]],
 ];
 const PER_CORE = [0.25, ...HALVES, 3.75, ...upTo(17)];
+const ALL = [5, 20, 50, 100].flatMap((fraction) =>
+  upTo(300).flatMap((cores) => PER_CORE.map((perCore) => ({ fraction, cores, perCore }))),
+);
+type Size = (typeof ALL)[number];
 
 describe('what a platform has', () => {
   it.each([...new Set(TABLE.map(([platform]) => platform))])(
     '%s: what the table says, and nothing else',
     (platform) => {
-      const all = [5, 20, 50, 100].flatMap((fraction) =>
-        upTo(300).flatMap((cores) => PER_CORE.map((perCore) => ({ fraction, cores, perCore }))),
-      );
-      const isOffered = ({ fraction, cores, perCore }: (typeof all)[number]) =>
-        TABLE.some(
-          ([name, part, counts, memory]) =>
-            name === platform && part === fraction && counts.includes(cores) && memory.includes(perCore),
+      const rows = TABLE.filter(([name]) => name === platform);
+      const isOffered = ({ fraction, cores, perCore }: Size) =>
+        rows.some(
+          ([, part, counts, memory]) => part === fraction && counts.includes(cores) && memory.includes(perCore),
         );
-      const isTaken = ({ perCore, ...machine }: (typeof all)[number]) =>
-        platformProblem({ ...machine, platform, memory: machine.cores * perCore, zone: null }) === null;
-      expect(all.filter(isTaken)).toEqual(all.filter(isOffered));
+      const isTaken = ({ fraction, cores, perCore }: Size) =>
+        platformProblem({ platform, fraction, cores, memory: cores * perCore, zone: null }) === null;
+      expect(ALL.filter(isTaken)).toEqual(ALL.filter(isOffered));
     },
   );
 

@@ -45,12 +45,19 @@ const VIEWS: Readonly<Record<string, (name: string) => View>> = {
 };
 
 describe.each(Object.entries(VIEWS))('a name in the view of %s', (_, viewOf) => {
-  const harmless = viewOf('harmless');
+  const keysOf = (annotations: string) => readAnnotations(annotations).map(Object.keys);
+  const tagsOf = (xml: string) => readXml(xml).map((element) => element.name);
+  const plain = viewOf('harmless');
+  const harmless = {
+    markdown: readMarkdown(renderMarkdown(plain, RUN)).tags,
+    annotations: keysOf(renderGithub(plain, RUN)),
+    junit: tagsOf(renderJunit(plain, RUN)),
+  };
 
   test.each(NAMES)('%j stays text in Markdown', (name) => {
     const markdown = renderMarkdown(viewOf(name), RUN);
     const page = readMarkdown(markdown);
-    expect(page.tags).toEqual(readMarkdown(renderMarkdown(harmless, RUN)).tags);
+    expect(page.tags).toEqual(harmless.markdown);
     expect(page.text.replaceAll('\u200b', '')).toContain(escapeText(name).trim());
     expect(page.prose).not.toMatch(/(?<![a-z0-9])@\w|(#|!|GH-)\d/);
     expect(markdown).not.toMatch(/^\/|@team/m);
@@ -59,13 +66,11 @@ describe.each(Object.entries(VIEWS))('a name in the view of %s', (_, viewOf) => 
 
   test.each(NAMES)('%j stays text in annotations, JUnit and SARIF', (name) => {
     const shown = viewOf(name);
-    const keys = (one: View) => readAnnotations(renderGithub(one, RUN)).map(Object.keys);
-    const tags = (one: View) => readXml(renderJunit(one, RUN)).map((element) => element.name);
-    expect(keys(shown)).toEqual(keys(harmless));
-    expect(tags(shown)).toEqual(tags(harmless));
-    const sarif = renderSarif(shown, RUN);
+    const [annotations, junit, sarif] = [renderGithub(shown, RUN), renderJunit(shown, RUN), renderSarif(shown, RUN)];
+    expect(keysOf(annotations)).toEqual(harmless.annotations);
+    expect(tagsOf(junit)).toEqual(harmless.junit);
     for (const { message } of JSON.parse(sarif).runs[0].results) expect(message.text).not.toMatch(/(?<!\\)\]\(/);
-    expect(whyUnprintable(sarif + renderJunit(shown, RUN) + renderGithub(shown, RUN).replace(/^::/gm, ''))).toBeNull();
+    expect(whyUnprintable(sarif + junit + annotations.replace(/^::/gm, ''))).toBeNull();
   });
 });
 
