@@ -6,6 +6,7 @@ import { NO_RULES } from '../../../src/providers/google/generic/model/refine.ts'
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const TOPICS = `/v1/${PROJECT}/topics`;
 const A_LIST = '[?&](pageSize|maxResults)=';
@@ -40,6 +41,8 @@ async function cloudWith(steps: readonly Step[], pageSize?: number): Promise<Clo
   cloud.resetRequests();
   return cloud;
 }
+
+const withFiveTopics = rewinding(() => cloudWith(topics(5)));
 
 function declare(cloud: Cloud, steps: readonly Step[], stack = 'prod'): void {
   cloud.write({ steps, defaults: { stack } });
@@ -99,7 +102,7 @@ describe('a resource is read alone', () => {
   const wrong = numbers(5).map((index) => ({ name: `${PROJECT}/topics/topic-${index}`, labels: { team: 'wrong' } }));
 
   it('after a list that fails, is partial, or has something else than the whole resources', async () => {
-    const cloud = await cloudWith(topics(5));
+    const cloud = await withFiveTopics();
     const expected = (await cloud.plan()).plan;
     const actions = {
       denied: refusal(403, 'PERMISSION_DENIED'),
@@ -127,7 +130,7 @@ describe('a resource is read alone', () => {
   });
 
   it('where few are declared or selected, and by exec', async () => {
-    const cloud = await cloudWith(topics(5));
+    const cloud = await withFiveTopics();
     await cloud.plan('--target', 'topic_1');
     await drift(cloud, '--target', 'topic_1');
     cloud.write({ steps: topics(5), defaults: { stack: 'prod', dry_run: false } });
@@ -156,7 +159,7 @@ describe('a resource is read alone', () => {
   });
 
   it('before its update, so that a stale list overwrites nothing', async () => {
-    const cloud = await cloudWith(topics(5));
+    const cloud = await withFiveTopics();
     answerLists(cloud, answer(await cloud.outOfBand('GET', TOPICS)));
     await cloud.outOfBand('PATCH', `${TOPICS}/topic-0?updateMask=labels`, { labels: { team: 'theirs' } });
     declare(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
@@ -166,7 +169,7 @@ describe('a resource is read alone', () => {
   });
 
   it('before its update, which then goes ahead', async () => {
-    const cloud = await cloudWith(topics(5));
+    const cloud = await withFiveTopics();
     declare(cloud, [topic(0, { labels: { team: 'ours' } }), ...topics(5).slice(1)]);
     expectExit(await cloud.converge(), 0);
     const [list, own] = [`GET ${TOPICS}`, `${TOPICS}/topic-0`];
@@ -174,7 +177,7 @@ describe('a resource is read alone', () => {
   });
 
   it('before its deletion', async () => {
-    const cloud = await cloudWith(topics(5));
+    const cloud = await withFiveTopics();
     expectExit(await cloud.run(['destroy', 'playbook.yaml']), 0);
     expect(cloud.requests).toContain(`GET ${TOPICS}/topic-0`);
     expect(cloud.requests).not.toContain(`GET ${TOPICS}`);
@@ -189,7 +192,7 @@ it('follows the pages of a list, also for steps that wait for one another', asyn
 });
 
 it('meets a rate limit on a list by asking for it again, not by single reads', async () => {
-  const cloud = await cloudWith(topics(5));
+  const cloud = await withFiveTopics();
   const body = { error: { code: 429, status: 'RESOURCE_EXHAUSTED', message: 'Quota exceeded' } };
   cloud.emulator.addFault({ nth: 1, action: { kind: 'respond', status: 429, body } });
   await cloud.plan();
@@ -197,7 +200,7 @@ it('meets a rate limit on a list by asking for it again, not by single reads', a
 });
 
 it('lists for the drift of resources that no stack owns', async () => {
-  const cloud = await cloudWith(topics(5));
+  const cloud = await withFiveTopics();
   declare(cloud, topics(5), 'other');
   cloud.writeText('other.jsonl', '');
   await drift(cloud, '--eventlog', 'other.jsonl');

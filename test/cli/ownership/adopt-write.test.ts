@@ -2,6 +2,7 @@ import { renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const BUCKET = '/storage/v1/b/acme-assets';
 const OTHER_BUCKET = '/storage/v1/b/acme-backups';
@@ -37,6 +38,12 @@ async function applied(files: (cloud: Cloud) => Record<string, string>, ...flags
   expectExit(await cloud.converge(...flags), 0);
   return cloud;
 }
+
+const withAssets = rewinding(() =>
+  applied((own) => ({
+    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
+  })),
+);
 
 async function adopt(cloud: Cloud, ...flags: string[]) {
   const ended = await cloud.run(['adopt', 'playbook.yaml', '--write', '--format', 'json', ...flags]);
@@ -163,9 +170,7 @@ it('marks a dangerous value in the review', async () => {
 });
 
 it('refuses a file that changed since the review, and a review without --write', async () => {
-  const cloud = await applied((own) => ({
-    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
-  }));
+  const cloud = await withAssets();
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   const withoutEdit = JSON.parse((await cloud.run(['adopt', 'playbook.yaml', '--format=json'])).stdout).digest;
   const { digest } = (await adopt(cloud)).document;
@@ -179,9 +184,7 @@ it('refuses a file that changed since the review, and a review without --write',
 });
 
 it('edits the playbook after an adoption that left it as it was', async () => {
-  const cloud = await applied((own) => ({
-    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
-  }));
+  const cloud = await withAssets();
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   const { digest } = JSON.parse((await cloud.run(['adopt', 'playbook.yaml', '--format=json'])).stdout);
   expectExit(await cloud.run(['adopt', 'playbook.yaml', '--confirm', digest]), 0);
@@ -254,9 +257,7 @@ it('moves no line of a set that the cloud answers in another order', async () =>
 it('records no adoption if the playbook cannot be replaced', async () => {
   // The copy that replaces a file has a longer name, which no file system takes here. Permissions would not stop root.
   const file = `${'p'.repeat(240)}.yaml`;
-  const cloud = await applied((own) => ({
-    'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
-  }));
+  const cloud = await withAssets();
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   const { digest } = (await adopt(cloud)).document;
   renameSync(join(cloud.folder, 'playbook.yaml'), join(cloud.folder, file));

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { confirmed, drift, json, orphans, owned, verbPlanSchema } from '../../support/e2e/ownership.ts';
 import { google, grant, project, type Step } from '../../support/e2e/playbooks.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const seed = { projects: ['acme-shop', 'acme-test'].map((projectId) => ({ projectId, parent: ORG })) };
 const described = (id = 'acme-shop') => google('home', 'cloudresourcemanager.projects.describe', { project_id: id });
@@ -62,9 +63,10 @@ async function applied(steps: readonly Step[]): Promise<Cloud> {
 
 describe.each(Object.entries(USERS))('a read that gives %s', (_, users) => {
   const steps = [described(), ...users];
+  const standing = rewinding(() => applied(steps));
 
   it('lets destroy delete what the stack made', async () => {
-    const cloud = await applied(steps);
+    const cloud = await standing();
     expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
     expect(await ownedUrns(cloud)).toEqual([]);
     expect(stepAt((await cloud.plan()).plan, 'user').change).toBe('create');
@@ -72,7 +74,7 @@ describe.each(Object.entries(USERS))('a read that gives %s', (_, users) => {
   });
 
   it('lets adopt take over what exists', async () => {
-    const cloud = await applied(steps);
+    const cloud = await standing();
     const urns = await ownedUrns(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
     expectExit((await confirmed(cloud, 'adopt', 'playbook.yaml')).done, 0);
@@ -130,22 +132,24 @@ describe.each([agent, named])('a read that waits for an update of its project: $
   });
 });
 
+const withNamedTopic = rewinding(() => applied([described(), named]));
+
 it('prune deletes the former resource when a read gives another name', async () => {
-  const cloud = await applied([described(), named]);
+  const cloud = await withNamedTopic();
   write(cloud, [described('acme-test'), named]);
   expectExit(await cloud.converge('--prune'), 0);
   expect(await ownedUrns(cloud)).toEqual(['google:pubsub:topics:projects/acme-test/topics/events']);
 });
 
 it('destroy leaves the former resource when a read gives another name', async () => {
-  const cloud = await applied([described(), named]);
+  const cloud = await withNamedTopic();
   write(cloud, [described('acme-test'), named]);
   expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
   expect(cloud.writes).toEqual([]);
 });
 
 it('destroy names the former resource, and the command that deletes it', async () => {
-  const cloud = await applied([described(), named]);
+  const cloud = await withNamedTopic();
   expect((await planOf(cloud, 'destroy')).document.diagnostics).toEqual([]);
   write(cloud, [described('acme-test'), named]);
   const { stdout } = await cloud.run(['destroy', 'playbook.yaml']);

@@ -3,6 +3,7 @@ import { ACCOUNT, codesOf, expectExit, linesOf, ORG, openCloudInside } from '../
 import { eventSchema } from '../../support/e2e/contract.ts';
 import { drift, founded, verdicts } from '../../support/e2e/ownership.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const FOLDER = `google:cloudresourcemanager:folder:${ORG}/00-shared`;
 const PROJECT = 'google:cloudresourcemanager:project:acme-dns';
@@ -14,7 +15,7 @@ const FORBIDDEN = {
   body: { error: { code: 403, status: 'PERMISSION_DENIED', message: 'The caller does not have permission' } },
 } as const;
 
-const converged = async () => founded(await openCloudInside());
+const converged = rewinding(async () => founded(await openCloudInside()));
 
 it('tells missing, modified and in sync apart, with the fields', async () => {
   const cloud = await converged();

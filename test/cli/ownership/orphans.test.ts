@@ -6,6 +6,7 @@ import { eventSchema } from '../../support/e2e/contract.ts';
 import { orphans, owned } from '../../support/e2e/ownership.ts';
 import { enable, folder, google, grant, link, project } from '../../support/e2e/playbooks.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const PROJECT = 'google:cloudresourcemanager:project';
 
@@ -31,7 +32,7 @@ function projects(stack: string, ids: readonly string[]) {
 }
 
 /** Two stacks, three playbooks, loops. */
-async function threePlaybooks(): Promise<Cloud> {
+const threePlaybooks = rewinding(async () => {
   const cloud = await openCloudInside();
   cloud.write(projects('prod', ['prod-a1', 'prod-a2', 'prod-a3']), 'a.yaml');
   cloud.write(projects('prod', ['prod-b1', 'prod-b2']), 'b.yaml');
@@ -39,7 +40,7 @@ async function threePlaybooks(): Promise<Cloud> {
   for (const file of ['a.yaml', 'b.yaml', 'c.yaml']) await apply(cloud, file);
   cloud.resetRequests();
   return cloud;
-}
+});
 
 it("orphans of one stack never name another's", async () => {
   const cloud = await threePlaybooks();

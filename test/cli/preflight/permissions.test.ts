@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ACCOUNT, ACCOUNT_ID, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { enable, folder, google, grant, link, project, type Step } from '../../support/e2e/playbooks.ts';
+import { rewinding } from '../shared-set-up.ts';
 import { given, ME, openAs, PROJECT, preflight, questionsOf, refuse, topic } from './support.ts';
 
 const CREATE = 'pubsub.topics.create';
@@ -152,11 +153,11 @@ describe('the questions', () => {
 });
 
 describe('deletes', () => {
-  const lacking = async () => {
+  const lacking = rewinding(async () => {
     const cloud = await openAs({ lacks: ['pubsub.topics.delete'] });
     await given(cloud, [topic('old')]);
     return cloud;
-  };
+  });
   const NO = { answer: 'no', missing: ['pubsub.topics.delete'] };
 
   it('are checked in a replacement', async () => {

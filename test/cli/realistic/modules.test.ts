@@ -77,11 +77,14 @@ it("applies the modules in one run, within a new account's quotas", SLOW, async 
   await applyInOneRun(cloud, 'modules.yaml');
 });
 
-it("applies the modules in one run under the landing zone's policies", SLOW, async () => {
-  // The landing zone links five projects itself.
-  const cloud = await openRealisticCloud({ holdsPolls: true, knobs: { billingProjectCap: 6 } });
+it('applies the landing zone in one run, and the modules in one run under its policies', SLOW, async () => {
+  const cloud = await openRealisticCloud({ holdsPolls: true });
   cloud.useFixture('landing-zone');
   await applyInOneRun(cloud);
+  expect(cloud.writes).not.toEqual([]);
+
+  // The landing zone has linked the five projects that a new account may have.
+  await cloud.outOfBand('POST', '/_emulator/knobs', { billingProjectCap: 6 });
   writeModules(cloud);
   await applyInOneRun(cloud, 'modules.yaml');
 

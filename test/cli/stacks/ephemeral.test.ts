@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ended } from '../../support/ci/pull.ts';
 import { bucket, openStacks, STACKS, type Stacks, topic } from '../../support/stacks.ts';
+import { rewinding } from '../shared-set-up.ts';
 
 const LASTING = STACKS.replace(', ephemeral: true', '');
 const place = { project: 'acme-dev', region: 'europe-west1' };
@@ -17,6 +18,8 @@ async function withFilledBucket(keys: object = {}, config = STACKS): Promise<Sta
   await stacks.upload('acme-pr-1', 'data.csv');
   return stacks;
 }
+
+const filled = rewinding(() => withFilledBucket());
 
 async function expectNoWrite(stacks: Stacks, line: string, code: number): Promise<string> {
   stacks.cloud.resetRequests();
@@ -39,7 +42,7 @@ describe('a filled bucket stays', () => {
   });
 
   test('once the stack is no longer ephemeral', async () => {
-    const stacks = await withFilledBucket();
+    const stacks = await filled();
     stacks.cloud.writeText('infra.yaml', LASTING);
     await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
   });
@@ -48,7 +51,7 @@ describe('a filled bucket stays', () => {
     ['apply', 0],
     ['adopt', 2],
   ])('if %s met it', async (verb, code) => {
-    const stacks = await withFilledBucket();
+    const stacks = await filled();
     rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
     await stacks.confirm(`${verb} --stack pr-1`);
     await expectNoWrite(stacks, 'destroy --stack pr-1', code);
@@ -68,7 +71,7 @@ describe('a filled bucket stays', () => {
 });
 
 test('a prune and a replacement empty a bucket too, also after an update', async () => {
-  const stacks = await withFilledBucket();
+  const stacks = await filled();
   stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('location: EU', 'location: US'));
   await stacks.confirm('apply --stack pr-1 --replace bucket');
   stacks.cloud.writeText('app.yaml', stacks.cloud.readText('app.yaml').replace('enabled: true', 'enabled: false'));
@@ -100,6 +103,13 @@ describe("a preview leaves another stack's resource alone", () => {
     action: 'google.pubsub.topics.delete',
     input: { name: 'projects/acme-dev/topics/shared' },
   };
+  const withTopicOfProd = rewinding(async () => {
+    const stacks = await openStacks();
+    stacks.write([topic('shared')]);
+    await stacks.confirm('apply --stack prod');
+    return stacks;
+  });
+
   test.each([
     ['an update', topic('shared'), 'apply --stack pr-1'],
     ['a take-over', topic('shared'), 'apply --stack pr-1 --take-over prod'],
@@ -108,9 +118,7 @@ describe("a preview leaves another stack's resource alone", () => {
     ['a delete step', deleting, 'apply --stack pr-1 --take-over prod'],
     ['a destroy', topic('shared'), 'destroy app.yaml --stack pr-1 --take-over prod'],
   ])('in %s', async (_case, step, line) => {
-    const stacks = await openStacks();
-    stacks.write([topic('shared')]);
-    await stacks.confirm('apply --stack prod');
+    const stacks = await withTopicOfProd();
     stacks.write([step]);
     expect(await expectNoWrite(stacks, line, 5)).toContain('NOT_OURS');
     expect((await stacks.json('log owned --stack prod')).owned).toHaveLength(1);
@@ -132,7 +140,7 @@ describe("a preview leaves another stack's resource alone", () => {
   test.each(['destroy --stack pr-1', 'destroy app.yaml --stack pr-1'])(
     "inside the preview's bucket: %s",
     async (line) => {
-      const stacks = await withFilledBucket();
+      const stacks = await filled();
       const input = { bucket: 'acme-pr-1', name: 'of-prod.txt', content: 'x' };
       stacks.write([{ step: 'object', action: 'google.storage.buckets.objects.ensure', input }], {}, 'prod.yaml');
       await stacks.confirm('apply prod.yaml --stack prod');
@@ -155,7 +163,7 @@ describe('two previews that declare the same', () => {
   });
 
   test('bucket, which no stack made, both find it', async () => {
-    const stacks = await withFilledBucket();
+    const stacks = await filled();
     rmSync(join(stacks.cloud.folder, '.infra'), { recursive: true });
     stacks.write([bucket('acme-pr-1')]);
     for (const stack of ['pr-1', 'pr-2']) await expectNoWrite(stacks, `apply --stack ${stack}`, 0);
@@ -234,7 +242,7 @@ describe('a bucket that has left the playbook', () => {
   });
 
   test('is emptied and deleted by the clean-up that orphans writes', async () => {
-    const stacks = await withFilledBucket();
+    const stacks = await filled();
     stacks.write([topic('events')]);
     await stacks.run('orphans --stack pr-1 --plan-destroy clean-up.yaml');
     expect(await stacks.confirm('apply clean-up.yaml')).toContain('1 deleted');

@@ -6,6 +6,7 @@ import { sha256Hex } from '../../../src/core/values/value.ts';
 import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
+import { rewinding } from '../shared-set-up.ts';
 import { converged, ensure, NET } from '../yandex/support.ts';
 import { byHand, FIREWALL, openShop, report, SHOP } from './support.ts';
 
@@ -20,6 +21,7 @@ const ssh = (more: object = {}) =>
     ...more,
   });
 const bucket = google('files', 'storage.buckets.ensure', { name: 'acme-files', project: 'acme-shop' });
+const withFirewall = rewinding(() => openShop([ssh()]));
 
 const patchFirewall = (cloud: Cloud, body: object) =>
   byHand(cloud, 'ann', `PATCH compute compute/v1/${FIREWALL}`, body);
@@ -76,7 +78,7 @@ test('a dangerous change is drift, and leads every format with its author', asyn
 });
 
 test('a harmless change is shown, counts only with --strict, and makes no record', async () => {
-  const cloud = await openShop([ssh()]);
+  const cloud = await withFirewall();
   const { digest } = (await cloud.plan()).plan;
   await patchFirewall(cloud, { priority: 900, description: 'mine' });
   const fields = expect.arrayContaining([
@@ -90,7 +92,7 @@ test('a harmless change is shown, counts only with --strict, and makes no record
 });
 
 test('no apply of another field, record or take-over accepts a change, and declaring the field undoes it', async () => {
-  const cloud = await openShop([ssh()]);
+  const cloud = await withFirewall();
   await open(cloud);
   const stillOpen = async () => expect(await drift(cloud)).toMatchObject({ code: 2, fields: [OPENED] });
   await applySteps(cloud, [ssh({ description: 'edited' })]);
@@ -106,7 +108,7 @@ test('no apply of another field, record or take-over accepts a change, and decla
 });
 
 test("adopt's digest covers the changes that it accepts", async () => {
-  const cloud = await openShop([ssh()]);
+  const cloud = await withFirewall();
   await patchFirewall(cloud, { priority: 900 });
   const { digest } = await report(cloud, 'adopt playbook.yaml');
   await open(cloud);
@@ -151,7 +153,7 @@ test('a guard that is turned off or removed, and a rule that deletes data, are d
 });
 
 test('ignore names a path, or the object that has it', async () => {
-  const cloud = await openShop([ssh()]);
+  const cloud = await withFirewall();
   await patchFirewall(cloud, { sourceRanges: ['0.0.0.0/0'], logConfig: { enable: true } });
   const ignoring = (...paths: string[]) =>
     cloud.writeText(
@@ -201,7 +203,7 @@ test('without a baseline a dangerous value is a warning, until adopt --baseline 
 });
 
 test('accepting a change leaves a resource that was only found undeletable', async () => {
-  const cloud = await openShop([ssh()]);
+  const cloud = await withFirewall();
   await byHand(cloud, 'ann', 'POST storage storage/v1/b?project=acme-shop', { name: 'acme-files' });
   await applySteps(cloud, [ssh(), bucket]);
   await patchBucket(cloud, { labels: { team: 'web' } });

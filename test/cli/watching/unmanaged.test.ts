@@ -3,9 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { infraInside } from '../../support/cli-host.ts';
 import { ROOT } from '../../support/cli-process.ts';
-import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
+import { codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { rewinding } from '../shared-set-up.ts';
 import { byHand, openShop, report, SHOP, STEPS, sent } from './support.ts';
 
 const ZONE = `${SHOP}/zones/us-east1-b`;
@@ -13,7 +14,7 @@ const names = ({ unmanaged }: { unmanaged: { name: string }[] }) =>
   unmanaged.map(({ name }) => name.replace(/.*\//, ''));
 
 /** Owned resources with odd names, and by hand: a machine, a database, noise, and a topic that is gone again. */
-async function withStrangers(): Promise<Cloud> {
+const withStrangers = rewinding(async () => {
   const cloud = await openShop([
     ...STEPS,
     google('zone', 'dns.managedZones.ensure', {
@@ -41,7 +42,7 @@ async function withStrangers(): Promise<Cloud> {
   await byHand(cloud, 'ann', `PUT pubsub v1/${SHOP}/topics/brief`);
   await byHand(cloud, 'ann', `DELETE pubsub v1/${SHOP}/topics/brief`);
   return cloud;
-}
+});
 
 const asset = (path: string, type: string, more: object = {}) => ({
   name: `//${path}`,

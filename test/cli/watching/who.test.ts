@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { codesOf } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
+import { rewinding } from '../shared-set-up.ts';
 import { BROWSER, byHand, FIREWALL, openShop, report, SHOP, STEPS, sent } from './support.ts';
+
+const shop = rewinding(() => openShop());
 
 const OPEN = [`PATCH compute compute/v1/${FIREWALL}`, { sourceRanges: ['0.0.0.0/0'] }] as const;
 const PUBLIC = { bindings: [{ role: 'roles/storage.objectViewer', members: ['allUsers'] }] };
@@ -63,7 +66,7 @@ test('drift names the five newest authors since the last fact, with one query fo
 });
 
 test('every format shows the author, and nothing else of the entry is shown or stored', async () => {
-  const cloud = await openShop();
+  const cloud = await shop();
   await byHand(cloud, 'ann', ...OPEN);
   const protoPayload = {
     serviceName: 'compute.googleapis.com',
@@ -90,7 +93,7 @@ test('every format shows the author, and nothing else of the entry is shown or s
 });
 
 test("a log that can't be read gives null and one warning with the role, and no entry gives an empty list", async () => {
-  const cloud = await openShop();
+  const cloud = await shop();
   await byHand(cloud, 'ann', ...OPEN);
   await byHand(cloud, 'ann', 'DELETE storage storage/v1/b/acme-files');
   const path = 'entries:list';
@@ -137,7 +140,7 @@ test("--grants reads an owned bucket's policy, and --who names who gave that gra
 });
 
 test('a grant to everybody leads the report as a danger, and an edit of its bucket is not its author', async () => {
-  const cloud = await openShop();
+  const cloud = await shop();
   const named = { role: 'roles/storage.objectAdmin', members: ['user:eve@acme.example'] };
   await byHand(cloud, 'bob', 'PUT storage storage/v1/b/acme-files/iam', { bindings: [named, ...PUBLIC.bindings] });
   await byHand(cloud, 'ann', 'PATCH storage storage/v1/b/acme-files', { labels: { cost: 'low' } });
@@ -151,7 +154,7 @@ test('a grant to everybody leads the report as a danger, and an edit of its buck
 });
 
 test("a resource's policy that can't be read is a warning, and a resource that is gone has none", async () => {
-  const cloud = await openShop();
+  const cloud = await shop();
   await byHand(cloud, 'bob', `DELETE secretmanager v1/${SHOP}/secrets/key`);
   cloud.emulator.addFault({
     path: 'acme-files/iam',

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
+import { copying } from '../shared-set-up.ts';
 import {
   applied,
   changes,
@@ -34,6 +35,7 @@ async function adopt(cloud: YcCloud): Promise<void> {
 
 describe("a machine's metadata", () => {
   const steps = only(MACHINE, 'net', 'gateway', 'routes', 'sub', 'account', 'boot', 'data', 'machine');
+  const standing = copying(() => cloudWith(steps));
   const tamper = (cloud: YcCloud) =>
     cloud.fake.change(({ resources }) => {
       for (const { metadata } of Object.values(resources.instance))
@@ -45,7 +47,7 @@ describe("a machine's metadata", () => {
     });
 
   test('drift shows a change without any value, and only adopt accepts it', async () => {
-    const cloud = await cloudWith(steps);
+    const cloud = await standing();
     await changes(cloud);
     expect(cloud.commands).not.toContain('compute instance get');
     tamper(cloud);
@@ -66,7 +68,7 @@ describe("a machine's metadata", () => {
   });
 
   test('a found machine has its live metadata as the baseline, and a failed read is a gap', async () => {
-    const cloud = await cloudWith(steps);
+    const cloud = await standing();
     tamper(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
     await applied(cloud);
@@ -89,9 +91,10 @@ describe("a database user's permissions", () => {
     db: database('shop'),
     other: database('salaries'),
   };
+  const standing = copying(() => cloudWith(steps, { operationPolls: 0 }));
 
   test('drift shows one that the step does not declare, until the step does', async () => {
-    const cloud = await cloudWith(steps, { operationPolls: 0 });
+    const cloud = await standing();
     expect(await undeclared(cloud)).toEqual([]);
     const { id } = theOne(cloud, 'managed-postgresql cluster');
     await cloud.yc(
@@ -106,7 +109,7 @@ describe("a database user's permissions", () => {
   });
 
   test('the run that replaces a database gives them again', async () => {
-    const cloud = await cloudWith(steps, { operationPolls: 0 });
+    const cloud = await standing();
     expect(await changes(cloud, '--replace', 'db')).toEqual({ db: 'replace', analyst: 'update' });
     expect((await cloud.plan('--replace', 'db', '--target', 'db')).stdout).toContain('database shop: analyst.');
     await settled(cloud, '--replace', 'db');
@@ -118,9 +121,10 @@ describe('--grants', () => {
     ...only(EVERYTHING, 'account', 'editor', 'reader'),
     secret: ['lockbox.secret', { name: 'app' }],
   };
+  const standing = copying(() => cloudWith(steps));
 
   test.each(['drift', 'orphans'])('%s finds the access bindings that no stack owns', async (verb) => {
-    const cloud = await cloudWith(steps);
+    const cloud = await standing();
     expect(await report(cloud, `${verb} --grants`)).toMatchObject({ code: 0, grants: [], not_checked: [] });
     const { id } = theOne(cloud, 'lockbox secret');
     cloud.fake.change(({ grants }) => {

@@ -5,11 +5,12 @@ import { codesOf, expectExit, parsed, stepAt } from '../../support/e2e/cloud.ts'
 import { driftSchema, verbPlanSchema, verbReportSchema } from '../../support/e2e/ownership.ts';
 import { ADDRESSES, EMPTY, FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
 import { changesBetween, treeOf } from '../../support/safety/tree.ts';
+import { copying } from '../shared-set-up.ts';
 
 const IMPORT = ['import', '--provider', 'yandex', '--from', FOLDER, '--credential', 'sandbox'];
 
 /** The gateway as somebody made it by hand: without labels, and no log knows it. */
-async function byHand(): Promise<YcCloud> {
+const byHand = copying(async () => {
   const cloud = await openYcCloudInside();
   expectExit(await cloud.converge(), 0);
   rmSync(join(cloud.folder, '.infra'), { recursive: true });
@@ -18,7 +19,7 @@ async function byHand(): Promise<YcCloud> {
   });
   cloud.fake.clearCommands();
   return cloud;
-}
+});
 
 async function json<T>(cloud: YcCloud, schema: { parse(value: unknown): T }, ...argv: readonly string[]) {
   const ended = await cloud.run([...argv, '--format', 'json']);

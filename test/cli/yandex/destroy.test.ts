@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { applySchema, planSchema } from '../../support/e2e/contract.ts';
 import { ADDRESSES, openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
+import { copying } from '../shared-set-up.ts';
 
 /** Two networks, a subnet in the first, and an unrelated disk. */
 const STEPS = `  - step: neta
@@ -29,13 +30,13 @@ function playbook(cloud: YcCloud, steps: string): void {
   cloud.gateway((text) => `${text.slice(0, text.indexOf('workflow:'))}workflow:\n${steps}`);
 }
 
-async function made(steps = STEPS): Promise<YcCloud> {
+const made = copying(async () => {
   const cloud = await openYcCloudInside();
-  playbook(cloud, steps);
+  playbook(cloud, STEPS);
   expectExit(await cloud.converge(), 0);
   cloud.fake.clearCommands();
   return cloud;
-}
+});
 
 const toDestroy = planSchema.extend({ command: z.literal('destroy') });
 const done = applySchema.extend({ command: z.literal('destroy') });

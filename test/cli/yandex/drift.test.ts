@@ -2,12 +2,13 @@ import { expect, it } from 'vitest';
 import { expectExit, parsed } from '../../support/e2e/cloud.ts';
 import { driftSchema } from '../../support/e2e/ownership.ts';
 import { ADDRESSES, everywhere, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
+import { copying } from '../shared-set-up.ts';
 
-async function converged(): Promise<YcCloud> {
+const converged = copying(async () => {
   const cloud = await openYcCloudInside();
   expectExit(await cloud.converge(), 0);
   return cloud;
-}
+});
 
 /** Discards the log. */
 function forgetAll(cloud: YcCloud): void {

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
+import { copying } from '../shared-set-up.ts';
 
 /** A network step; `tool` adds keys to its tool block. */
 function network(step: string, name: string, tool = ''): string {
@@ -27,6 +28,8 @@ async function made(...steps: readonly string[]): Promise<YcCloud> {
   return cloud;
 }
 
+const withMain = copying(() => made(network('main', 'net-a')));
+
 const foreign = (cloud: YcCloud, name: string) =>
   cloud.yc('vpc', 'network', 'create', '--name', name, '--labels', 'managed-by=terraform');
 
@@ -43,7 +46,7 @@ it.each([
     'The name taken belongs to',
   ],
 ])('a rename to the name of a network %s is blocked in the plan by that network', async (_whose, take, words) => {
-  const cloud = await made(network('main', 'net-a'));
+  const cloud = await withMain();
   await take(cloud);
   const [holder] = Object.values(cloud.fake.state().resources.network).filter(({ name }) => name === 'taken');
   declare(cloud, network('main', 'taken'));
@@ -131,7 +134,7 @@ it('two networks cannot swap names, and both steps say so', async () => {
 }, 60_000);
 
 it('the namesake of a deleted owned network is recorded as found, so destroy keeps it', async () => {
-  const cloud = await made(network('main', 'net-a'));
+  const cloud = await withMain();
   cloud.fake.change(({ resources }) => {
     for (const id of Object.keys(resources.network)) delete resources.network[id];
   });
@@ -146,7 +149,7 @@ it('the namesake of a deleted owned network is recorded as found, so destroy kee
 }, 60_000);
 
 it('a deleted owned network is missing even if another has its name', async () => {
-  const cloud = await made(network('main', 'net-a'));
+  const cloud = await withMain();
   cloud.fake.change(({ resources }) => {
     for (const id of Object.keys(resources.network)) delete resources.network[id];
   });

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
+import { ACCOUNT, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { enable, google, link, project } from '../../../support/e2e/playbooks.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const SERVICES = ['compute.googleapis.com', 'container.googleapis.com'];
 const DISABLE = /services\/([a-z]+)\.googleapis\.com:disable$/;
@@ -14,7 +15,7 @@ const disable = (name: string, more: Readonly<Record<string, unknown>> = {}) =>
     more,
   );
 
-async function withServices(): Promise<Cloud> {
+const withServices = rewinding(async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -26,7 +27,7 @@ async function withServices(): Promise<Cloud> {
   expectExit(await cloud.converge(), 0);
   cloud.resetRequests();
   return cloud;
-}
+});
 
 it('a service is disabled after its dependant, in any step order', async () => {
   const cloud = await withServices();

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { google } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
 const topic = (fields = {}) => [google('it', 'pubsub.topics.ensure', { name: TOPIC, ...fields })];
@@ -57,14 +58,19 @@ it("learns Google's spelling of a text, and warns once", async () => {
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');
 });
 
+const withOldKey = rewinding(async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, topic({ kmsKeyName: 'old' }));
+  return cloud;
+});
+
 it.each([
   ['the old value', { kmsKeyName: 'new' }, { kmsKeyName: 'old' }],
   ['a longer name', { kmsKeyName: 'new' }, { kmsKeyName: 'new-2' }],
   ['an absent answer', { kmsKeyName: 'new' }, {}],
   ['a duration', { messageRetentionDuration: '900s' }, { messageRetentionDuration: '600s' }],
 ])('does not learn %s', async (_, declared, answered) => {
-  const cloud = await openProject();
-  await applySteps(cloud, topic({ kmsKeyName: 'old' }));
+  const cloud = await withOldKey();
   declare(cloud, topic(declared));
   const { report } = await applyAnswered(cloud, answered);
   expect(codesOf(stepAt(report, 'it').diagnostics)).toContain('VALUE_NOT_KEPT');

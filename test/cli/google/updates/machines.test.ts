@@ -3,6 +3,7 @@ import { type Cloud, expectExit, openCloudInside } from '../../../support/e2e/cl
 import { google } from '../../../support/e2e/playbooks.ts';
 import { PROJECT } from '../../../support/e2e/resources.ts';
 import { openWorkload } from '../../../support/e2e/workloads.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const ZONE = 'zones/europe-west1-b';
 const URL = `/compute/v1/${PROJECT}/${ZONE}/instances/app`;
@@ -20,6 +21,8 @@ const DISKS = ['a', 'b'].map((id) => google(id, 'compute.disks.ensure', { name: 
 
 const open = (fields = {}) =>
   openWorkload('compute.instances', `${ZONE}/instances/app`, { ...MACHINE, ...fields }, [NETWORK, ...DISKS]);
+const plain = rewinding(() => open());
+const withAddress = rewinding(() => open(nics({ accessConfigs: [{}] })));
 const read = (cloud: Cloud) => cloud.outOfBand('GET', URL);
 
 function refuseOnce({ emulator }: Cloud, method: string): void {
@@ -35,21 +38,21 @@ describe('a change that needs a stopped machine', () => {
     ['setScheduling', { scheduling: { minNodeCpus: 2 } }],
     ['PUT', { advancedMachineFeatures: { threadsPerCore: 1 } }],
   ])('goes by %s, and only with allow_restart', async (call, edit) => {
-    const machine = await open();
+    const machine = await plain();
     const { change, diagnostics } = await machine.plan(edit);
     expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('allow_restart: true')]);
     expect((await machine.apply(edit, ALLOWED)).calls).toEqual(['stop', call, 'start']);
   });
 
   it('leaves a stopped machine stopped', async () => {
-    const machine = await open();
+    const machine = await plain();
     await machine.cloud.outOfBand('POST', `${URL}/stop`);
     expect((await machine.plan(LARGER)).change).toBe('update');
     expect((await machine.apply(LARGER, ALLOWED)).calls).toEqual(['setMachineType']);
   });
 
   it('starts the machine although Google refuses the change', async () => {
-    const { cloud, plan } = await open();
+    const { cloud, plan } = await plain();
     refuseOnce(cloud, 'setMachineType');
     const { digest, diagnostics } = await plan(LARGER, ALLOWED);
     expect(diagnostics.map(({ code }) => code)).toContain('RESTARTS');
@@ -65,7 +68,7 @@ describe('a change that needs a stopped machine', () => {
       ({ emulator }) => emulator.addFault({ path: `${URL}/stop`, nth: 1, action: { kind: 'resetAfter' } }),
     ],
   ])('reports %s, and the same digest finishes the restart', async (_, fail) => {
-    const { cloud, plan } = await open();
+    const { cloud, plan } = await plain();
     const { digest } = await plan(LARGER, ALLOWED);
     fail(cloud);
     expect((await cloud.apply(digest)).stdout).toContain('may still be stopped');
@@ -77,7 +80,7 @@ describe('a change that needs a stopped machine', () => {
   });
 
   it('can go back to the old type if the new one does not start', async () => {
-    const { cloud, plan, apply } = await open();
+    const { cloud, plan, apply } = await plain();
     refuseOnce(cloud, 'start');
     await cloud.apply((await plan(LARGER, ALLOWED)).digest);
     expect((await apply({})).calls).toEqual(['setMachineType', 'start']);
@@ -85,30 +88,36 @@ describe('a change that needs a stopped machine', () => {
 });
 
 it.each([
-  [{}, { scheduling: { onHostMaintenance: 'TERMINATE' } }, ['setScheduling']],
+  [{ scheduling: { onHostMaintenance: 'TERMINATE' } }, ['setScheduling']],
+  [{ disks: [boot(), disk('a')], description: 'web' }, ['attachDisk', 'PUT']],
+  [nics({ aliasIpRanges: [{ ipCidrRange: '10.1.0.0/24' }] }), ['updateNetworkInterface']],
+  [nics({ accessConfigs: [{}] }), ['addAccessConfig']],
+])('adds to a running machine, case %#', async (edit, calls) => {
+  expect((await (await plain()).apply(edit)).calls).toEqual(calls);
+});
+
+it.each([
   [{ deletionProtection: true }, { deletionProtection: null }, ['setDeletionProtection']],
-  [{}, { disks: [boot(), disk('a')], description: 'web' }, ['attachDisk', 'PUT']],
   [{ disks: [boot(), disk('a')] }, { disks: [boot(), disk('b')] }, ['detachDisk', 'attachDisk']],
   [
     { disks: [boot(), disk('a'), disk('b')] },
     { disks: [boot(), disk('b', { autoDelete: true })] },
     ['detachDisk', 'setDiskAutoDelete'],
   ],
-  [{}, nics({ aliasIpRanges: [{ ipCidrRange: '10.1.0.0/24' }] }), ['updateNetworkInterface']],
-  [{}, nics({ accessConfigs: [{}] }), ['addAccessConfig']],
-  [nics({ accessConfigs: [{}] }), nics({ accessConfigs: [] }), ['deleteAccessConfig']],
-  [nics({ accessConfigs: [{}] }), nics({ accessConfigs: [{ setPublicPtr: true }] }), ['updateAccessConfig']],
-  [
-    nics({ accessConfigs: [{}] }),
-    nics({ accessConfigs: [{ natIP: '198.51.100.7' }] }),
-    ['deleteAccessConfig', 'addAccessConfig'],
-  ],
 ])('edits a running machine, case %#', async (first, edit, calls) => {
   expect((await (await open(first)).apply(edit)).calls).toEqual(calls);
 });
 
+it.each([
+  [[], ['deleteAccessConfig']],
+  [[{ setPublicPtr: true }], ['updateAccessConfig']],
+  [[{ natIP: '198.51.100.7' }], ['deleteAccessConfig', 'addAccessConfig']],
+])("changes a running machine's external address to %j", async (accessConfigs, calls) => {
+  expect((await (await withAddress()).apply(nics({ accessConfigs }))).calls).toEqual(calls);
+});
+
 it('keeps the metadata items of others', async () => {
-  const { cloud, apply } = await open();
+  const { cloud, apply } = await plain();
   const theirs = { key: 'ssh-keys', value: 'ada' };
   const { metadata } = (await read(cloud)) as { metadata: object };
   await cloud.outOfBand('POST', `${URL}/setMetadata`, { ...metadata, items: [theirs] });
@@ -123,7 +132,7 @@ it.each([
   [{ disks: [boot('app-1', 30)] }, 'no method'],
   [{ disks: [boot(), { initializeParams: { diskSizeGb: 5 } }] }, 'no method'],
 ])('blocks %j: %s', async (edit, why) => {
-  const { change, diagnostics } = await (await open()).plan(edit);
+  const { change, diagnostics } = await (await plain()).plan(edit);
   expect([change, diagnostics[0]?.detail]).toEqual(['blocked', expect.stringContaining(why)]);
 });
 

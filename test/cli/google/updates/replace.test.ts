@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../support/e2e/cloud.ts';
 import { google, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const TOPIC = `${PROJECT}/topics/audit`;
 const ROLE = 'roles/pubsub.publisher';
@@ -35,6 +36,11 @@ async function given(...steps: readonly Step[]): Promise<Cloud> {
   return cloud;
 }
 
+const withTopic = rewinding(() => given(topic()));
+const withGrant = rewinding(() => given(topic(), grant));
+const withZone = rewinding(() => given(zone('a.example.')));
+const withReader = rewinding(() => given(network, reader));
+
 const methodsOf = (cloud: Cloud) => cloud.writes.map((write) => write.split(' ')[0]);
 const changesOf = async (cloud: Cloud) => (await cloud.plan()).plan.steps.map(({ change }) => change);
 
@@ -46,7 +52,7 @@ async function expectBlocked(cloud: Cloud, code: string, words: string): Promise
 
 describe('--replace', () => {
   it('deletes and then creates, with an intent and a fact each', async () => {
-    const cloud = await given(zone('a.example.'));
+    const cloud = await withZone();
     declare(cloud, [zone('b.example.')]);
     const { plan } = await cloud.plan(...REPLACE);
     expect(plan.summary).toMatchObject({ replace: 1, create: 0, delete: 0 });
@@ -66,7 +72,7 @@ describe('--replace', () => {
   });
 
   it('never repeats under its digest, and a new request has a new one', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     const { report } = await cloud.converge(...REPLACE);
     expectExit(await cloud.apply(report.digest, ...REPLACE), 0);
     expect(methodsOf(cloud)).toEqual(['DELETE', 'PUT']);
@@ -76,33 +82,33 @@ describe('--replace', () => {
   });
 
   it('shows in the text, and stays in the suggested command', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--no-save', ...REPLACE]);
     expect(stdout).toMatch(/± it: replace .*1 to replace.*infra apply playbook.yaml --replace it /s);
   });
 
   it.each([[['--replace', 'nope']], [[...REPLACE, '--exclude', 'it']]])('refuses %j', async (flags) => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     const { failure } = await cloud.fail(['plan', 'playbook.yaml', ...flags]);
     expect(failure.diagnostics).toMatchObject([{ detail: expect.stringContaining(flags[1] ?? '') }]);
   });
 
   it('leaves a held step alone', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     const { report } = await cloud.converge(...REPLACE, '--reconcile', 'report');
     expect(report.steps).toMatchObject([{ change: 'replace', outcome: 'held' }]);
     expect(cloud.writes).toEqual([]);
   });
 
   it('updates a step that reads a value of the new resource', async () => {
-    const cloud = await given(network, reader);
+    const cloud = await withReader();
     const { report } = await cloud.converge(...REPLACE);
     expect(stepAt(report, 'reader')).toMatchObject({ change: 'update', unknown: ['labels'], outcome: 'changed' });
     expect(await changesOf(cloud)).toEqual(['none', 'none']);
   });
 
   it('says that the old resource is gone when the create fails, and resumes', async () => {
-    const cloud = await given(network, reader);
+    const cloud = await withReader();
     cloud.emulator.addFault({ method: 'POST', path: '/networks', nth: 1, action: REFUSE });
     const { report } = await cloud.converge(...REPLACE);
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['failed', 'blocked']);
@@ -113,7 +119,7 @@ describe('--replace', () => {
   });
 
   it('creates nothing when the delete fails', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     cloud.emulator.addFault({ method: 'DELETE', action: REFUSE });
     expect((await cloud.converge(...REPLACE)).report.steps).toMatchObject([{ outcome: 'failed' }]);
     expect(methodsOf(cloud)).toEqual(['DELETE']);
@@ -139,7 +145,7 @@ describe('--replace', () => {
   });
 
   it('is asked for when an apply leaves it out', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     const { plan } = await cloud.plan(...REPLACE);
     const { failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
     expect(failure.diagnostics[0]?.hint).toContain('planned with --replace');
@@ -161,7 +167,7 @@ describe('--replace', () => {
 
 describe('a changed fixed field', () => {
   it('blocks the step, and the hint offers the flag', async () => {
-    const cloud = await given(zone('a.example.'));
+    const cloud = await withZone();
     declare(cloud, [zone('b.example.')]);
     expect(stepAt((await cloud.plan()).plan, 'it').diagnostics[0]?.hint).toContain('--replace it');
   });
@@ -191,7 +197,7 @@ describe('grants', () => {
     });
 
   it.each([[[]], [['--target', 'it']]])('are made again if declared, and listed if not %j', async (flags) => {
-    const cloud = await given(topic(), grant);
+    const cloud = await withGrant();
     await grantOthers(cloud);
     const { report } = await cloud.converge(...REPLACE, ...flags);
     const lost = stepAt(report, 'it').diagnostics.find(({ code }) => code === 'GRANTS_LOST');
@@ -201,7 +207,7 @@ describe('grants', () => {
   });
 
   it('that appear after the review make the digest stale', async () => {
-    const cloud = await given(topic(), grant);
+    const cloud = await withGrant();
     const { plan } = await cloud.plan(...REPLACE);
     await grantOthers(cloud);
     expect((await cloud.fail(['apply', '--confirm', plan.digest ?? ''])).failure.diagnostics[0]?.code).toBe(
@@ -211,7 +217,7 @@ describe('grants', () => {
   });
 
   it('are pruned after the replacement', async () => {
-    const cloud = await given(topic(), grant);
+    const cloud = await withGrant();
     declare(cloud, [topic()]);
     const { report } = await cloud.converge(...REPLACE, '--prune');
     expect(report.steps.map(({ outcome }) => outcome)).toEqual(['changed', 'absent']);
@@ -265,7 +271,7 @@ describe('a replacement is blocked', () => {
   });
 
   it('by a declared user only once that exists', async () => {
-    const cloud = await given(topic());
+    const cloud = await withTopic();
     declare(cloud, [topic(), subscription]);
     expect((await cloud.plan(...REPLACE)).plan.summary).toMatchObject({ replace: 1, create: 1 });
     await cloud.outOfBand('PUT', `/v1/${PROJECT}/subscriptions/all`, { topic: TOPIC });
@@ -285,7 +291,7 @@ describe('a replacement is blocked', () => {
   });
 
   it("by contents that nobody declares, or that can't be listed", async () => {
-    const cloud = await given(zone('a.example.'));
+    const cloud = await withZone();
     const record = { name: 'www.a.example.', type: 'A', rrdatas: ['203.0.113.1'] };
     await cloud.outOfBand('POST', `/dns/v1/${PROJECT}/managedZones/acme/rrsets`, record);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'www.a.example.');
@@ -308,7 +314,7 @@ describe('a replacement is blocked', () => {
   });
 
   it('when the create lacks an input', async () => {
-    const cloud = await given(zone('a.example.'));
+    const cloud = await withZone();
     declare(cloud, [zone()]);
     await expectBlocked(cloud, 'NOT_REPLACEABLE', 'needs dnsName');
   });
@@ -323,9 +329,10 @@ describe('records that cannot exist together', () => {
       tool,
     );
   const [A, CNAME] = [record('A', '203.0.113.1'), record('CNAME', 'cdn.example.')];
+  const withRecord = rewinding(() => given(zone('a.example.'), A));
 
   async function editedTo(...steps: readonly Step[]): Promise<Cloud> {
-    const cloud = await given(zone('a.example.'), A);
+    const cloud = await withRecord();
     declare(cloud, [zone('a.example.'), ...steps]);
     return cloud;
   }

@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Cloud, expectExit, ORG, stepAt } from '../../../support/e2e/cloud.ts';
 import { folder, google, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const SQL = `${PROJECT}/instances/main`;
 const FREE = { protect: false };
@@ -23,6 +24,8 @@ async function given(...steps: Step[]): Promise<Cloud> {
   await applySteps(cloud, steps);
   return cloud;
 }
+
+const freeWithUser = rewinding(() => given(instance(FREE), user()));
 
 function declare(cloud: Cloud, ...steps: Step[]): void {
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
@@ -51,20 +54,28 @@ async function byHand({ emulator }: Cloud, method: string, name: string, body: o
 
 const BOTH = ['destroy', 'prune'] as const;
 
+const allProtected = rewinding(() => given(instance(), database(), user()));
+
 it.each(BOTH)('%s keeps a data store and its contents by default', async (how) => {
-  expect(await remove(await given(instance(), database(), user()), how)).toMatchObject({ code: 2, deleted: [] });
+  expect(await remove(await allProtected(), how)).toMatchObject({ code: 2, deleted: [] });
 });
+
+const freeInstance = rewinding(() => given(instance(FREE), database(), user()));
 
 it.each(BOTH)('%s keeps the parent of protected data, with its other contents', async (how) => {
-  expect(await remove(await given(instance(FREE), database(), user()), how)).toMatchObject({ code: 2, deleted: [] });
+  expect(await remove(await freeInstance(), how)).toMatchObject({ code: 2, deleted: [] });
 });
+
+const freeDatabase = rewinding(() => given(instance(), database(FREE), user()));
 
 it.each(BOTH)('%s deletes released contents of a kept store', async (how) => {
-  expect((await remove(await given(instance(), database(FREE), user()), how)).deleted).toEqual(['orders']);
+  expect((await remove(await freeDatabase(), how)).deleted).toEqual(['orders']);
 });
 
+const allFree = rewinding(() => given(instance(FREE), user(), database(FREE)));
+
 it.each(BOTH)('%s deletes databases before users, and names undeclared data', async (how) => {
-  const cloud = await given(instance(FREE), user(), database(FREE));
+  const cloud = await allFree();
   await byHand(cloud, 'POST', `${SQL}/databases`, { name: 'by-hand' });
   const { stdout, ...end } = await remove(cloud, how);
   expect(end).toEqual({ code: 0, deleted: ['orders', 'users', 'main'] });
@@ -72,7 +83,7 @@ it.each(BOTH)('%s deletes databases before users, and names undeclared data', as
 });
 
 it.each(BOTH)('%s respects deletion protection that was turned on by hand', async (how) => {
-  const cloud = await given(instance(FREE), user());
+  const cloud = await freeWithUser();
   await byHand(cloud, 'PATCH', SQL, GUARDED);
   const { stdout, ...end } = await remove(cloud, how);
   expect(end).toEqual({ code: 2, deleted: [] });
@@ -100,6 +111,7 @@ it.each([
 describe("a project's delete and the deletion protection of an instance in it", () => {
   const shop = project('shop', { project_id: 'acme-shop', parent: ORG }, FREE);
   const name = 'projects/acme-shop/instances/main';
+  const shopWithInstance = rewinding(() => given(shop, instance(FREE, { name })));
 
   it.each([
     ['on', 'protected', GUARDED],
@@ -111,7 +123,7 @@ describe("a project's delete and the deletion protection of an instance in it", 
   });
 
   it.each(BOTH)('turned on by hand: %s keeps the project', async (how) => {
-    const cloud = await given(shop, instance(FREE, { name }));
+    const cloud = await shopWithInstance();
     await byHand(cloud, 'PATCH', name, GUARDED);
     expect(await remove(cloud, how)).toMatchObject({ code: 2, deleted: [] });
   });
@@ -130,7 +142,7 @@ describe("a project's delete and the deletion protection of an instance in it", 
 });
 
 it('keeps a user whose declared instance got deletion protection by hand', async () => {
-  const cloud = await given(instance(FREE), user());
+  const cloud = await freeWithUser();
   await byHand(cloud, 'PATCH', SQL, GUARDED);
   expect(await remove(cloud, 'prune', instance(FREE))).toMatchObject({ code: 2, deleted: [] });
 });
@@ -183,7 +195,7 @@ it("does not take another service's instance of the same name for the parent", a
   expect((await remove(await given(spanner, instance(FREE), user()), 'destroy')).deleted).toEqual(['users', 'main']);
 });
 
-it.each(BOTH)('%s keeps the private network of a protected instance', async (how) => {
+const onPrivateNetwork = rewinding(() => {
   const network = `${PROJECT}/global/networks/net`;
   const range = {
     name: `${PROJECT}/global/addresses/sql`,
@@ -192,12 +204,16 @@ it.each(BOTH)('%s keeps the private network of a protected instance', async (how
     prefixLength: 20,
     network,
   };
-  const cloud = await given(
+  return given(
     google('net', 'compute.networks.ensure', { name: network, autoCreateSubnetworks: false }),
     google('range', 'compute.addresses.ensure', range),
     google('link', 'servicenetworking.services.connections.ensure', { network, reservedPeeringRanges: ['sql'] }),
     instance({}, { settings: { ipConfiguration: { privateNetwork: network } } }),
   );
+});
+
+it.each(BOTH)('%s keeps the private network of a protected instance', async (how) => {
+  const cloud = await onPrivateNetwork();
   expect((await remove(cloud, how)).code).toBe(2);
   expect(cloud.writes.filter((one) => !one.includes('topics'))).toEqual([]);
 });

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { confirmed, json, orphans, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { enable, folder, grant, link, project } from '../../../support/e2e/playbooks.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const steps = (protect: boolean | undefined) => {
   const tool = protect === undefined ? {} : { protect };
@@ -24,8 +25,11 @@ async function converged(protect: boolean | undefined): Promise<Cloud> {
   return cloud;
 }
 
+const unprotected = rewinding(() => converged(false));
+const protectedByDefault = rewinding(() => converged(undefined));
+
 it('A10: a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
-  const cloud = await converged(undefined);
+  const cloud = await protectedByDefault();
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
   expectExit(done, 2);
@@ -44,7 +48,7 @@ it('A10: a protected project is kept and listed with its billing, APIs and grant
 });
 
 it("deletes unprotected resources in reverse order, records facts for a project's contents, then has nothing to do", async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
   expectExit(done, 0);
@@ -90,7 +94,7 @@ it('G3: a protected resource keeps only its dependencies', async () => {
 });
 
 it('F9: protection declared without another change is recorded, and outlives its declaration', async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   cloud.write({ defaults: { stack: 'prod' }, steps: steps(true) });
   const applied = await cloud.converge();
   expectExit(applied, 0);
@@ -143,13 +147,13 @@ it('blocks a folder with other contents, and names them', async () => {
 });
 
 it('without auth nothing is planned: exit 4', async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   expectExit(await cloud.fail(['destroy', 'playbook.yaml'], { INFRA_TEST_TOKEN: '' }), 4);
   expect(cloud.requests).toEqual([]);
 });
 
 it('a stale digest deletes nothing', async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   await cloud.outOfBand('PATCH', '/v3/projects/acme-web?updateMask=labels', { labels: { x: 'y' } });
   const failed = await cloud.fail(['destroy', 'playbook.yaml', '--confirm', document.digest ?? '']);
@@ -158,7 +162,7 @@ it('a stale digest deletes nothing', async () => {
 });
 
 it('says that report steps are held, not that nothing is owned', async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   cloud.write({ defaults: { stack: 'prod', reconcile: 'report' }, steps: steps(false) });
   const ended = await cloud.run(['destroy', 'playbook.yaml']);
   expect(ended.stdout.replaceAll(/\s+/g, ' ')).toContain(
@@ -187,7 +191,7 @@ it('a partial destroy respects protected resources wherever they are declared', 
 });
 
 it("keeps a protected project's contents when the project is in another playbook", async () => {
-  const cloud = await converged(undefined);
+  const cloud = await protectedByDefault();
   const inside = ['billing', 'apis', 'team'];
   const project = 'google:cloudresourcemanager:project:acme-web';
   cloud.write({ defaults: { stack: 'prod' }, steps: steps(undefined).filter(({ step }) => inside.includes(step)) });
@@ -279,7 +283,7 @@ it('a clean-up leaves a project whose protected service is still declared', asyn
 });
 
 it('a stale digest shows the differences from the reviewed plan, in JSON and in text, and deletes nothing', async () => {
-  const cloud = await converged(false);
+  const cloud = await unprotected();
   const { document } = await json(cloud, verbPlanSchema, 'destroy', 'playbook.yaml');
   await cloud.outOfBand('POST', '/v3/projects/acme-web:move', { destinationParent: ORG });
   const argv = ['destroy', 'playbook.yaml', '--confirm', document.digest ?? ''];

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { type Cloud, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { google, grant, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const SERVICE = `${PROJECT}/locations/europe-west1/services/app`;
 const EMAIL = 'app-run@acme-logs.iam.gserviceaccount.com';
@@ -38,7 +39,8 @@ async function given(...steps: Step[]): Promise<Cloud> {
   return cloud;
 }
 
-const running = () => given(...STAYING, ...NEEDED, ...UNRELATED, service('old'));
+const running = rewinding(() => given(...STAYING, ...NEEDED, ...UNRELATED, service('old')));
+const viewing = rewinding(() => given(...STAYING, role('viewer'), service('new')));
 
 function declare(cloud: Cloud, ...steps: Step[]): void {
   cloud.write({ steps, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
@@ -97,7 +99,7 @@ it('holds what a service needs while its update is blocked', async () => {
 });
 
 it.each([[[]], [['--exclude', 'app']]])('revokes a grant of a service that is as declared (%s)', async (flags) => {
-  const cloud = await given(...STAYING, role('viewer'), service('new'));
+  const cloud = await viewing();
   declare(cloud, ...STAYING, service('new'));
   expectExit(await cloud.converge('--prune', ...flags), 0);
   expect(cloud.membersOf(PROJECT, 'roles/viewer')).toEqual([]);
@@ -198,7 +200,7 @@ it('holds what the pinned revision of a protected service may use, when the serv
 });
 
 it('keeps the grants of a pruned service that could not be deleted, or that is protected', async () => {
-  const cloud = await given(...STAYING, role('viewer'), service('new'));
+  const cloud = await viewing();
   declare(cloud, ...STAYING);
   refuseOnce(cloud, 'DELETE', '/services/app');
   expectExit(await cloud.converge('--prune'), 6);

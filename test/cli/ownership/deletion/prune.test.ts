@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { enable, folder, google, grant, project, type Step } from '../../../support/e2e/playbooks.ts';
+import { rewinding } from '../../shared-set-up.ts';
 
 const ANN = 'user:ann@acme.example';
 const FREE = { protect: false };
@@ -22,7 +23,7 @@ async function edited(before: readonly Step[], after: readonly Step[], defaults 
   return cloud;
 }
 
-const lowered = (defaults = {}) => edited([admins('roles/editor')], [admins('roles/viewer')], defaults);
+const lowered = rewinding(() => edited([admins('roles/editor')], [admins('roles/viewer')]));
 
 it('after five edits the cloud matches the new playbook exactly', async () => {
   const steps = (role: string, name: string, title: string, labels: object) => [
@@ -138,7 +139,7 @@ it('holds found resources, and those without a recorded playbook until infra.yam
 });
 
 it('defaults.prune prunes, and --no-prune overrides it', async () => {
-  const cloud = await lowered({ prune: true });
+  const cloud = await edited([admins('roles/editor')], [admins('roles/viewer')], { prune: true });
   expect((await cloud.plan()).plan.summary.delete).toBe(1);
   expect((await cloud.plan('--no-prune')).plan.summary).toMatchObject({ delete: 0, undeclared: 1 });
   cloud.write({ steps: [admins('roles/viewer', { prune: true })] });

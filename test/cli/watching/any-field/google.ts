@@ -16,7 +16,7 @@ import type { Field } from '../../../../src/providers/google/generic/model/field
 import { isReported } from '../../../../src/providers/google/generic/model/reported.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
 import { ROOT } from '../../../support/cli-process.ts';
-import { ORG } from '../../../support/e2e/cloud.ts';
+import { ORG, stateFileText } from '../../../support/e2e/cloud.ts';
 import { openRealisticCloud } from '../../../support/realistic-cloud.ts';
 import { casesOf } from '../../../support/soak.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -39,7 +39,7 @@ export async function openGoogleFixture(name: string): Promise<FixtureCloud> {
   return {
     cloud,
     state: () => objectOf(cloud.emulator.snapshot()),
-    setState: (state) => writeFileSync(stateFile, JSON.stringify(state)),
+    setState: (state) => writeFileSync(stateFile, stateFileText(objectOf(state))),
     editsOf: (owned, state) =>
       (WRITTEN_KINDS[owned.resource_type] ?? genericEdits)(owned, state as unknown as WorldState),
   };

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { objectsAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
+import { copying } from '../../shared-set-up.ts';
 import { applied, changes, cloudWith, declare, only, type Steps, settled, theOne, writesOf } from './support.ts';
 
 const ADD = 'lockbox secret add-version';
@@ -28,6 +29,8 @@ async function prune(cloud: YcCloud, steps: Steps) {
   return await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
 }
 
+const withFirst = copying(() => cloudWith(FIRST));
+
 test('a pruned entry leaves the current version, and the copies that stay are named', async () => {
   const cloud = await cloudWith(TWO);
   declare(cloud, { ...only(STEPS, 'secret'), v2: entry('two') });
@@ -39,7 +42,7 @@ test('a pruned entry leaves the current version, and the copies that stay are na
 });
 
 test('a copy that the same run makes is named too', async () => {
-  const cloud = await cloudWith(FIRST);
+  const cloud = await withFirst();
   const { stdout } = await prune(cloud, { ...only(STEPS, 'secret'), v2: entry('two') });
   expect(versions(cloud)).toEqual([null, 'one,two', 'two']);
   expect(stdout).toContain('VALUE_REMAINS');
@@ -58,7 +61,7 @@ test('pruning the newest entries keeps the others readable, and no later version
 });
 
 test('a rollback keeps the other entries readable', async () => {
-  const cloud = await cloudWith(FIRST);
+  const cloud = await withFirst();
   declare(cloud, { ...TWO, net: ['vpc.network', { name: 'net' }, { depends_on: ['v2'] }] });
   cloud.fake.addFaults({ match: 'vpc network create', action: { kind: 'fail', failure: 'unknown_flag' } });
   await cloud.converge();
@@ -67,7 +70,7 @@ test('a rollback keeps the other entries readable', async () => {
 
 test('an entry that two steps write stays in the current version', async () => {
   const both = { ...FIRST, renamed: entry('one') };
-  const cloud = await cloudWith(FIRST);
+  const cloud = await withFirst();
   declare(cloud, both);
   await applied(cloud);
   declare(cloud, FIRST);

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
 import type { Operation } from '../../../../src/emulator/yc/world/state.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { copyOf, outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { copying } from '../../shared-set-up.ts';
 import {
   applied,
   census,
@@ -14,13 +15,16 @@ import {
   edited,
   only,
   openCloud,
+  SUBNET,
   settled,
   theOne,
   writesOf,
 } from './support.ts';
 
+const CLUSTER = { ...only(EVERYTHING, 'net', 'pg'), sub: ['vpc.subnet', SUBNET] } as const;
 const DATABASE = {
-  ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg', 'db'),
+  ...CLUSTER,
+  ...only(EVERYTHING, 'db'),
   owner: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }],
 } as const;
 
@@ -55,14 +59,13 @@ describe('a long operation', () => {
 });
 
 describe('a user whose create lost its answer', () => {
-  const CLUSTER = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'kms', 'secret', 'password', 'pg');
+  const BEFORE = { ...CLUSTER, ...only(EVERYTHING, 'kms', 'secret', 'password') };
   const CREATE = 'managed-postgresql user create';
-  let prepared: Promise<YcCloud> | undefined;
+  const prepared = copying(() => cloudWith(BEFORE));
 
   async function lost(when: 'before' | 'after', services: ServiceKnobs = {}, operationPolls = 0): Promise<YcCloud> {
-    prepared ??= cloudWith(CLUSTER);
-    const cloud = copyOf(await prepared);
-    declare(cloud, { ...CLUSTER, ...only(EVERYTHING, 'owner') });
+    const cloud = await prepared();
+    declare(cloud, { ...BEFORE, ...only(EVERYTHING, 'owner') });
     cloud.fake.setKnobs({ services, operationPolls });
     cloud.fake.addFaults({ match: CREATE, action: { kind: 'exit', when } });
     expectExit(await cloud.converge(), 7);

@@ -56,7 +56,7 @@ test.each([
 test('a plan reads each kind and each parent once, and the whole folder is imported without a change', {
   timeout: 60_000,
 }, async () => {
-  const cloud = await cloudWith(EVERYTHING);
+  const cloud = await cloudWith(EVERYTHING, { operationPolls: 0 });
   await cloud.plan();
   const lines = cloud.fake.commands().map(({ argv }) => argv.join(' '));
   expect(lines.filter((line, index) => lines.indexOf(line) < index)).toEqual([]);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../../support/e2e/yandex.ts';
+import { copying } from '../../shared-set-up.ts';
 import {
   census,
   changes,
@@ -16,9 +17,10 @@ import {
 
 const machineOf = (cloud: YcCloud) => Object.values(cloud.fake.state().resources.instance)[0];
 const RESIZED = edited(MACHINE, { machine: { cores: 4, memory_gib: 8 } });
+const withMachine = copying(() => cloudWith(MACHINE));
 
 test('a machine is resized under allow_restart, and its disks, routes and labels change in place', async () => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await withMachine();
   expect(await changes(cloud)).toEqual({});
   expect(machineOf(cloud)).toMatchObject({
     preemptible: true,
@@ -48,14 +50,14 @@ test('a machine is resized under allow_restart, and its disks, routes and labels
 });
 
 test('without allow_restart a resize is refused', async () => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await withMachine();
   declare(cloud, { ...RESIZED, machine: ['compute.instance', RESIZED['machine']?.[1] ?? {}] });
   expect((await cloud.plan()).stdout).toContain('set allow_restart: true');
   expect(await changes(cloud)).toEqual({ machine: 'blocked' });
 });
 
 test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost the answer', async (verb) => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await withMachine();
   declare(cloud, RESIZED);
   cloud.fake.addFaults({ match: `compute instance ${verb}`, nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
@@ -65,7 +67,7 @@ test.each(['stop', 'update', 'start'])('a machine runs again after its %s lost t
 });
 
 test('a machine that an interrupted resize left stopped can be destroyed', async () => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await withMachine();
   declare(cloud, RESIZED);
   cloud.fake.addFaults({ match: 'compute instance update', nth: 1, action: { kind: 'exit', when: 'after' } });
   expectExit(await cloud.converge(), 7);
@@ -74,7 +76,7 @@ test('a machine that an interrupted resize left stopped can be destroyed', async
 });
 
 test('a machine that somebody stopped has lost its address, and a resize leaves it stopped', async () => {
-  const cloud = await cloudWith(MACHINE);
+  const cloud = await withMachine();
   await cloud.yc('compute', 'instance', 'stop', '--name', 'machine');
   for (const argv of [
     ['plan', 'playbook.yaml'],

@@ -2,7 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import type { FakeYcFaultTime, ServiceKnobs } from '../../../../src/emulator/yc/options.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
-import { copyOf, type YcCloud } from '../../../support/e2e/yandex.ts';
+import type { YcCloud } from '../../../support/e2e/yandex.ts';
+import { copying } from '../../shared-set-up.ts';
 import {
   applied,
   census,
@@ -14,31 +15,40 @@ import {
   edited,
   only,
   type Steps,
+  SUBNET,
   settled,
   theOne,
   writesOf,
 } from './support.ts';
 
 const BINDING = { role: 'viewer', subject: 'userAccount:ajeann00000000000001' };
-const BASE: Steps = {
-  ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg', 'zone', 'account'),
-  secret: ['lockbox.secret', { name: 'app' }, { protect: false }],
-  ...only(EVERYTHING, 'password', 'owner'),
-};
-const STEPS: Steps = {
-  ...BASE,
-  ...only(EVERYTHING, 'db', 'web', 'key'),
-  viewer: ['iam.grant', { ...BINDING, lockbox_dependency: 'secret' }],
-  app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }],
-  files: ['storage.bucket', { name: 'files' }, { protect: false }],
-};
+const SECRET: Steps = { secret: ['lockbox.secret', { name: 'app' }, { protect: false }] };
+const FILES: Steps = { files: ['storage.bucket', { name: 'files' }, { protect: false }] };
 const UPDATE_USER = 'managed-postgresql user update';
 const NO_PARTS: ServiceKnobs = { omitsPartOperations: true };
-let prepared: Promise<YcCloud> | undefined;
 
-async function lose(match: string, when: FakeYcFaultTime, steps: Steps, services: ServiceKnobs = {}) {
-  prepared ??= cloudWith(STEPS, { operationPolls: 0 });
-  const cloud = copyOf(await prepared);
+/** Applied steps, of which each test takes a copy. */
+function world(steps: Steps) {
+  return { steps, copy: copying(() => cloudWith(steps, { operationPolls: 0 })) };
+}
+type World = ReturnType<typeof world>;
+
+const DATABASE = world({
+  ...only(EVERYTHING, 'net', 'pg', 'password', 'owner', 'db'),
+  sub: ['vpc.subnet', SUBNET],
+  ...SECRET,
+  ...FILES,
+});
+const ACCESS = world({
+  ...SECRET,
+  ...only(EVERYTHING, 'account', 'password', 'key'),
+  viewer: ['iam.grant', { ...BINDING, lockbox_dependency: 'secret' }],
+});
+const ZONE = world(only(EVERYTHING, 'net', 'zone', 'web'));
+const APP = world({ app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }], ...FILES });
+
+async function lose(from: World, match: string, when: FakeYcFaultTime, steps: Steps, services: ServiceKnobs = {}) {
+  const cloud = await from.copy();
   cloud.fake.setKnobs({ services });
   declare(cloud, steps);
   const { digest } = (await cloud.plan('--prune')).plan;
@@ -80,41 +90,57 @@ function withKeys(steps: Steps, names: readonly string[], keys: object): Steps {
   return { ...steps, ...Object.fromEntries(chosen.map(([name, [kind, input]]) => [name, [kind, input, keys]])) };
 }
 
-const without = (name: string) => only(STEPS, ...Object.keys(STEPS).filter((other) => other !== name));
+const without = (steps: Steps, ...names: readonly string[]) =>
+  only(steps, ...Object.keys(steps).filter((name) => !names.includes(name)));
 const unlisted = (words: string): ServiceKnobs => ({ unknownCommand: `${words} list-operations` });
 
 describe('an update', () => {
-  const rotated = edited(STEPS, { password: { revision: 2 } });
-  const limited = edited(STEPS, { owner: { conn_limit: 30 } });
-  const deployed = edited(STEPS, { app: { image: 'cr.yandex/x/app:2' } });
+  const rotated = edited(DATABASE.steps, { password: { revision: 2 } });
+  const limited = edited(DATABASE.steps, { owner: { conn_limit: 30 } });
+  const deployed = edited(APP.steps, { app: { image: 'cr.yandex/x/app:2' } });
+  const untraced = copying(async () => (await lose(DATABASE, UPDATE_USER, 'after', rotated, NO_PARTS)).cloud);
 
-  test.each<[string, FakeYcFaultTime, ServiceKnobs, Steps]>([
-    [UPDATE_USER, 'after', NO_PARTS, rotated],
-    [UPDATE_USER, 'after', { unknownCommand: 'iam whoami' }, rotated],
-    [UPDATE_USER, 'after', unlisted('managed-postgresql cluster'), rotated],
-    ['managed-postgresql database update', 'before', NO_PARTS, edited(STEPS, { db: { extensions: [] } })],
-    ['lockbox secret add-version', 'before', {}, rotated],
-    ['iam access-key create', 'before', {}, edited(STEPS, { key: { revision: 2 } })],
-    ['serverless container revision deploy', 'before', unlisted('serverless container'), deployed],
-  ])('by %s, lost %s it arrived, with %j, is sent again only when asked', async (match, when, services, steps) => {
-    const { cloud, again } = await lose(match, when, steps, services);
-    expectExit(await again(), 7);
-    const [abandon = []] = await remedies(cloud);
-    expect(writesOf(cloud)).toEqual([]);
-    expectExit(await cloud.run(abandon), 0);
-    await applied(cloud);
-    expect(writesOf(cloud).filter((words) => words.startsWith(match))).toHaveLength(1);
-  });
+  test.each<[string, FakeYcFaultTime, ServiceKnobs, World, Steps]>([
+    [UPDATE_USER, 'after', NO_PARTS, DATABASE, rotated],
+    [UPDATE_USER, 'after', { unknownCommand: 'iam whoami' }, DATABASE, rotated],
+    [UPDATE_USER, 'after', unlisted('managed-postgresql cluster'), DATABASE, rotated],
+    [
+      'managed-postgresql database update',
+      'before',
+      NO_PARTS,
+      DATABASE,
+      edited(DATABASE.steps, { db: { extensions: [] } }),
+    ],
+    ['lockbox secret add-version', 'before', {}, DATABASE, rotated],
+    ['iam access-key create', 'before', {}, ACCESS, edited(ACCESS.steps, { key: { revision: 2 } })],
+    ['serverless container revision deploy', 'before', unlisted('serverless container'), APP, deployed],
+  ])(
+    'by %s, lost %s it arrived, with %j, is sent again only when asked',
+    async (match, when, services, from, steps) => {
+      const { cloud, again } = await lose(from, match, when, steps, services);
+      expectExit(await again(), 7);
+      const [abandon = []] = await remedies(cloud);
+      expect(writesOf(cloud)).toEqual([]);
+      expectExit(await cloud.run(abandon), 0);
+      await applied(cloud);
+      expect(writesOf(cloud).filter((words) => words.startsWith(match))).toHaveLength(1);
+    },
+  );
 
   test.each([30, 3600])('of a password is not sent again because the clock is %i s ahead', async (seconds) => {
-    const { cloud, again } = await lose(UPDATE_USER, 'after', rotated);
+    const { cloud, again } = await lose(DATABASE, UPDATE_USER, 'after', rotated);
     backdate(cloud, seconds);
     expectExit(await again(), 7);
     expect(writesOf(cloud)).toEqual([]);
   });
 
   test('of a password is recorded by a destroy that keeps the user', async () => {
-    const { cloud } = await lose(UPDATE_USER, 'after', withKeys(rotated, ['db', 'password'], { protect: true }));
+    const { cloud } = await lose(
+      DATABASE,
+      UPDATE_USER,
+      'after',
+      withKeys(rotated, ['db', 'password'], { protect: true }),
+    );
     await destroy(cloud);
     expect(writesOf(cloud)).toContainEqual(expect.stringContaining('storage bucket delete'));
     expect(await changes(cloud)).not.toHaveProperty('owner');
@@ -128,12 +154,12 @@ describe('an update', () => {
     [
       '--prune',
       (cloud) => {
-        declare(cloud, only(rotated, ...Object.keys(without('owner')).filter((name) => name !== 'db')));
+        declare(cloud, without(rotated, 'owner', 'db'));
         return confirmed(cloud, 'apply', 'playbook.yaml', '--prune');
       },
     ],
   ])('that nothing traces stays open after %s', async (_, act) => {
-    const { cloud } = await lose(UPDATE_USER, 'after', rotated, NO_PARTS);
+    const cloud = await untraced();
     const [abandon = []] = await remedies(cloud);
     await act(cloud, abandon.at(-1) ?? '');
     expect(await remedies(cloud)).toEqual([abandon]);
@@ -141,19 +167,19 @@ describe('an update', () => {
   });
 
   test('that blocks a plan or a destroy has its remedy there', async () => {
-    const { cloud } = await lose(UPDATE_USER, 'after', rotated, NO_PARTS);
+    const cloud = await untraced();
     for (const { stdout } of [await cloud.plan(), await destroy(cloud)])
       expect(stdout).toMatch(/send it again, run `infra recover [^`]*--abandon /);
   });
 
   test('that a read shows needs no list of operations', async () => {
-    const { cloud } = await lose(UPDATE_USER, 'after', limited, unlisted('managed-postgresql cluster'));
+    const { cloud } = await lose(DATABASE, UPDATE_USER, 'after', limited, unlisted('managed-postgresql cluster'));
     await settled(cloud);
     expect(writesOf(cloud)).toEqual([]);
   });
 
   test('that no read shows yet waits for the running operation', async () => {
-    const { cloud } = await lose('serverless container revision deploy', 'before', deployed);
+    const { cloud } = await lose(APP, 'serverless container revision deploy', 'before', deployed);
     const { id } = theOne(cloud, 'serverless container');
     cloud.fake.change(({ operations }) => {
       Object.assign(Object.values(operations).findLast(({ resourceId }) => resourceId === id) ?? {}, { pollsLeft: 9 });
@@ -163,14 +189,14 @@ describe('an update', () => {
 });
 
 describe.each<[string, Steps]>([
-  ['a create', { ...STEPS, next: ['serverless.container', { name: 'next', image: 'cr.yandex/x/app:1' }] }],
-  ['an update', edited(STEPS, { app: { description: 'New', image: 'cr.yandex/x/app:2' } })],
+  ['a create', { ...APP.steps, next: ['serverless.container', { name: 'next', image: 'cr.yandex/x/app:1' }] }],
+  ['an update', edited(APP.steps, { app: { description: 'New', image: 'cr.yandex/x/app:2' } })],
 ])('the second command of %s', (_, steps) => {
   const DEPLOY = 'serverless container revision deploy';
   const deployments = (cloud: YcCloud) => writesOf(cloud).filter((words) => words.startsWith(DEPLOY));
 
   test('is not sent again while an operation runs that no read shows', async () => {
-    const { cloud } = await lose(DEPLOY, 'before', withKeys(steps, ['app'], { poll: { max_attempts: 1 } }));
+    const { cloud } = await lose(APP, DEPLOY, 'before', withKeys(steps, ['app'], { poll: { max_attempts: 1 } }));
     const id = 'enprunning0000000001';
     cloud.fake.change(({ operations }) => {
       Object.assign(operations, { [id]: { ...Object.values(operations).at(-1), id, pollsLeft: 9999 } });
@@ -180,7 +206,7 @@ describe.each<[string, Steps]>([
   });
 
   test('is sent again only when asked, if no operations are listed', async () => {
-    const { cloud, again } = await lose(DEPLOY, 'before', steps, unlisted('serverless container'));
+    const { cloud, again } = await lose(APP, DEPLOY, 'before', steps, unlisted('serverless container'));
     expectExit(await again(), 7);
     const [abandon = []] = await remedies(cloud);
     expect(writesOf(cloud)).toEqual([]);
@@ -193,7 +219,7 @@ describe.each<[string, Steps]>([
     ['before', {}, 1],
     ['after', unlisted('serverless container'), 0],
   ])('lost %s it arrived, with %j, needs no help', async (when, services, count) => {
-    const { cloud } = await lose(DEPLOY, when, steps, services);
+    const { cloud } = await lose(APP, DEPLOY, when, steps, services);
     await settled(cloud);
     expect(deployments(cloud)).toHaveLength(count);
   });
@@ -203,6 +229,7 @@ describe('a delete', () => {
   const idOf = (cloud: YcCloud, words: string) => theOne(cloud, words).id;
   const KINDS = {
     web: {
+      from: ZONE,
       match: 'dns zone delete-records',
       create: (cloud: YcCloud) => [
         ...`dns zone add-records --id ${idOf(cloud, 'dns zone')} --record`.split(' '),
@@ -210,6 +237,7 @@ describe('a delete', () => {
       ],
     },
     viewer: {
+      from: ACCESS,
       match: 'lockbox secret remove-access-binding',
       create: (cloud: YcCloud) =>
         `lockbox secret add-access-binding --id ${idOf(cloud, 'lockbox secret')} --role viewer --subject ${BINDING.subject}`.split(
@@ -217,6 +245,7 @@ describe('a delete', () => {
         ),
     },
     db: {
+      from: DATABASE,
       match: 'managed-postgresql database delete',
       create: () => 'managed-postgresql database create shop --cluster-name pg --owner app'.split(' '),
     },
@@ -228,8 +257,9 @@ describe('a delete', () => {
     ['viewer', unlisted('lockbox secret')],
     ['db', NO_PARTS],
   ])('of %s, with %j, spares the one that somebody has made again', async (step, services) => {
-    const { cloud, again } = await lose(KINDS[step].match, 'after', without(step), services);
-    await cloud.yc(...KINDS[step].create(cloud), '--async');
+    const { from, match, create } = KINDS[step];
+    const { cloud, again } = await lose(from, match, 'after', without(from.steps, step), services);
+    await cloud.yc(...create(cloud), '--async');
     cloud.fake.clearCommands();
     expectExit(await again(), 7);
     for (const seconds of [30, 3600]) {
@@ -249,14 +279,15 @@ describe('a delete', () => {
   test.each(['web', 'db'] as const)(
     'of %s is planned again if the operations show that it never arrived',
     async (step) => {
-      const { cloud, again } = await lose(KINDS[step].match, 'before', without(step));
+      const { from, match } = KINDS[step];
+      const { cloud, again } = await lose(from, match, 'before', without(from.steps, step));
       expectExit(await again(), 0);
-      expect(writesOf(cloud)).toEqual([expect.stringContaining(KINDS[step].match)]);
+      expect(writesOf(cloud)).toEqual([expect.stringContaining(match)]);
     },
   );
 
   test('of a bucket spares a new one of its name', async () => {
-    const { cloud, again } = await lose('storage bucket delete', 'after', without('files'));
+    const { cloud, again } = await lose(APP, 'storage bucket delete', 'after', without(APP.steps, 'files'));
     await cloud.yc('storage', 'bucket', 'create', '--name', 'files');
     expectExit(await again(), 5);
     expect(Object.values(await changes(cloud, '--prune'))).toEqual(['blocked']);
@@ -266,15 +297,15 @@ describe('a delete', () => {
 
 describe('a create', () => {
   test('of a user is not sent again if the cluster lists no operations on users', async () => {
-    const steps = { ...STEPS, ...only(EVERYTHING, 'analyst') };
-    const { cloud, again } = await lose('managed-postgresql user create', 'before', steps, NO_PARTS);
+    const steps = { ...DATABASE.steps, ...only(EVERYTHING, 'analyst') };
+    const { cloud, again } = await lose(DATABASE, 'managed-postgresql user create', 'before', steps, NO_PARTS);
     expect(await again()).toMatchObject({ code: 7, stdout: expect.stringContaining('--abandon') });
     expect(writesOf(cloud)).toEqual([]);
   });
 
   test('of a user is planned again if the cluster lists operations on other users only', async () => {
-    const steps = { ...STEPS, ...only(EVERYTHING, 'analyst') };
-    const { cloud } = await lose('managed-postgresql user create', 'before', steps);
+    const steps = { ...DATABASE.steps, ...only(EVERYTHING, 'analyst') };
+    const { cloud } = await lose(DATABASE, 'managed-postgresql user create', 'before', steps);
     expect(await changes(cloud)).toEqual({ analyst: 'create' });
   });
 
@@ -283,8 +314,8 @@ describe('a create', () => {
     ['found', unlisted('dns zone')],
     ['found', { unknownCommand: 'iam whoami' }],
   ])('of a grant counts as %s with %j', async (origin, services) => {
-    const steps: Steps = { ...STEPS, editor: ['iam.grant', { ...BINDING, dns_zone_dependency: 'zone' }] };
-    const { cloud } = await lose('dns zone add-access-binding', 'after', steps, services);
+    const steps: Steps = { ...ZONE.steps, editor: ['iam.grant', { ...BINDING, dns_zone_dependency: 'zone' }] };
+    const { cloud } = await lose(ZONE, 'dns zone add-access-binding', 'after', steps, services);
     expectExit(await cloud.recover('--credential', 'sandbox'), 0);
     expect(cloud.rows.at(-1)).toMatchObject({ provider_fact: { resource_type: 'grant', origin } });
     await destroy(cloud, '--target', 'editor');

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { FakeYcFaultAction, FakeYcKnobs } from '../../../../src/emulator/yc/options.ts';
 import { expectExit, stepAt } from '../../../support/e2e/cloud.ts';
 import { outcomes } from '../../../support/e2e/yandex.ts';
+import { copying } from '../../shared-set-up.ts';
 import {
   census,
   changes,
@@ -17,6 +18,9 @@ import {
   theOne,
   writesOf,
 } from './support.ts';
+
+const CLUSTER = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg');
+const withCluster = copying(() => cloudWith(CLUSTER));
 
 test.each<FakeYcKnobs>([
   { dialect: '0.x', version: '1.40.0', deleteOutput: '{}', emptyList: 'null', services: { partLists: 'array' } },
@@ -73,9 +77,8 @@ test('an update whose flag yc does not know fails, and leaves nothing open', asy
 });
 
 test('a user is not created in another way if yc does not know --generate-password', async () => {
-  const steps = only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg');
-  const cloud = await cloudWith(steps);
-  declare(cloud, { ...steps, user: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] });
+  const cloud = await withCluster();
+  declare(cloud, { ...CLUSTER, user: ['postgresql.user', { cluster_dependency: 'pg', name: 'app' }] });
   const stderr = 'ERROR: unknown flag: --generate-password';
   cloud.fake.addFaults({ match: 'managed-postgresql user create', action: { kind: 'exit', stderr } });
   expect(outcomes(await cloud.converge())).toMatchObject({ user: 'failed' });
@@ -97,7 +100,7 @@ test('a list that prints nothing is not taken for an empty one', async () => {
 });
 
 test('a password with a final line break is not sent, because yc may keep or drop it', async () => {
-  const cloud = await cloudWith(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'));
+  const cloud = await withCluster();
   const user = { cluster_id: theOne(cloud, 'managed-postgresql cluster').id, name: 'app', password: '{{ env.PW }}' };
   declare(cloud, { user: ['postgresql.user', user] });
   cloud.writeText('.config/infra/config.yaml', `${cloud.readText('.config/infra/config.yaml')}expose_env: [PW]\n`);
