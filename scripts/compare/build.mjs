@@ -119,5 +119,6 @@ crypto.randomBytes = (size) => {
     .update(`${size} ${draws.get(size)}`)
     .digest();
 };
-crypto.randomInt = (below) => crypto.randomBytes(6).readUIntBE(0, 6) % below;
+// Nothing else draws five bytes, so that passwords stay equal between two builds.
+crypto.randomInt = (below) => crypto.randomBytes(5).readUIntBE(0, 5) % below;
 syncBuiltinESMExports();
