@@ -3,8 +3,7 @@ import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { RecordedRequest } from '../../src/emulator/google/options.ts';
 import { pooled, undisturbed } from '../support/safety/converging.ts';
 import { FOUNDATION_STEPS, shapeOf } from '../support/safety/foundation.ts';
-import { type RecordedApply, recordApply } from '../support/safety/recorded-apply.ts';
-import { Site } from '../support/safety/site.ts';
+import { type Ended, Site, type StartOptions, until } from '../support/safety/site.ts';
 
 const PRELOAD = fileURLToPath(new URL('../support/safety/kill-at-append.cjs', import.meta.url));
 const WIDTH = 3;
@@ -13,9 +12,10 @@ const APPLY = ['--format', 'json', '--parallelism', '1'];
 // One test starts and kills the program a dozen times or more.
 vi.setConfig({ testTimeout: 240_000 });
 
+let requests: readonly RecordedRequest[] = [];
 let shape: unknown;
 beforeAll(async () => {
-  ({ shape } = await undisturbed());
+  ({ requests, shape } = await undisturbed());
 });
 
 const sites: Site[] = [];
@@ -23,14 +23,18 @@ afterEach(async () => {
   for (const site of sites.splice(0)) await site.close();
 });
 
-/** Recovers from a killed apply as a user would, and lists the violated guarantees. */
-async function problemsOfRecovery(
-  site: Site,
-  digest: string,
-  earlier: readonly RecordedRequest[] = [],
-): Promise<readonly string[]> {
+type Kill = (site: Site, apply: (options?: StartOptions) => ReturnType<Site['start']>) => Promise<Ended>;
+
+/** Kills an apply, recovers as a user would, and lists the violated guarantees. */
+async function problemsAfter(kill: Kill): Promise<readonly string[]> {
+  const site = await Site.open();
+  sites.push(site);
+  const digest = await site.plan();
+  const killed = await kill(site, (options) => site.start(['apply', '--confirm', digest, ...APPLY], options));
+  if (killed.signal !== 'SIGKILL') return [`it was not killed: exit ${killed.code} ${killed.stderr}`];
   const confirmed = await confirmedFacts(site);
   const problems: string[] = [];
+  site.emulator.clearFaults();
   let ended = await site.runHere(['apply', '--confirm', digest, ...APPLY]);
   if (ended.code === 5) {
     const line = /infra unlock ([0-9a-f]{12})/.exec(ended.stderr)?.[1];
@@ -40,18 +44,14 @@ async function problemsOfRecovery(
     ended = await site.runHere(['apply', '--confirm', digest, ...APPLY]);
   } else if (site.rows().length > 0) problems.push('the lock of the killed run was no obstacle');
   if (ended.code !== 0) return [...problems, `the re-run: exit ${ended.code} ${ended.stderr}`];
-  return [...problems, ...(await recovered(site, confirmed, earlier))];
+  return [...problems, ...(await recovered(site, confirmed))];
 }
 
-async function recovered(
-  site: Site,
-  confirmed: ReadonlySet<string>,
-  earlier: readonly RecordedRequest[],
-): Promise<readonly string[]> {
+async function recovered(site: Site, confirmed: ReadonlySet<string>): Promise<readonly string[]> {
   const problems: string[] = [];
   const found = JSON.stringify(shapeOf(site.emulator.snapshot()));
   if (found !== JSON.stringify(shape)) problems.push(`another world: ${found}`);
-  const creates = [...earlier, ...site.emulator.requests].filter(
+  const creates = site.emulator.requests.filter(
     ({ method, path, status }) => method === 'POST' && /\/v3\/(folders|projects)$/.test(path) && status === 200,
   );
   if (creates.length > 3) problems.push(`${creates.length} creates for two folders and a project`);
@@ -83,48 +83,35 @@ async function confirmedFacts(site: Site): Promise<ReadonlySet<string>> {
   return new Set(model.owned.keys());
 }
 
+function killAtRequest(nth: number, kind: 'hang' | 'hangAfter'): Kill {
+  return async (site, apply) => {
+    site.emulator.addFault({ nth, action: { kind } });
+    const { child, ended } = apply();
+    await until(() => site.emulator.requests.length >= nth || child.exitCode !== null, `request ${nth}`);
+    child.kill('SIGKILL');
+    return ended;
+  };
+}
+
 const isWrite = ({ method, path }: RecordedRequest): boolean => method !== 'GET' && !path.endsWith(':getIamPolicy');
 
 describe('killed at a request', () => {
-  let apply: RecordedApply;
-  beforeAll(async () => {
-    apply = await recordApply(APPLY);
-  });
-
-  async function problemsAt(numbers: readonly number[], cloud: 'before it' | 'after it'): Promise<readonly string[]> {
-    const problems: string[] = [];
-    for (const nth of numbers) {
-      await apply.rewindTo(nth, cloud);
-      const found = await problemsOfRecovery(apply.site, apply.digest, apply.requests.slice(0, nth - 1));
-      problems.push(...found.map((problem) => `${nth}: ${problem}`));
-    }
-    return problems;
-  }
-
   it('before it was carried out', async () => {
-    const numbers = apply.requests.flatMap((request, index) =>
-      isWrite(request) || index % 5 === 0 ? [index + 1] : [],
+    const numbers = requests.flatMap((request, index) => (isWrite(request) || index % 5 === 0 ? [index + 1] : []));
+    const problems = await pooled(numbers, WIDTH, async (nth) =>
+      (await problemsAfter(killAtRequest(nth, 'hang'))).map((problem) => `${nth}: ${problem}`),
     );
-    expect(await problemsAt(numbers, 'before it')).toEqual([]);
+    expect(problems.flat()).toEqual([]);
   });
 
   it('after it was carried out, before its answer', async () => {
-    const numbers = apply.requests.flatMap((request, index) => (isWrite(request) ? [index + 1] : []));
-    expect(await problemsAt(numbers, 'after it')).toEqual([]);
+    const numbers = requests.flatMap((request, index) => (isWrite(request) ? [index + 1] : []));
+    const problems = await pooled(numbers, WIDTH, async (nth) =>
+      (await problemsAfter(killAtRequest(nth, 'hangAfter'))).map((problem) => `${nth}: ${problem}`),
+    );
+    expect(problems.flat()).toEqual([]);
   });
 });
-
-async function problemsAfterKillAt(append: string): Promise<readonly string[]> {
-  const site = await Site.open();
-  sites.push(site);
-  const digest = await site.plan();
-  const killed = await site.run(['apply', '--confirm', digest, ...APPLY], {
-    preload: PRELOAD,
-    env: { KILL_AT_APPEND: append },
-  });
-  if (killed.signal !== 'SIGKILL') return [`it was not killed: exit ${killed.code} ${killed.stderr}`];
-  return problemsOfRecovery(site, digest);
-}
 
 /** A serial apply writes an intent, then an outcome, for each of ten groups of steps. */
 const OUTCOMES = Array.from({ length: 10 }, (_, index) => 2 * index + 2);
@@ -135,9 +122,11 @@ describe('killed at a write to the log', () => {
     ['half', [1, 3, ...OUTCOMES]],
     ['whole', OUTCOMES],
   ] as const)('when %s of it was in the file', async (moment, appends) => {
-    const problems = await pooled(appends, WIDTH, async (nth) =>
-      (await problemsAfterKillAt(`${nth}:${moment}`)).map((problem) => `${nth}: ${problem}`),
-    );
+    const problems = await pooled(appends, WIDTH, async (nth) => {
+      const kill: Kill = (_site, apply) =>
+        apply({ preload: PRELOAD, env: { KILL_AT_APPEND: `${nth}:${moment}` } }).ended;
+      return (await problemsAfter(kill)).map((problem) => `${nth}: ${problem}`);
+    });
     expect(problems.flat()).toEqual([]);
   });
 });
