@@ -6,13 +6,13 @@ import { copyOf, type YcCloud } from '../support/e2e/yandex.ts';
 export function rewinding<T extends Cloud | { readonly cloud: Cloud }>(setUp: () => Promise<T>): () => Promise<T> {
   const start = async () => {
     const made = await setUp();
-    return { made, rewind: await (made instanceof Cloud ? made : made.cloud).savepoint() };
+    return { made, rewind: (made instanceof Cloud ? made : made.cloud).savepoint() };
   };
   let started: ReturnType<typeof start> | undefined;
   return async () => {
     started ??= start();
     const { made, rewind } = await started;
-    await rewind();
+    rewind();
     return made;
   };
 }

@@ -1,5 +1,5 @@
 // The pipeline of `init --previews`, with each job as the identity that the bootstrap gives it.
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import type { Principal } from '../../src/emulator/google/options.ts';
@@ -18,10 +18,9 @@ const PREVIEWER = 'infra-preview-4711@acme-shop.iam.gserviceaccount.com';
 const PROD_LOG = 'acme-shop-infra-4711';
 
 async function bootstrap(kind: ForgeKind) {
-  const stateFile = join(temporaryFolder(), 'cloud.json');
   const tokens: Record<string, Principal> = { admin: { name: 'user:admin@acme.example', permissions: '*' } };
   const seed = { organizations: [{ id: '42', displayName: 'acme.example' }] };
-  const cloud = closeAfterwards(await startGoogleEmulator({ seed, stateFile, tokens, operationPolls: 0 }));
+  const cloud = closeAfterwards(await startGoogleEmulator({ seed, tokens, operationPolls: 0 }));
   const cwd = temporaryFolder();
   const as = async (token: string) => ({
     INFRA_ALLOW_ENDPOINT: cloud.url,
@@ -48,7 +47,7 @@ async function bootstrap(kind: ForgeKind) {
 
   // Stands for the jobs' checkout of the protected branch.
   cpSync(join(cwd, 'infra.yaml'), join(cwd, '.infra-rules/infra.yaml'));
-  return { repository: cwd, cloud, stateFile, state: readFileSync(stateFile), declared, as };
+  return { repository: cwd, cloud, rewind: cloud.savepoint(), declared, as };
 }
 
 let teams: Readonly<Record<ForgeKind, Awaited<ReturnType<typeof bootstrap>>>>;
@@ -58,11 +57,11 @@ beforeAll(async () => {
 
 /** A new forge, with the repository and the cloud as the bootstrap left them. */
 async function bootstrapped(kind: ForgeKind) {
-  const { repository, cloud, stateFile, state, declared, as } = teams[kind];
+  const { repository, cloud, rewind, declared, as } = teams[kind];
   const forge = await new FakeForge(kind).start();
   const cwd = temporaryFolder();
   cpSync(repository, cwd, { recursive: true });
-  writeFileSync(stateFile, state);
+  rewind();
 
   const run = async (job: Job | undefined) => {
     if (job === undefined) throw new Error('The event starts no job.');

@@ -42,6 +42,8 @@ export interface GoogleEmulator {
   readonly requests: readonly RecordedRequest[];
   /** The state, without the log of writes. */
   snapshot(): unknown;
+  /** Returns a function that brings back the present state and knobs. It does not touch a state file. */
+  savepoint(): () => void;
   close(): Promise<void>;
   addFault(fault: Fault): void;
   clearFaults(): void;
@@ -116,6 +118,7 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     requests,
     snapshot: () => structuredClone({ ...world.state, writes: {} }),
+    savepoint: () => world.savepoint(),
     addFault: (fault) => faults.push(arm(fault)),
     clearFaults: () => faults.splice(0),
     resetRequests: () => requests.splice(0),

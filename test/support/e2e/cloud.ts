@@ -1,7 +1,6 @@
-import { randomUUID } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import {
   type GoogleEmulator,
   type GoogleEmulatorOptions,
@@ -59,21 +58,19 @@ export async function openCloudInside(options: GoogleEmulatorOptions = {}): Prom
 }
 
 async function openCloudFor(run: RunsInfra, options: GoogleEmulatorOptions): Promise<Cloud> {
-  const all = { operationPolls: 0, ...options, seed: { ...SEED, ...options.seed } };
-  return closeAfterwards(new Cloud(await startGoogleEmulator(all), run, temporaryFolder(), all));
+  const emulator = await startGoogleEmulator({ operationPolls: 0, ...options, seed: { ...SEED, ...options.seed } });
+  return closeAfterwards(new Cloud(emulator, run));
 }
 
 export class Cloud {
-  emulator: GoogleEmulator;
+  readonly emulator: GoogleEmulator;
   readonly folder: string;
   readonly #runs: RunsInfra;
-  readonly #options: GoogleEmulatorOptions | undefined;
 
-  constructor(emulator: GoogleEmulator, runs: RunsInfra, folder = temporaryFolder(), options?: GoogleEmulatorOptions) {
+  constructor(emulator: GoogleEmulator, runs: RunsInfra, folder = temporaryFolder()) {
     this.emulator = emulator;
     this.folder = folder;
     this.#runs = runs;
-    this.#options = options;
   }
 
   /** The same cloud and folder with the program in-process, for the set-up and follow-up of a process. */
@@ -86,30 +83,17 @@ export class Cloud {
   }
 
   /** Returns a function that brings back the present world and folder, without faults and recorded requests. */
-  async savepoint(): Promise<() => Promise<void>> {
-    const [stateFile, savedFolder] = [join(temporaryFolder(), 'world.json'), temporaryFolder()];
-    const world = stateFileText(Object(await this.outOfBand('GET', '/_emulator/state')));
-    cpSync(this.folder, savedFolder, { recursive: true });
-    writeFileSync(stateFile, world);
-    await this.#restartOn(stateFile);
-    return async () => {
+  savepoint(): () => void {
+    const rewindWorld = this.emulator.savepoint();
+    const saved = temporaryFolder();
+    cpSync(this.folder, saved, { recursive: true });
+    return () => {
       rmSync(this.folder, { recursive: true });
-      cpSync(savedFolder, this.folder, { recursive: true });
-      writeFileSync(stateFile, world);
-      // This request also makes the emulator read the file.
-      await this.outOfBand('DELETE', '/_emulator/faults');
+      cpSync(saved, this.folder, { recursive: true });
+      rewindWorld();
+      this.emulator.clearFaults();
+      this.resetRequests();
     };
-  }
-
-  /** Only an emulator with a state file takes a whole world. It keeps its port, because the log names the endpoint. */
-  async #restartOn(stateFile: string): Promise<void> {
-    if (this.#options === undefined) throw new Error("this cloud does not know its emulator's options");
-    const port = Number(new URL(this.emulator.url).port);
-    const closed = this.emulator.close();
-    this.emulator = await startGoogleEmulator({ ...this.#options, stateFile, port });
-    await closed;
-    // `fetch` may first try its pooled connections to the former emulator.
-    await vi.waitFor(() => this.outOfBand('GET', '/_emulator/requests'), { interval: 1, timeout: 30_000 });
   }
 
   /** Writes a playbook whose steps are enforced at this cloud, unless it says otherwise. */
@@ -265,11 +249,6 @@ export class Cloud {
   get rows(): readonly Readonly<Record<string, unknown>>[] {
     return linesOf(this.readText('.infra/eventlog.jsonl')).map((line) => JSON.parse(line));
   }
-}
-
-/** Without a revision, the emulator would parse the file again for every request. */
-export function stateFileText(world: object): string {
-  return JSON.stringify({ revision: randomUUID(), ...world });
 }
 
 export function isWrite(request: string): boolean {

@@ -52,6 +52,17 @@ export class World {
     return copy;
   }
 
+  /** Returns a function that brings back the present state and knobs. */
+  savepoint(): () => void {
+    const { knobs, givenKnobs } = this;
+    const state = structuredClone(this.state);
+    return () => {
+      this.state = structuredClone(state);
+      this.knobs = knobs;
+      this.givenKnobs = givenKnobs;
+    };
+  }
+
   put<Name extends Table>(table: Name, key: string, entry: WorldState[Name][string]): void {
     const entries: Record<string, unknown> = this.state[table];
     entries[key] = entry;

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { memberAt } from '../../../../src/core/secrets/secret.ts';
@@ -16,7 +17,7 @@ import type { Field } from '../../../../src/providers/google/generic/model/field
 import { isReported } from '../../../../src/providers/google/generic/model/reported.ts';
 import { Resource } from '../../../../src/providers/google/generic/model/resource.ts';
 import { ROOT } from '../../../support/cli-process.ts';
-import { ORG, stateFileText } from '../../../support/e2e/cloud.ts';
+import { ORG } from '../../../support/e2e/cloud.ts';
 import { openRealisticCloud } from '../../../support/realistic-cloud.ts';
 import { casesOf } from '../../../support/soak.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -39,7 +40,8 @@ export async function openGoogleFixture(name: string): Promise<FixtureCloud> {
   return {
     cloud,
     state: () => objectOf(cloud.emulator.snapshot()),
-    setState: (state) => writeFileSync(stateFile, stateFileText(objectOf(state))),
+    // Without a revision, the emulator would parse the file again for every request.
+    setState: (state) => writeFileSync(stateFile, JSON.stringify({ revision: randomUUID(), ...objectOf(state) })),
     editsOf: (owned, state) =>
       (WRITTEN_KINDS[owned.resource_type] ?? genericEdits)(owned, state as unknown as WorldState),
   };
