@@ -8,7 +8,10 @@ it("names the source's functions, files and lines in the stack trace of the buil
   await ensureBuilt();
   const cwd = temporaryFolder();
   const sabotage = join(cwd, 'sabotage.cjs');
-  writeFileSync(sabotage, "require('node:crypto').createHash = () => { throw new TypeError('sabotaged'); };");
+  writeFileSync(
+    sabotage,
+    "const crypto = require('node:crypto'); crypto.hash = crypto.createHash = () => { throw new TypeError('sabotaged'); };",
+  );
   const playbook = join(ROOT, 'fixtures/playbooks/org-foundation/playbook.yaml');
   const env = { NODE_OPTIONS: `--require ${sabotage}` };
   const { code, stderr } = await infra(['plan', playbook, '--offline'], { cwd, env });
