@@ -39,8 +39,11 @@ const lazily = (modules) => ({
   },
 });
 
-/** Saves 3 ms: commander and the git index check import it at the top, and rarely call it. */
-const lazyChildProcess = lazily({ 'node:child_process': ['spawn', 'spawnSync', 'execFile'] });
+/** Saves 3 ms and more: commander, the git index check and `main` import them at the top, and may never call them. */
+const lazyInProgram = lazily({
+  'node:child_process': ['spawn', 'spawnSync', 'execFile'],
+  'node:v8': ['setFlagsFromString'],
+});
 
 /** Saves 8 ms on each start of the fake `yc`. */
 const lazyInFakeYc = lazily({
@@ -146,7 +149,7 @@ async function bundle() {
         ],
       },
     },
-    [lazyChildProcess, signInWithoutDebugging, ...Object.entries(ON_DEMAND).map(onDemand)],
+    [lazyInProgram, signInWithoutDebugging, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
   for (const name of Object.keys(ON_DEMAND))
     await write({ [name]: `\0whole:${name}` }, {}, [wholePackage, yamlWithoutDebugging]);

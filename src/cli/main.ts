@@ -1,5 +1,6 @@
 import { DiagnosticError } from '../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../library/exit-codes.ts';
+import { deferOptimisingHttpParser } from './host/http-parser.ts';
 import { processHost, silenceDebugging } from './host/process-host.ts';
 import { reportFailure } from './output/failure.ts';
 import { runCli } from './program.ts';
@@ -20,6 +21,7 @@ export async function main(): Promise<void> {
   };
   process.on('uncaughtException', crash);
   process.on('unhandledRejection', crash);
+  deferOptimisingHttpParser();
   const leak = silenceDebugging(process.env);
   await end(
     leak === null ? await runCli(argv, host) : await reportFailure(host, argv, 'infra', new DiagnosticError([leak])),

@@ -1,0 +1,19 @@
+import { subscribe } from 'node:diagnostics_channel';
+import { setFlagsFromString } from 'node:v8';
+
+/** V8's own value, by Node's major version. Other versions are left alone: V8 prints an error for a flag that it lacks. */
+const USUAL_BUDGETS: Readonly<Record<string, number>> = { 20: 1_800_000, 22: 13_000_000, 24: 13_000_000 };
+const LARGE_BUDGET = 2_000_000_000;
+
+/**
+ * undici's HTTP parser is WebAssembly, which V8 optimises after a few answers. That takes a quarter of a short run's
+ * time, and the process can't end meanwhile. So the parser gets a large budget while a connection may create it.
+ * The flag is then set back, because V8 rejects every code cache while a flag differs.
+ */
+export function deferOptimisingHttpParser(): void {
+  const usual = USUAL_BUDGETS[process.versions.node.split('.')[0] ?? ''];
+  if (usual === undefined) return;
+  const setBudget = (budget: number) => setFlagsFromString(`--wasm-tiering-budget=${budget}`);
+  subscribe('undici:client:beforeConnect', () => setBudget(LARGE_BUDGET));
+  subscribe('undici:client:connected', () => setBudget(usual));
+}
