@@ -8,13 +8,14 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { isDistFresh } from './fresh-build.mjs';
 import { rawImports } from './raw-imports.mjs';
 import { secondCopies } from './second-copies.mjs';
 import { thirdPartyLicences } from './third-party-licences.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const require = nodeModule.createRequire(import.meta.url);
-const { values } = parseArgs({ options: { out: { type: 'string' } } });
+const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': { type: 'boolean' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
@@ -114,8 +115,10 @@ let main;
 let offline;
 /** The ids of all modules in the bundles. */
 const bundled = [];
-await bundle();
-warmCodeCache();
+if (!(values['if-stale'] && isDistFresh(root))) {
+  await bundle();
+  warmCodeCache();
+}
 
 /**
  * Opening a file costs about as much as running it. So one chunk has the code of every command, one the code of

@@ -1,19 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import {
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  renameSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-} from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
+import { isDistFresh } from '../../../scripts/fresh-build.mjs';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const PREFIX = 'infra-safety-build-';
@@ -45,7 +36,7 @@ function build(folder: string): void {
   // The other files that the package ships. They come first: other workers start as soon as the entry exists.
   for (const name of ['package.json', 'fixtures', 'src', 'action.yml'])
     symlinkSync(join(ROOT, name), join(dirname(folder), name));
-  if (isDistFresh() && copyDist(folder)) return;
+  if (isDistFresh(ROOT) && copyDist(folder)) return;
   const result = spawnSync(process.execPath, [join(ROOT, 'scripts/build.mjs'), '--out', folder], { encoding: 'utf8' });
   if (result.status !== 0) throw new Error(`the build failed:\n${result.stderr}`);
 }
@@ -59,16 +50,6 @@ function copyDist(folder: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** A folder's time counts too: it moves when a file is deleted. */
-function isDistFresh(): boolean {
-  const changedAt = (path: string) => statSync(path, { throwIfNoEntry: false })?.ctimeMs ?? 0;
-  const builtAt = changedAt(join(DIST, 'entry.cjs'));
-  const sources = ['src', 'scripts'].flatMap((name) =>
-    readdirSync(join(ROOT, name), { recursive: true, encoding: 'utf8' }).map((path) => join(name, path)),
-  );
-  return [...sources, 'package.json', 'package-lock.json'].every((path) => changedAt(join(ROOT, path)) < builtAt);
 }
 
 function takeLock(folder: string): boolean {
