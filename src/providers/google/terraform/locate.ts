@@ -4,7 +4,7 @@ import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generi
 import { idsIn, kindsOfPath, relativeName, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
 import { type Attributes, LATE, mapValues, Untranslatable, WHY } from './attributes.ts';
-import { SERVICES, TYPES } from './types.ts';
+import { IDS_AS_NAMES, SERVICES, TYPES } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.
 
@@ -110,9 +110,8 @@ function kindsNaming(id: string, type: string): readonly ApiKind[] {
   return new Set(found.map((api) => api.name)).size === 1 ? found : [];
 }
 
-/** Cloud Run's first API has its own form of names. */
 function nameIn(id: string): string {
-  return relativeName(id).replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1');
+  return IDS_AS_NAMES.reduce((name, idAsName) => idAsName(name), relativeName(id));
 }
 
 /** A type such as `compute_network_peering_routes_config` has the id of the resource that it is a setting of. */

@@ -80,6 +80,8 @@ export interface TerraformRules {
   readonly shortNames?: readonly (readonly [field: RegExp, collection: string | null])[];
   /** Terraform stores references to its resources as links. Fields take the relative name, except `neededIn`. */
   readonly links?: { readonly root: string; readonly version: string; readonly neededIn: string };
+  /** Rewrites an id that has a form of its own as a resource name. It is tried on the ids of every type. */
+  readonly idAsName?: (id: string) => string;
   /** By the service's name, and by kind. */
   readonly unasked?: Readonly<Record<string, Unasked>>;
   /**

@@ -36,6 +36,8 @@ export const LINKS = ALL.flatMap(({ links }) => links ?? []).map((one) => ({
   start: `${one.root}${one.version}/`,
 }));
 
+export const IDS_AS_NAMES = ALL.flatMap(({ idAsName }) => idAsName ?? []);
+
 export const SHORT_NAMES = ALL.flatMap(({ shortNames = [] }) => shortNames);
 
 export const RESTRICTING = ALL.flatMap(({ restricting }) => restricting ?? []);

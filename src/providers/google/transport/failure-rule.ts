@@ -34,6 +34,8 @@ export interface ServiceFailures {
   readonly ownDenial?: RegExp;
   /** A refusal with these words is the caller's, even if it names an agent. */
   readonly callerDenial?: RegExp;
+  /** The reason of its 409 while a resource is between two states. The request passes later. */
+  readonly transitionReason?: string;
   /** By permission: the smallest predefined role that has it. */
   readonly roles?: Readonly<Record<string, string>>;
   /** A denial names the project by its bare number. */

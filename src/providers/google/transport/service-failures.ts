@@ -18,6 +18,7 @@ const ROLES = new Map(ALL.flatMap(({ roles = {} }) => Object.entries(roles)));
 
 export const SERVICE_FAILURES = ALL.flatMap(({ rules = [] }) => rules);
 export const CALLER_FAILURES = ALL.flatMap(({ callerRules = [] }) => callerRules);
+export const TRANSITION_REASONS = ALL.flatMap(({ transitionReason }) => transitionReason ?? []);
 
 const AGENT_TEXTS = [
   /service[ -](agent|identity)|\bP4SA\b|\bservice-(org-|folder-|project-)?\d+@|\b\d+@cloudservices\./i,

@@ -2,6 +2,7 @@ import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { pauseBefore, type Sent } from '../transport/operations.ts';
+import { TRANSITION_REASONS } from '../transport/service-failures.ts';
 import { longestWaitSecs, type SendOptions, send, sleep } from './writing.ts';
 
 /** Google's words and reasons for "another operation is running". A request or its operation may end with them. */
@@ -24,8 +25,7 @@ function isBusy({ status, message, reason, legacyReason, isOfOperation }: ApiFai
   const said = [message, reason, legacyReason].join('. ');
   if (status === 404 || NEVER_PASSES.test(said)) return false;
   if (BUSY.some((pattern) => pattern.test(said))) return true;
-  // Cloud SQL's answer while an instance is created, restarted or maintained.
-  const isInTransition = status === 409 && legacyReason === 'invalidState';
+  const isInTransition = status === 409 && TRANSITION_REASONS.some((one) => one === legacyReason);
   return isOfOperation !== true && status !== 403 && (isInTransition || NOT_READY.test(said));
 }
 

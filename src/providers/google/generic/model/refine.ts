@@ -157,6 +157,8 @@ interface RequestRules {
   readonly defaults?: JsonObject;
   /** Options that are sent unless the step gives them. */
   readonly options?: Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', JsonObject>>>;
+  /** Declared fields that a method also takes as the option of that name. */
+  readonly fieldOptions?: readonly string[];
   /** Rewrites every finished request, reads included. */
   readonly rewrite?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
   /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */

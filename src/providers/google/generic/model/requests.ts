@@ -75,8 +75,8 @@ function requestOf(resource: Resource, call: Call): ApiRequest {
   const { collection, rules, fields } = resource;
   const { method, name, slots = [] } = call;
   const offered = Object.entries(method.options ?? {}).map(([key, type]) => {
-    // Cloud SQL tells users of one name apart by their `host`.
-    const ownField = type.endsWith('*') || key === 'parent' || key === 'host' ? fields[key] : undefined;
+    const isField = type.endsWith('*') || key === 'parent' || rules.requests.fieldOptions?.includes(key);
+    const ownField = isField ? fields[key] : undefined;
     return [`?${key}`, resource.options[key] ?? call.always?.[key] ?? method.always?.[key] ?? ownField] as const;
   });
   const query: Record<string, string> = {};

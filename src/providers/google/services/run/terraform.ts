@@ -7,6 +7,8 @@ export const terraform: TerraformRules = {
       needsLive: true,
     }),
   },
+  // The first API has its own form of names.
+  idAsName: (id) => id.replace(/^(locations\/[^/]+)\/namespaces(\/[^/]+)/, 'projects$2/$1'),
   unasked: {
     run: {
       chosen: '.client .clientVersion template.revision',

@@ -9,4 +9,6 @@ export const failures: ServiceFailures = {
       hint: 'Start the instance (settings.activationPolicy: ALWAYS), then plan again.',
     },
   ],
+  // An instance is being created, restarted or maintained.
+  transitionReason: 'invalidState',
 };

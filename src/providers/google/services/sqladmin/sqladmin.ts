@@ -162,6 +162,8 @@ const database = refine('sqladmin.instances.databases', {
 
 const user = refine('sqladmin.instances.users', {
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles', 'serverRoles', 'iamEmail'] },
+  // Users of one name differ by their host.
+  requests: { fieldOptions: ['host'] },
   lock: { per: 'instances', with: 'instances' },
   order: {
     // PostgreSQL can't drop a user who owns tables.
