@@ -15,19 +15,21 @@ export interface AppendRequest {
 }
 
 /**
- * Appends the rows of all requests, all or none, and syncs them. The caller holds the append lock. Throws
- * DiagnosticError: LOG_WRITE, LOG_INVALID, UNSAFE_PATH.
+ * Appends the rows of all requests, all or none, and syncs them. The caller holds the append lock. `lastWritten` is the
+ * sequence number of its own last row. Throws DiagnosticError: LOG_WRITE, LOG_INVALID, UNSAFE_PATH.
  */
 export async function appendRows(
   path: string,
   requests: readonly AppendRequest[],
   now: () => Date,
+  lastWritten: number,
 ): Promise<readonly (readonly LogRow[])[]> {
   const { handle, created } = openForAppending(path);
   try {
     if (created) await syncFolder(dirname(path));
     const { size } = handle.stat();
     let { sequence, prev, lastRow, torn } = readTail({ handle, size, path }, true);
+    if (sequence < lastWritten) throw lostRows(path);
     const note = torn === null ? null : await setTornAside(handle, torn, `${path}.torn-${sequence + 1}`);
     const recordedAt = now().toISOString();
     let text = lastRow?.terminated === false ? '\n' : '';
@@ -48,6 +50,11 @@ export async function appendRows(
   } finally {
     handle.close();
   }
+}
+
+function lostRows(path: string): Error {
+  const detail = `${path} has lost rows of this run: it was deleted or replaced meanwhile.`;
+  return failure('LOG_WRITE', detail, 'restore the log if you can, and plan again');
 }
 
 /** Copies an unfinished last line to its own file, syncs that file, and only then truncates the log. */

@@ -38,6 +38,7 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
   readonly #waiting: AppendRequest[] = [];
   #lastWrite: Promise<readonly (readonly LogRow[])[]> = Promise.resolve([]);
   #isPrepared = false;
+  #lastWritten = 0;
 
   async lock(stacks: readonly string[], timeoutMs: number): Promise<HeldLocks> {
     await this.#prepare();
@@ -65,7 +66,9 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     const { actor, now = () => new Date() } = this.options;
     await this.#prepare();
     const lock = await lockAppend(this.folder, basename(this.#path), actor);
-    return appendRows(this.#path, batch, now).finally(() => lock.release());
+    const written = await appendRows(this.#path, batch, now, this.#lastWritten).finally(() => lock.release());
+    this.#lastWritten = written.at(-1)?.at(-1)?.global_sequence ?? this.#lastWritten;
+    return written;
   }
 
   async #prepare(): Promise<void> {

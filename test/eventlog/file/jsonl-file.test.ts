@@ -1,4 +1,4 @@
-import { appendFile, readdir, readFile, stat, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sha256Hex } from '../../../src/core/values/value.ts';
@@ -181,6 +181,17 @@ test('a broken line in the middle is an error with its number, or is counted', a
   const state = await openLog(path, { skipInvalid: true }).read('cloud');
   expect(state.model.owned.size).toBe(2);
   expect(state.diagnostics).toMatchObject([{ code: 'LOG_INVALID', severity: 'warning' }]);
+});
+
+test.each([
+  ['deleted', (path: string) => rm(path)],
+  ['replaced by an older copy', async (path: string) => writeFile(path, `${(await linesOf(path))[0]}\n`)],
+])('nothing is appended to a log that was %s during the run', async (_, lose) => {
+  const { path, log } = await freshLog();
+  await log.append(context(), [factRow('a'), factRow('b')]);
+  await lose(path);
+  await expect(log.append(context(), [factRow('c')])).rejects.toThrow(/LOG_WRITE: .* has lost rows/);
+  expect((await log.read('cloud')).model.owned.size).toBeLessThan(2);
 });
 
 test('nothing is appended after an invalid last line', async () => {
