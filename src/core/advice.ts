@@ -57,7 +57,7 @@ export function harmless(text: string): Advice {
   return [{ text, isHarmless: true }];
 }
 
-/** An `infra` command that takes none of the run's flags, or has them already. */
+/** A command that takes none of the run's flags, or has them already. */
 export function finished(text: string): Advice {
   return [{ text, isHarmless: true }];
 }

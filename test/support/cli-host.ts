@@ -23,6 +23,8 @@ export interface FakeHostOptions {
   readonly hostname?: string;
   readonly env?: Host['env'];
   readonly tty?: boolean;
+  /** The width of that terminal; 100 by default. */
+  readonly columns?: number;
   /** Answers to prompts, in order; after the last one stdin ends. */
   readonly answers?: readonly string[];
   readonly now?: () => number;
@@ -43,7 +45,7 @@ export function fakeHost(options: FakeHostOptions = {}): FakeHost {
   const tty = options.tty ?? false;
   const stream = (name: 'stdout' | 'stderr'): OutputStream => ({
     isTTY: tty,
-    columns: tty ? 100 : null,
+    columns: tty ? (options.columns ?? 100) : null,
     write: (text) => {
       written[name] += text;
     },

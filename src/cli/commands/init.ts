@@ -1,10 +1,13 @@
+import { type Hint, hintText } from '../../core/advice.ts';
 import { type Initialised, init } from '../../library/commands/init.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
 import type { Question } from '../../library/init/answers.ts';
+import { paragraph, type Room } from '../../views/human/fit.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { styleOf } from '../host/host.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
@@ -41,7 +44,8 @@ async function runInit(invocation: Invocation): Promise<ExitCode> {
     return EXIT.declined;
   }
   const { nextSteps, ...files } = result;
-  printAnswer(invocation, 'init', { text: resultText(result), keys: { ...files, next_steps: nextSteps } });
+  const text = resultText(result, styleOf(host.stdout, host.env, flags));
+  printAnswer(invocation, 'init', { text, keys: { ...files, next_steps: nextSteps.map(hintText) } });
   return EXIT.done;
 }
 
@@ -57,13 +61,20 @@ async function ask({ host, flags }: Invocation, { prompt, pattern, expected, fal
   }
 }
 
-function resultText({ written, kept, placeholders, nextSteps }: Initialised): string {
+function resultText({ written, kept, placeholders, nextSteps }: Initialised, room: Room): string {
   const madeUp = `The new files have placeholders. For the real cloud, delete ${written.join(', ')} and run infra init with ${placeholders.join(', ')}.`;
   const lines = [
     ...written.map((path) => `Wrote ${path}`),
     ...kept.map((path) => `Kept ${path}: it already exists`),
     ...(placeholders.length === 0 ? [] : ['', madeUp]),
-    ...(written.length === 0 ? [] : ['', 'Next:', ...nextSteps.map((step, index) => `  ${index + 1}. ${step}`)]),
-  ];
-  return lines.map((line) => `${escapeText(line)}\n`).join('');
+  ].map(escapeText);
+  const next = nextSteps.flatMap((step, index) => numbered(step, index + 1, room));
+  return [...lines, ...(written.length === 0 ? [] : ['', 'Next:', ...next])].map((line) => `${line}\n`).join('');
+}
+
+/** Without a window, a step stays on one line. */
+function numbered(step: Hint, number: number, room: Room): readonly string[] {
+  const label = `  ${number}. `;
+  const [first = '', ...rest] = paragraph(step, ' '.repeat(label.length), room.hasWindow ? room : { width: Infinity });
+  return [label + first.trimStart(), ...rest];
 }

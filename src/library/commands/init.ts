@@ -1,5 +1,6 @@
 import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
+import type { Hint } from '../../core/advice.ts';
 import { failure, messageOf } from '../../core/diagnostics.ts';
 import { lazily } from '../../core/values/value.ts';
 import { type Ask, collectAnswers } from '../init/answers.ts';
@@ -17,7 +18,7 @@ export interface Initialised {
   readonly kept: readonly string[];
   /** The flags whose values in the written files are made up. */
   readonly placeholders: readonly string[];
-  readonly nextSteps: readonly string[];
+  readonly nextSteps: readonly Hint[];
 }
 
 const DEFAULT_LOG = '.infra/eventlog.jsonl';

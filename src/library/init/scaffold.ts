@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { advice, finished, type Hint } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../playbook/config/stacks.ts';
 import { shellQuote } from '../../views/shell.ts';
@@ -11,7 +12,7 @@ import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from '
 export interface Scaffold {
   /** The text of each file, by its path. */
   readonly files: Readonly<Record<string, string>>;
-  readonly nextSteps: readonly string[];
+  readonly nextSteps: readonly Hint[];
 }
 
 /** The state of the folder before `init` writes to it. */
@@ -105,13 +106,13 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ...previews.nextSteps,
       tryOut([BOOTSTRAP, ...playbooks]),
       ...settings,
-      `As an administrator: infra apply ${BOOTSTRAP}`,
-      `Share the log: infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`,
+      advice`As an administrator: ${finished(`infra apply ${BOOTSTRAP}`)}`,
+      advice`Share the log: ${finished(`infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`)}`,
       `Set in infra.yaml: eventlog: gs://${bucket}/infra`,
-      `Set ${variable} to the result of: infra output ${BOOTSTRAP} project_number`,
+      advice`Set ${variable} to the result of: ${finished(`infra output ${BOOTSTRAP} project_number`)}`,
       `Run npm pack in a clone of infra, and put the tarball at ${answers.source}`,
       ...(answers.source.startsWith('./')
-        ? [`A .gitignore often hides it, so: git add --force ${answers.source}`]
+        ? [advice`A .gitignore often hides it, so: ${finished(`git add --force ${answers.source}`)}`]
         : []),
       'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
     ],
@@ -146,8 +147,8 @@ async function previewPart(
   };
 }
 
-function tryOut(playbooks: readonly string[]): string {
-  return `Try it without an account: infra plan ${playbooks.join(' ')} --emulator`;
+function tryOut(playbooks: readonly string[]): Hint {
+  return advice`Try it without an account: ${finished(`infra plan ${playbooks.join(' ')} --emulator`)}`;
 }
 
 function requirePlainPath(path: string): void {

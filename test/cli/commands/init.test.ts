@@ -45,6 +45,15 @@ test('the suggested first command plans and applies both playbooks', async () =>
   await planAndApply(/infra plan (.*)/.exec(await succeed('init --ci gitlab', { cwd }))?.[1] ?? '', { cwd });
 });
 
+test('in a window, a suggested command is on one line or continued with a backslash', async () => {
+  const flags = ['init', '--ci', 'github', '--project', 'acme-shop-production-2', '--repository-id', '471147114711'];
+  const { stdout } = await runInfra([...flags, '--yes'], { cwd, tty: true, columns: 70, env: { NO_COLOR: '1' } });
+  const pasted = stdout.replace(/ \\\n +/g, ' ');
+  expect(pasted).toContain('infra plan bootstrap.yaml playbook.yaml --emulator\n');
+  expect(pasted).toMatch(/infra log copy \S+ gs:\S+\n/);
+  expect(stdout.split('\n').filter((line) => line.length > 70)).toEqual([]);
+});
+
 test('a terminal is asked what the flags leave open, and again after a wrong answer', async () => {
   const answers = ['Acme Shop', 'acme-shop', 'gitlab', '4711', 'folders/7', '', 'EU', ''];
   const { code, stdout, stderr, host } = await runInfra(['init', '--stack', 'dev'], { cwd, tty: true, answers });
