@@ -31,11 +31,22 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
     locks: takeLock(request),
     ...outcomeOf(request, write, change),
     doneMetadata: { target: request.name },
+    ...(request.query['requestId'] && { requestId: request.query['requestId'] }),
   };
   if (write === 'c') startLag(world, LAG.creating(storeKey(request)), seconds);
   keepOperation(world, operation);
   log(operation.error?.code ?? 0);
   return show(operation, request);
+}
+
+/** Google ignores a write whose `requestId` it knows, and answers the operation of the first one. */
+export function answerRepeat(request: StoreRequest): Json | undefined {
+  const { requestId } = request.query;
+  if (!requestId || request.method === 'GET') return undefined;
+  const first = Object.values(request.world.state.operations).find(
+    (operation) => operation.requestId === requestId && operation.service === request.service,
+  );
+  return first && show(first, request);
 }
 
 const VERBS: Readonly<Record<Write, string>> = { c: 'create', u: 'update', d: 'delete' };

@@ -8,7 +8,7 @@ import { withDeltas } from '../watching/writes.ts';
 import { ApiError } from '../wire/errors.ts';
 import { checkAccess, testPermissions } from './access.ts';
 import { HOSTS } from './hosts.ts';
-import { logStored, pollOperation } from './operations.ts';
+import { answerRepeat, logStored, pollOperation } from './operations.ts';
 import { kindOf, notEmulated, type ResourcePath, type StoreRequest, storeKey } from './request.ts';
 import { callMethod, create, list, read, remove, update } from './resources.ts';
 import { statesOf } from './states.ts';
@@ -42,6 +42,8 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   if (collection === 'operations') return pollOperation(request);
   if (verb === 'testIamPermissions' || asked.name.endsWith('/iam/testPermissions')) return testPermissions(request);
   checkAccess(request);
+  const repeated = answerRepeat(request);
+  if (repeated !== undefined) return repeated;
   checkRequest(request);
   if (asked.ifMatch !== undefined && asked.ifMatch !== read(request)['etag'])
     throw new ApiError('CONDITION_NOT_MET', 'Precondition check failed.');

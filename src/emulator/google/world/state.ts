@@ -126,6 +126,8 @@ export interface Operation {
   readonly doneAt?: number;
   readonly response?: Json;
   readonly error?: RpcStatus;
+  /** The id that the caller gave its request. */
+  readonly requestId?: string;
   /** The resources that are locked while the operation runs: `projects/N/services/x`, `folders/N`. */
   readonly locks: readonly string[];
 }

@@ -35,6 +35,7 @@ export class Sender {
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
   readonly #rereads: Rereads;
+  #refusals = 0;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, rereads: Rereads) {
     this.#resource = resource;
@@ -48,8 +49,9 @@ export class Sender {
     const busy = new BusyWait(this.#writing, this.#operation);
     let live = first;
     for (let attempt = 0; ; attempt += 1) {
-      const answer = await this.#sendOnce(write, live, isCreate, attempt);
+      const answer = await this.#sendOnce(write, live, isCreate);
       if (answer.kind !== 'refused') return answer;
+      this.#refusals += 1;
       if (this.#noteFailure(answer.failure) && isCreate && (await this.#rereads.isLeftBehind())) return answer;
       const sent = await busy.after(answer);
       const mayPass = sent === null || (await this.#outlasts(answer.failure, write.build(live), isCreate, attempt));
@@ -79,7 +81,7 @@ export class Sender {
     return mayHaveChanged;
   }
 
-  async #sendOnce({ method, build }: Write, live: Live, isCreate: boolean, attempt: number): Promise<Sent> {
+  async #sendOnce({ method, build }: Write, live: Live, isCreate: boolean): Promise<Sent> {
     const planned = build(live);
     if (JSON.stringify(planned).includes(REDACTED)) {
       const detail = `The step has ${REDACTED} in place of a secret.`;
@@ -88,9 +90,7 @@ export class Sender {
     const takesId = isCreate && method.options?.['requestId'] !== undefined;
     const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
     const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
-    const request = takesId
-      ? { ...planned, query: { requestId: this.#requestId(attempt), ...planned.query } }
-      : planned;
+    const request = takesId ? { ...planned, query: { requestId: this.#requestId(), ...planned.query } } : planned;
     const sent = await sendOnce(this.#writing, [this.#operation], request, { repeatability, read });
     if (sent.kind === 'ok') this.done.push(planned);
     return sent;
@@ -106,11 +106,13 @@ export class Sender {
     return sent;
   }
 
-  /** The intent's nonce as a UUID. Google repeats a refusal for the same id, so each new attempt gets its own. */
-  #requestId(attempt: number): string {
+  /**
+   * A version 4 UUID. Google ignores a request whose id it knows, so each step of each run has its own. The id stays
+   * after a lost answer, and changes after a refusal, which Google would only repeat.
+   */
+  #requestId(): string {
     const { nonce, declaration } = this.#operation;
-    const digits =
-      attempt === 0 && declaration.batchKey === null ? nonce : sha256Hex(`${nonce} ${declaration.address} ${attempt}`);
-    return digits.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
+    const digits = sha256Hex(`${nonce} ${declaration.address} ${declaration.urn} ${this.#refusals}`);
+    return digits.replace(/^(.{8})(.{4})(.{3})(.{3})(.{12}).*/, '$1-$2-4$3-8$4-$5');
   }
 }

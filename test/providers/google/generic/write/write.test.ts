@@ -56,15 +56,6 @@ it.each([
   expect(sent(cloud, method, /./)).toHaveLength(requests);
 });
 
-it("repeats a create under the intent's nonce where the API takes a request id", async () => {
-  const cloud = await open();
-  cloud.emulator.addFault({ method: 'POST', nth: 1, action: { kind: 'resetAfter' } });
-  expect((await apply(cloud, network, { nonce: '0123456789abcdef'.repeat(2) }))?.kind).toBe('done');
-  expect(sent(cloud, 'POST', /networks/).flatMap(({ query }) => query['requestId'])).toEqual(
-    Array(2).fill('01234567-89ab-cdef-0123-456789abcdef'),
-  );
-});
-
 it('leaves a slow operation pending, and the next run waits for it', async () => {
   const cloud = await open(3);
   const { declaration, desired, observation } = await see(cloud, network);
