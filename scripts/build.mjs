@@ -185,6 +185,8 @@ async function write(input, output, plugins) {
   const { output: files } = await build.write({
     dir: `${dist}.next`,
     format: 'cjs',
+    // The source is tested as ES modules, which are strict. Sloppy code would box a `this` that is a string, and ignore failed assignments.
+    strict: true,
     minify: MINIFY,
     // For src/cli/output/crash.ts. Node's wrapper shifts the columns of the first line, so that line has no code.
     postBanner: '// infra',
