@@ -63,6 +63,19 @@ it.each([
   expect(evaluate(condition)).toBe(isCelError(expected) ? 'failed' : expected);
 });
 
+it.each([
+  "'a/b'.replace('_', '-') == 'a/b' && 'a/b/c'.replace('/', '$&') == 'a$&b$&c'",
+  "'a/b/c'.replace('/', '-', 1) == 'a-b/c' && 'a/b'.replace('/', '-', 0) == 'a/b' && 'a/b'.replace('/', '', 9) == 'ab'",
+  "'a/b/c'.replace('/', '-', -1) == 'a-b-c'",
+  "'a😀'.replace('', '_') == '_a_😀_' && 'ab'.replace('', '_', 2) == '_a_b' && ''.replace('', '_') == '_'",
+  "'a/b/c'.split('/', 2) == ['a', 'b/c']",
+  "'a/b'.split('/', 1) == ['a/b'] && 'a/b'.split('/', 0) == [] && 'a/b'.split('/', -1) == ['a', 'b']",
+  "'a/b'.split('/', 3) == ['a', 'b'] && ''.split('/') == [''] && 'a😀b'.split('') == ['a', '😀', 'b']",
+  "'abc'.substring(0) == 'abc' && 'abc'.trim() == 'abc' && 'abc'.charAt(1) == 'b' && 'aba'.lastIndexOf('a') == 2",
+])('%s is true', (condition) => {
+  expect(evaluate(condition)).toBe(true);
+});
+
 it.each<[string, JsonObject, unknown]>([
   ["resource.name == '' && resource.size == 0 && !resource.backup.enabled && size(resource.labels) == 0", {}, true],
   ["resource.mode == 'INGRESS' && !has(resource.mode) && !has(resource.backup.enabled)", {}, true],

@@ -12,12 +12,12 @@ import {
   parse,
   plan,
 } from '@bufbuild/cel';
-import { strings } from '@bufbuild/cel/ext';
 import { messageOf } from '../../core/diagnostics.ts';
 import type { PolicyFunction } from '../../core/policies/catalogue.ts';
 import { type Json, lazily } from '../../core/values/value.ts';
 import { type Budget, OverBudget } from './budget.ts';
 import { Patterns } from './patterns.ts';
+import { stringFunctions } from './strings.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
 
 /** No argument is a Failure, but one may be inside an argument. */
@@ -29,8 +29,7 @@ const LONGEST_TEXT = 1024 * 1024;
 /** Their work, or their result, can be as large as the product of their arguments. */
 const QUADRATIC: ReadonlySet<string> = new Set(['replace', 'join', 'indexOf', 'lastIndexOf']);
 
-// The size of a result of `format` can't be told beforehand.
-const standard = lazily(() => celEnv({ funcs: strings.filter(({ name }) => name !== 'format') }).funcs);
+const standard = lazily(() => celEnv({ funcs: stringFunctions() }).funcs);
 
 /** Durations and times need a registry, which the library has at hand only while it evaluates an expression. */
 const inLibrary = lazily(() => {
