@@ -8,7 +8,8 @@ const COMPUTE = '/compute/v1/projects/acme-web';
 test('a resource is created, listed, patched by its mask under its etag, and deleted', async () => {
   const client = await start();
   const made = await client.post(`${SECRETS}?secretId=s`, { labels: { a: '1' }, topics: [] });
-  expect(made.json).toEqual({ name: 'projects/555000111222/secrets/s', labels: { a: '1' }, etag: expect.any(String) });
+  const given = { etag: expect.any(String), createTime: expect.any(String) };
+  expect(made.json).toEqual({ name: 'projects/555000111222/secrets/s', labels: { a: '1' }, ...given });
   expect((await client.post(`${SECRETS}?secretId=s`)).status).toBe(409);
   expect((await client.get(SECRETS)).json).toEqual({ secrets: [made.json] });
   const patch = () => client.patch(`${SECRETS}/s?updateMask=labels`, { ...made.json, labels: { b: '2' }, other: 1 });

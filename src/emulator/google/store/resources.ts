@@ -2,6 +2,7 @@ import { isList, isObject, type Json, type JsonObject, objectAt, ownEntry, strin
 import { checkResource } from '../realistic/checks.ts';
 import { ApiError, invalidArgument, precondition } from '../wire/errors.ts';
 import { page } from '../wire/paging.ts';
+import { creationMarks } from './creation-marks.ts';
 import { checkFixed, copyPath, merge } from './fields.ts';
 import { answerWrite } from './operations.ts';
 import {
@@ -151,7 +152,7 @@ function isDeleted(resource: JsonObject, { habits }: StoreRequest): boolean {
 export function save(request: StoreRequest, fields: JsonObject): JsonObject {
   const { habits, world } = request;
   const guard = habits.guard === undefined ? {} : { [habits.guard]: world.nextEtag() };
-  const named = { ...fields, ...nameField(request) };
+  const named = { ...fields, ...nameField(request), ...creationMarks(request) };
   if (!playsGoogle(request)) checkResource(withoutZeros(named, request), request);
   const resource = withoutZeros({ ...named, ...habits.rewrites?.(named, request), ...guard }, request);
   if (!playsGoogle(request)) {

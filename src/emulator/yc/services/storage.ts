@@ -99,10 +99,11 @@ function newBucket(call: Call): Stored {
   const [name, folderId] = [nameOf(call), call.world.writableFolder(folderOf(call)).id];
   if (!/^[a-z0-9][-.a-z0-9]{1,61}[a-z0-9]$/.test(name)) throw invalidField('name', 'The specified bucket is not valid');
   if (ownEntry(state.services[BUCKET] ?? {}, name)) throw new RpcFailure('AlreadyExists', 'Bucket already exists');
+  state.lastBucketMs = Math.max(Date.now(), (state.lastBucketMs ?? 0) + 1);
   const row = {
     name,
     folder_id: folderId,
-    created_at: call.world.now(),
+    created_at: new Date(state.lastBucketMs).toISOString(),
     default_storage_class: 'STANDARD',
     versioning: 'VERSIONING_DISABLED',
   };

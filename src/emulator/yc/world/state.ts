@@ -164,6 +164,8 @@ export interface FakeYcState {
   operations: Record<string, Operation>;
   /** Counts allocated addresses, to keep them unique. */
   addressesGiven: number;
+  /** When the newest bucket was created. Only that time tells a bucket from an earlier one of its name. */
+  lastBucketMs?: number;
   knobs: FakeYcKnobs;
   faults: { readonly fault: FakeYcFault; seen: number }[];
 }
