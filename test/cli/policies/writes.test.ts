@@ -1,7 +1,7 @@
 // No write that a policy forbids is sent, whichever way leads to it.
 import { expect, it } from 'vitest';
-import { type Cloud, expectExit, stepAt } from '../../support/e2e/cloud.ts';
-import { google, grant } from '../../support/e2e/playbooks.ts';
+import { type Cloud, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
+import { google, grant, project } from '../../support/e2e/playbooks.ts';
 import { EMPTY, openYcCloudInside, outcomes, type YcCloud } from '../../support/e2e/yandex.ts';
 import { bucket, EU_ONLY, ensure, findings, openProject, PROJECT, policy, setPolicies } from './support.ts';
 
@@ -124,6 +124,18 @@ it('judges an update with the live values that stay, and leaves unchanged steps 
   expectExit(await cloud.plan(), 0);
   cloud.write({ steps: [bucket('logs', { labels: { a: '2' } })] });
   await expectPlanRefused(cloud, ['logs VIOLATED held']);
+});
+
+it.each(['CREATE', 'UPDATE'])('refuses an undelete that a policy of %s forbids', async (method) => {
+  const cloud = await openProject();
+  cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: ORG, undelete: true })] });
+  expectExit(await cloud.converge(), 0);
+  await cloud.outOfBand('DELETE', `/v3/${cloud.projectOf('acme-web').name}`);
+  const condition = "step.change == 'undelete'";
+  setPolicies(cloud, [
+    policy('stay-deleted', 'google.cloudresourcemanager.projects', condition, { methodTypes: [method] }),
+  ]);
+  await expectPlanRefused(cloud, ['web VIOLATED stay-deleted']);
 });
 
 it('refuses a step of exec, and warns of a dry one', async () => {
