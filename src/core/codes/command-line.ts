@@ -29,6 +29,10 @@ export const COMMAND_LINE = {
     'The configuration is not valid',
     "infra.yaml or config.yaml has an invalid key or value. Credentials can't be set in infra.yaml, because anyone may have written it. Set them in your own config.yaml, by flag or in the environment.",
   ),
+  CONFIG_UNUSED: warn(
+    'An infra.yaml is not used',
+    'A run uses one infra.yaml: the nearest to its playbook. The policies, guard and settings of any other do not hold. The run goes on without them.',
+  ),
   FILE_UNREADABLE: entry(
     'usage',
     'A file could not be read',

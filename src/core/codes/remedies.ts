@@ -15,6 +15,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   STEP_IN_OTHER_STACK: 'Remove `stack` from the step and its `defaults`, or run the playbook with that stack.',
   USAGE: 'Compare the command with the examples in `infra <verb> --help`.',
   CONFIG_INVALID: 'Correct the key at the position shown. `infra schema config` lists the keys of infra.yaml.',
+  CONFIG_UNUSED: 'Name the infra.yaml that you mean with `--config`.',
   FILE_UNREADABLE: "Check the path and the file's permissions, and save the file as UTF-8.",
   LOG_READ_ONLY: 'Give `--eventlog` a writable log, and this one to `--read-eventlog`.',
   FORGE_REFUSED: "Let the job's token write comments and issues, or replace an expired token.",

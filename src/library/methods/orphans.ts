@@ -25,7 +25,7 @@ import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
-import { withEphemeralStacks } from '../workspace/configuration.ts';
+import { readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { configuredPaths } from '../workspace/configured-playbooks.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { writeRemoval } from './orphans-plan-destroy.ts';
@@ -153,8 +153,7 @@ async function openEach(call: Call): Promise<readonly LoadedPlaybook[]> {
 
 /** A playbook without an infra.yaml of its own gets the one that lists it. */
 async function openUnder(call: Call, paths: readonly string[], config: string | null): Promise<LoadedPlaybook> {
-  const loaded = await openPlaybook(call, paths);
-  if (config === null || loaded.config.file !== null) return loaded;
+  if (config === null || (await readConfiguration(call, paths[0])).file !== null) return openPlaybook(call, paths);
   return await openPlaybook({ ...call, flags: { ...call.flags, config } }, paths);
 }
 

@@ -16,6 +16,7 @@ import { applyCommandFor, asPlanned } from '../hints/next-command.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { System } from '../system/system.ts';
 import { type Configuration, readConfiguration, selectStack } from '../workspace/configuration.ts';
+import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, localLogWarning, workspaceOf } from '../workspace/workspace.ts';
 import { checkCredentialNames, knownTokens } from './credentials.ts';
 import { loadPlaybook, type PlaybookInputs } from './load-playbook.ts';
@@ -38,6 +39,7 @@ export async function openPlaybook(
   if (first === undefined)
     throw failure('USAGE', 'No playbook is given.', 'name its file, or list it under stacks in infra.yaml');
   const read = await sharedConfiguration(call, first, others);
+  await warnOfUnusedConfigs(call, read, files);
   // An untrusted playbook gets neither environment variables nor credentials.
   const granted = flags.untrusted ? { ...read, env: {}, credentials: {} } : read;
   const openIn = async (config: Configuration, stack: string | null): Promise<LoadedPlaybook> => {
@@ -82,6 +84,7 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
   const stored = await planToApply(call, unselected, digest);
   const config = selectStack(unselected, stored.options.stack);
   const { verb, source } = stored;
+  await warnOfUnusedConfigs(call, config, source.files);
   const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config } };
   const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;
   if (verb === 'adopt' || verb === 'destroy') {

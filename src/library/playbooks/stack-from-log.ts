@@ -6,6 +6,7 @@ import type { Call } from '../run/call.ts';
 import { authorityOf } from '../workspace/authority.ts';
 import type { Configuration } from '../workspace/configuration.ts';
 import { configuredPaths } from '../workspace/configured-playbooks.ts';
+import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
@@ -17,6 +18,7 @@ const EMPTY =
 
 /** A playbook without steps for the selected stack, whose `defaults` have the access to each provider. */
 export async function openStackFromLog(call: Call, config: Configuration): Promise<LoadedPlaybook> {
+  await warnOfUnusedConfigs(call, config, []);
   await call.catalogues.loadAll();
   const path = objectPath(0);
   const source = { files: [{ path, fullPath: config.file ?? path, text: EMPTY }], sets: [], workloads: [] };

@@ -12,6 +12,7 @@ import type { Call } from '../run/call.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { type Configuration, readConfiguration, settingsOfStack, stackNames } from '../workspace/configuration.ts';
 import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configured-playbooks.ts';
+import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
 
 /**
@@ -31,6 +32,8 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const paths = await configuredPaths(host.cwd, config);
   if (paths.length === 0 && command !== 'drift')
     throw failure('CONFIG_INVALID', `infra.yaml has no playbook for the stack ${stack}.`, 'add playbooks: [app.yaml]');
+  const playbooks = paths.map((path) => ({ path, fullPath: resolve(host.cwd, path) }));
+  await warnOfUnusedConfigs(call, config, playbooks);
   // A playbook in a subfolder may have another infra.yaml nearer to it, or find none.
   const isFound = async (path: string) => (await readConfiguration(call, path)).file === config.file;
   const pinned = (await Promise.all(paths.map(isFound))).includes(false) ? { config: config.file } : {};

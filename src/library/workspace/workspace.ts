@@ -10,6 +10,7 @@ import type { Flags } from '../flags.ts';
 import type { System } from '../system/system.ts';
 import { type Configuration, type ConfigurationRequest, endpointOrigin, readConfiguration } from './configuration.ts';
 import { type InfraFolder, infraFolder } from './infra-folder.ts';
+import { unusedConfigs } from './unused-configs.ts';
 
 /** A run's configuration, `.infra` folder and event logs. */
 export interface Workspace {
@@ -40,7 +41,9 @@ export interface LoadedPlaybook extends Workspace {
 
 /** The workspace of a verb without a playbook. `mustWrite` refuses a log that can only be read. */
 export async function openWorkspace(call: ConfigurationRequest, { mustWrite = false } = {}): Promise<Workspace> {
-  return workspaceOf(call.host, call.flags, await readConfiguration(call), mustWrite);
+  const config = await readConfiguration(call);
+  const notices = [...config.notices, ...(await unusedConfigs(call, config, []))];
+  return workspaceOf(call.host, call.flags, { ...config, notices }, mustWrite);
 }
 
 /** Throws DiagnosticError for an invalid endpoint or log URL. */

@@ -1,9 +1,9 @@
-import { existsSync, lstatSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import * as z from 'zod/mini';
-import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
+import { failure } from '../../core/diagnostics.ts';
 import { isInside } from '../files/globs.ts';
 import { readTextFile } from '../files/playbook-files.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
@@ -68,7 +68,7 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   const { cwd, playbook, override } = request;
   const start = playbook === null ? cwd : dirname(resolve(cwd, playbook));
   const path = override === null ? findConfig(start) : resolve(cwd, override);
-  if (path === null) return { config: null, diagnostics: await misnamedConfig([start, cwd]) };
+  if (path === null) return { config: null, diagnostics: [] };
   try {
     if (override === null) await requireSameOwner(path, request);
     return await parseProjectConfig(path, (await readTextFile(path)).text);
@@ -77,20 +77,8 @@ export async function loadProjectConfig(request: ProjectConfigRequest): Promise<
   }
 }
 
-/** A playbook or a pipeline may be called infra.yml too, but has no `policies` at its top level. */
-async function misnamedConfig(folders: readonly string[]): Promise<readonly Diagnostic[]> {
-  for (const path of new Set(folders.map((folder) => join(folder, 'infra.yml')))) {
-    const isFile = existsSync(path) && lstatSync(path).isFile();
-    const file = isFile ? await readTextFile(path).catch(() => null) : null;
-    if (file === null || !/^policies:/m.test(file.text)) continue;
-    const detail = `${path} is not read, so its policies don't hold.`;
-    return [diagnostic('POLICY_UNUSED', detail, { hint: `Rename it to ${CONFIG_NAME}.` })];
-  }
-  return [];
-}
-
 /** Outside a repository, parent folders don't count: other people may control them. */
-function findConfig(start: string): string | null {
+export function findConfig(start: string): string | null {
   let nearest: string | null = null;
   for (let folder = start; ; folder = dirname(folder)) {
     if (existsSync(join(folder, CONFIG_NAME))) nearest ??= join(folder, CONFIG_NAME);
