@@ -24,3 +24,14 @@ export async function json(place: string | SpawnOptions, ...argv: readonly strin
 export function released(fixture: string, name: string) {
   return JSON.parse(readFileSync(join(RELEASED, fixture, `json/${name}.json`), 'utf8'));
 }
+
+/** The commands that the release ran, in order. */
+export function commandsOf(fixture: string) {
+  const lines = readFileSync(join(RELEASED, fixture, 'json/commands.tsv'), 'utf8')
+    .trim()
+    .split('\n');
+  return lines.map((line) => {
+    const [name = '', code, argv = ''] = line.split('\t');
+    return { name, code: Number(code), argv: argv.split(' ') };
+  });
+}

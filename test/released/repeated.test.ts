@@ -5,6 +5,7 @@ import { infraInside } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { differences } from './compare.ts';
+import { commandsOf } from './left-folder.ts';
 
 /** Results that a later version corrected, with the expected differences. */
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
@@ -26,15 +27,6 @@ const KEPT_CLAIMS: Readonly<Record<string, RegExp>> = {
 /** `actual` has the live link, where the releases repeated the declared name. */
 const LIVE_LINK = /^steps\[\d+\]\.actual\.network: "(.*)" became "https:\/\/www\.googleapis\.com\/compute\/v1\/\1"$/;
 
-const commandsIn = (folder: string) =>
-  readFileSync(join(folder, 'json/commands.tsv'), 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => {
-      const [name = '', code, argv = ''] = line.split('\t');
-      return { name, code: Number(code), argv: argv.split(' ') };
-    });
-
 function read(text: string): unknown {
   return text.startsWith('{\n') || text.indexOf('\n') === text.length - 1
     ? JSON.parse(text)
@@ -46,7 +38,7 @@ function read(text: string): unknown {
 
 const digestIn = (document: unknown) => (document as { digest?: string }).digest;
 
-test.each(['0.1.0', '0.2.0', '0.3.0'])(
+test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])(
   'the commands of %s give the same exit codes, digests and JSON keys, in the same order',
   async (release) => {
     const folder = join(ROOT, 'fixtures/released', release);
@@ -56,7 +48,7 @@ test.each(['0.1.0', '0.2.0', '0.3.0'])(
 
     // A script confirms the digest that its plan has just printed.
     const digests = new Map<string | undefined, string | undefined>();
-    for (const { name, code, argv } of commandsIn(folder)) {
+    for (const { name, code, argv } of commandsOf(release)) {
       const ended = await infraInside([...argv.map((word) => digests.get(word) ?? word), '--format', 'json'], { cwd });
       const released = read(readFileSync(join(folder, `json/${name}.json`), 'utf8'));
       digests.set(digestIn(released), digestIn(read(ended.stdout)));
