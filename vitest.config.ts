@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { compiledSource } from './test/support/compiled-source.ts';
+import { FULL_PART } from './test/support/parts.ts';
 import { SlowFirst } from './test/support/slow-first.ts';
 
 /** Watching and coverage follow the files of `src`. */
@@ -16,11 +17,12 @@ const FRUGAL_OPTIMISER = process.versions.node.startsWith('20.')
 /** The workers keep the cores busy, so threads of the collector only add work. Larger generations make it run less. */
 const FRUGAL_COLLECTOR = ['--single-threaded-gc', '--max-semi-space-size=64', '--initial-old-space-size=1024'];
 
-export default defineConfig({
+// `--mode quick` and `--mode full` select a part of the suite. Without them, any file can be run.
+export default defineConfig(({ mode }) => ({
   plugins: needsSource ? [] : [compiledSource],
   test: {
-    include: ['test/**/*.test.ts'],
-    exclude: ['test/servers/**'],
+    include: mode === 'full' ? FULL_PART : ['test/**/*.test.ts'],
+    exclude: ['test/servers/**', ...(mode === 'quick' ? FULL_PART : [])],
     globalSetup: ['test/support/run-folder.ts'],
     setupFiles: ['test/support/each-file.ts'],
     // Node 20 reads the NODE_EXTRA_CA_CERTS file at every start, and the tests start it often.
@@ -43,4 +45,4 @@ export default defineConfig({
       thresholds: { lines: 90, branches: 85 },
     },
   },
-});
+}));

@@ -1,4 +1,4 @@
-// The checks before a commit. The slow suites that start processes run in `npm test`.
+// The checks before a commit. The slow tests run in `npm run test:full`.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,9 +13,7 @@ run("types of the page's script", 'npx', ['tsc', '-p', 'src/views/html/browser']
 run('dead code', 'npx', ['knip']);
 run('code that only tests call', 'npx', ['knip', '--production', '--include', 'files,exports']);
 run('generated docs', process.execPath, ['scripts/docs.mjs', '--check']);
-// The releases' tests start the built program, and its fake yc.
-run('build', process.execPath, ['scripts/build.mjs']);
-run('tests', 'npx', ['vitest', 'run', '--exclude', 'test/{e2e,safety}/**', '--reporter', 'dot']);
+run('tests', 'npm', ['test', '--', '--reporter', 'dot']);
 installAndRun('packed', 'npm pack --silent --pack-destination "$1" && cd "$1" && npm install --silent ./*.tgz');
 installAndRun('from git', 'cd "$1" && npm install --silent "git+file://$OLDPWD"');
 console.log('\nAll checks passed.');
