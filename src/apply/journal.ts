@@ -168,7 +168,9 @@ function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBo
 function outcomeRow({ sequence, result }: Conclusion): RowBody {
   const status = STATUS[result.kind];
   const code = 'why' in result ? result.why.code : null;
-  return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: openOperation(result) };
+  const answer = result.kind === 'uncertain' ? result.why.answer : undefined;
+  const ended = { status, code, operation_name: openOperation(result), ...(answer && { answer }) };
+  return { type: 'provider.outcome', intent_sequence: sequence, ...ended };
 }
 
 /** The outcome of an intent that an earlier run left open. */

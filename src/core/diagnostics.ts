@@ -34,6 +34,8 @@ export interface Diagnostic extends Hinted {
   readonly retryable: boolean | null;
   /** About an obstacle: its cloud id, because a step may know it under another URN. */
   readonly resourceId?: string | undefined;
+  /** About an uncertain write: the error that the cloud answered, as its code and usual cause. It holds no text of the cloud's. */
+  readonly answer?: string | undefined;
   /** About the log: some of its facts could not be read, so nothing may be deleted. */
   readonly hidesFacts?: boolean;
 }

@@ -34,6 +34,8 @@ export interface OutcomeBody {
   readonly status: (typeof STATUSES)[number];
   readonly code: string | null;
   readonly operation_name: string | null;
+  /** The error that the cloud answered to an uncertain write: its code and usual cause. */
+  readonly answer?: string | undefined;
 }
 
 export interface FactBody {
@@ -91,6 +93,8 @@ export interface OpenIntent {
   readonly operationName: string | null;
   /** The cloud operation of an uncertain outcome. It may be looked up, but is never resumed. */
   readonly namedOperation: string | null;
+  /** The `answer` of an uncertain outcome. */
+  readonly answer?: string | undefined;
 }
 
 /** Times and claims of a URN in one log. Merging several logs needs them. */

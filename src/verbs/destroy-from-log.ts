@@ -8,7 +8,7 @@ import type { Ownership } from '../ownership/identity.ts';
 import { readOwned } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Planning } from '../plan/context.ts';
-import { fulfilledFact, searchWrite, settleIntent } from '../plan/decide/open-intents.ts';
+import { earlierRequest, fulfilledFact, searchWrite, settleIntent } from '../plan/decide/open-intents.ts';
 import { pruneSteps } from '../plan/deletion/prune.ts';
 import { findUndeclared } from '../plan/deletion/undeclared.ts';
 import { linkRemovals, type PreparedStep } from '../plan/prepare/link.ts';
@@ -84,8 +84,8 @@ async function settleByReading(planning: Planning, open: OpenIntent): Promise<Se
   return settlement;
 }
 
-function unsettled({ intent }: OpenIntent) {
-  const detail = `An earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, and no read tells yet what became of it. Nothing was sent.`;
+function unsettled(open: OpenIntent) {
+  const detail = `${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
   return failure('BLOCKED', detail, advice`Run ${infra('recover')}, then destroy again.`);
 }
 

@@ -6,6 +6,7 @@ import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
+import { earlierRequest } from '../plan/decide/open-intents.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
@@ -54,10 +55,11 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepar
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
   return open
     .filter(({ intent }) => !planned.has(intent.urn))
-    .map(({ intent }) => {
+    .map((one) => {
+      const { intent } = one;
       const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';
-      const detail = `an earlier run was interrupted while trying to ${intent.operation} ${intent.urn}, which ${why}.`;
-      return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover') });
+      const detail = `${earlierRequest(one, intent.urn)}, which ${why}.`;
+      return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover', '--stack', intent.stack) });
     });
 }
 

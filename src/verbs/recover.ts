@@ -1,6 +1,6 @@
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { type Create, type Undone, undoCreates } from '../apply/rollback.ts';
-import { advice, type Hint, hinted, hintOf, infra } from '../core/advice.ts';
+import { advice, type Hint, hinted, hintOf, infra, joinHints } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
@@ -121,8 +121,10 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   const { urn, address, operation_id, operation } = open.intent;
   const [settlement, evidence] = await settleByReading(recovering, open);
   const head = { urn, address, operation_id, ...lastSeen(settlement, evidence) };
+  const hints = open.answer === undefined ? [] : [`The cloud answered ${open.answer}.`];
   if (isCertain(settlement)) {
-    const hint = settledHint(settlement, recovering.request);
+    const next = settledHint(settlement, recovering.request);
+    const hint = next && joinHints([...hints, next], ' ');
     return {
       ...settlement,
       why: null,
@@ -130,7 +132,6 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
     };
   }
   const answer = evidence.finding ?? evidence.seen;
-  const hints: string[] = [];
   if (settlement.verdict === 'hidden')
     hints.push('An apply sends the create again, and the answer shows whether the resource exists.');
   if (evidence.operationState === 'running')

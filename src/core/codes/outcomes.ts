@@ -15,7 +15,7 @@ export const OUTCOMES = {
   OUTCOME_UNKNOWN: entry(
     'uncertain',
     'It is not known whether the write happened',
-    'The request was sent, but no answer came. The next run, or `infra recover`, reads the resource to find out.',
+    'The request was sent, and its answer was lost, or was an error that does not rule out an effect. The next run, or `infra recover`, reads the resource to find out.',
   ),
   NOT_APPLIED: entry(
     'provider',

@@ -25,11 +25,12 @@ export function startOpenIntents(from: readonly OpenIntent[] = []) {
     intent(sequence: number, intent: IntentBody, target: string, loggedAt: number | null = null): void {
       put({ sequence, intent, target, loggedAt, recorded: null, operationName: null, namedOperation: null });
     },
-    outcome({ intent_sequence, status, operation_name }: OutcomeBody): void {
+    outcome({ intent_sequence, status, operation_name, answer }: OutcomeBody): void {
       const one = open.get(intent_sequence);
       if (one === undefined) return;
       if (status === 'done') record(one, 'outcome');
-      else if (status === 'uncertain') put({ ...one, namedOperation: operation_name ?? one.namedOperation });
+      else if (status === 'uncertain')
+        put({ ...one, namedOperation: operation_name ?? one.namedOperation, ...(answer && { answer }) });
       else if (status === 'pending') put({ ...one, operationName: operation_name ?? one.operationName });
       else close(one);
     },

@@ -52,7 +52,7 @@ function payload(body: RowBody): string {
       return `${request},"provider_fact":{${members({ ...body.provider_fact, outcome: 'planned' }, FACT_KEYS)}}`;
     }
     case 'provider.outcome':
-      return members(body, ['intent_sequence', 'status', 'code', 'operation_name']);
+      return members(body, ['intent_sequence', 'status', 'code', 'operation_name', 'answer']);
     case 'log.lease':
       return members(body, ['action', 'id', 'stacks', 'ttl_ms', 'digest']);
     case 'log.note':

@@ -75,10 +75,15 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
   const status = requiredWord(row, 'status', STATUSES);
   const intent_sequence = integerOf(row['intent_sequence']);
   if (typeof intent_sequence !== 'number') throw new Error('its intent_sequence is not a number');
-  return {
-    kind: 'outcome',
-    outcome: { type, intent_sequence, status, code: textOrNull('code'), operation_name: textOrNull('operation_name') },
-  };
+  const outcome = {
+    type,
+    intent_sequence,
+    status,
+    code: textOrNull('code'),
+    operation_name: textOrNull('operation_name'),
+  } as const;
+  const answer = row['answer'];
+  return { kind: 'outcome', outcome: typeof answer === 'string' ? { ...outcome, answer } : outcome };
 }
 
 function requiredText(row: LosslessObject, key: string): string {

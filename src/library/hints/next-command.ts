@@ -1,4 +1,5 @@
-import { dirname, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { dirname, resolve, sep } from 'node:path';
 import {
   type Command,
   commandText,
@@ -15,14 +16,18 @@ import {
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
+import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
 import { type Flags, flagWords, OVERRIDE_FLAGS } from '../flags.ts';
+import { stackNames } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { emulatorHint, withoutConsoleLinks, withoutRealCloud } from './emulator-hints.ts';
 
 /** Every command that a run prints must lead to the same cloud, log and configuration as the run itself. */
 export interface HintContext {
+  readonly command?: string;
   readonly flags: Flags;
   readonly host: { readonly cwd: string };
   readonly loaded?: LoadedPlaybook | null;
@@ -47,6 +52,7 @@ function withRunFlags(run: HintContext, hint: Hint): Hint {
 }
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
+  if (verb === 'recover') return { verb, words: recoverWords(run, given) };
   const playbook = run.loaded && [...typedWords(run.loaded), ...flagWords(run.flags, 'stack')];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
@@ -54,11 +60,47 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   // A stack of infra.yaml stands for its playbooks.
   const hasOperand =
     given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
-  // A rollback writes, so the run's policies must bind it too.
-  const rules = verb === 'recover' && words.includes('--rollback') ? flagWords(run.flags, 'policies', 'rulesFrom') : [];
-  const context = [...contextWords(run, verb, hasOperand), ...rules];
+  return { verb, words: [...words, ...contextWords(run, verb, hasOperand)] };
+}
+
+/** `recover` stays in one stack: the run's, unless the words start with `--stack <stack>`. */
+function recoverWords(run: HintContext, given: readonly Word[]): readonly Word[] {
+  const [first, second] = given;
+  const named = first === '--stack' && typeof second === 'string' ? second : null;
+  const words = named === null ? given : given.slice(2);
+  const stack = named ?? stackOfRun(run);
+  const playbooks = authWords(run, stack);
+  const context = [
+    ...playbooks,
+    ...(stack === null || stack === UNSCOPED ? [] : ['--stack', stack]),
+    ...contextWords(run, 'recover'),
+    ...(playbooks.length === 0 ? [] : flagWords(run.flags, 'allowPaths')),
+    // A rollback writes, so the run's policies must bind it too.
+    ...(words.includes('--rollback') ? flagWords(run.flags, 'policies', 'rulesFrom') : []),
+  ];
   // The URN to abandon stays last, where its reader looks for it.
-  return { verb, words: words.includes('--abandon') ? [...context, ...words] : [...words, ...context] };
+  return words.includes('--abandon') ? [...context, ...words] : [...words, ...context];
+}
+
+/** Null if the run has steps of several stacks, or is a `recover` of all. */
+function stackOfRun({ command, flags, loaded }: HintContext): string | null {
+  if (!loaded || command === 'recover') return flags.stack;
+  const usual = loaded.options.stack;
+  const [only = usual, ...others] = new Set(
+    loaded.playbook.steps.flatMap(({ skip, stack }) => (skip ? [] : [stack ?? usual])),
+  );
+  return others.length === 0 ? only : null;
+}
+
+/** The playbooks that give `recover` its auth and endpoint. Without them, it takes the auth of its stack in infra.yaml. */
+function authWords(run: HintContext, stack: string | null): readonly string[] {
+  const { flags, host, loaded } = run;
+  if (!loaded || flags.emulator) return [];
+  const isOthers = stack !== stackOfRun(run) && stackNames(loaded.config).length > 0;
+  // A stored plan may have been made in another folder, and a program's playbook has no file.
+  const { files } = loaded.source;
+  const isReadable = files.every(({ path }) => !SHELL_PIPE.test(path) && existsSync(resolve(host.cwd, path)));
+  return isOthers || !isReadable ? [] : sourceWords({ ...(loaded.typedSource ?? loaded.source), files });
 }
 
 type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail'>>;
@@ -134,15 +176,13 @@ function cloudWords(run: HintContext, verb: string, playbook: LoadedPlaybook | n
   const { flags } = run;
   // `--endpoint` would send the caller's own token to a playbook's endpoint, so the playbook is named instead.
   const needsPlaybook = verb === 'orphans' || (declaredEndpoint(run) !== null && verb !== 'doctor');
-  const operands = needsPlaybook && playbook !== null ? operandWords(flags, verb, playbook) : [];
+  const operands = needsPlaybook && playbook !== null ? operandWords(flags, playbook) : [];
   const access = flagWords(flags, 'endpoint', 'allowEndpoints', 'credential', 'impersonate', 'yc');
   const dataFolders = operands.length === 0 ? [] : flagWords(flags, 'allowPaths');
   return [...operands, ...logWords(flags), ...access, ...dataFolders];
 }
 
-function operandWords(flags: Flags, verb: string, loaded: LoadedPlaybook): readonly string[] {
-  // `recover` does not take its playbooks from a stack.
-  if (verb === 'recover' && !loaded.playbook.isFromLog) return sourceWords(loaded.source);
+function operandWords(flags: Flags, loaded: LoadedPlaybook): readonly string[] {
   return [...typedWords(loaded), ...(loaded.config.selected ? flagWords(flags, 'stack') : [])];
 }
 

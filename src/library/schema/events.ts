@@ -60,7 +60,13 @@ const ROWS: Record<string, Shape> = {
     operation_id: text,
     provider_fact: fact,
   },
-  'provider.outcome': { intent_sequence: count, status: text, code: z.nullish(text), operation_name: z.nullish(text) },
+  'provider.outcome': {
+    intent_sequence: count,
+    status: text,
+    code: z.nullish(text),
+    operation_name: z.nullish(text),
+    answer: z.optional(text),
+  },
   'log.note': { note: text, detail: z.optional(json) },
 };
 const ROW_KEYS = {

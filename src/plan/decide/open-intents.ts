@@ -218,7 +218,7 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
   const { open, verdict, doubt } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
-    const detail = 'an earlier run was interrupted here, and a read does not show whether its request succeeded.';
+    const detail = `${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
     return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
@@ -269,8 +269,15 @@ export function noteOpenIntent(run: StepRun): void {
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',
   }[verdict];
-  const detail = `an earlier run was interrupted while trying to ${open.intent.operation} this resource. ${finding}.`;
+  const detail = `${earlierRequest(open)}. ${finding}.`;
   run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
+}
+
+/** Why an intent is open, as the start of a sentence. */
+export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this resource'): string {
+  const attempt = `${intent.operation} ${resource}`;
+  if (answer === undefined) return `an earlier run was interrupted while trying to ${attempt}`;
+  return `an earlier run got the error ${answer} while trying to ${attempt}`;
 }
 
 function stillRunning(open: OpenIntent): string {

@@ -52,8 +52,13 @@ export async function unlessCompleting(yc: Yc, target: Target, finding: Operatio
   return { kind: 'unreadable', why: undecided({ change: 'create', fact }) };
 }
 
+/** Whether a write that left no trace may block its step, until the user abandons it. */
+export function mayBlock(definition: KindDefinition, change: LostRequest['change']): boolean {
+  return change === 'create' || needsOperation(definition, { change });
+}
+
 /** Whether the write may have arrived although a read shows the resource as it was. A create has its nonce. */
-function needsOperation({ child, isSlow }: KindDefinition, { change }: LostRequest): boolean {
+function needsOperation({ child, isSlow }: KindDefinition, { change }: Pick<LostRequest, 'change'>): boolean {
   const isIssued = child !== undefined && child.keyOf === undefined;
   // A slow one may still run, or have set a password. One of a version or key makes a new item, which may still appear.
   if (change === 'update') return isSlow === true || isIssued;

@@ -19,7 +19,7 @@ const SHOWN_AS: Readonly<Record<Outcome, { readonly section: OutcomeClass; reado
   blocked: { section: 'undone', words: 'blocked, not tried' },
   failed: { section: 'undone', words: 'failed' },
   refused: { section: 'undone', words: 'refused, not changed' },
-  uncertain: { section: 'open', words: 'uncertain: sent, but no answer came' },
+  uncertain: { section: 'open', words: 'uncertain: sent, but not confirmed' },
   pending: { section: 'open', words: 'still running' },
 };
 
@@ -47,6 +47,8 @@ export function doneWords(step: AppliedStep): string {
   if (isAbsentAdoption(step)) return 'not there, not adopted';
   if (isNotStarted(step)) return 'not started';
   if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
+  if (step.outcome === 'uncertain' && step.diagnostics.some(({ answer }) => answer !== undefined))
+    return 'uncertain: answered with an error';
   if (step.outcome === 'noop' && staysForOthers(step)) return 'left to another stack';
   const doubt = step.outcome === 'noop' ? doubtAbout(step) : null;
   if (doubt !== null) return doubt;

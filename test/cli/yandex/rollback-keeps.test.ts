@@ -55,7 +55,7 @@ it('an automatic rollback keeps the dependencies of an uncertain create', async 
   expect(cloud.counts).toEqual({ ...EMPTY, network: 1 });
   const [incomplete] = applied.report.diagnostics.filter(({ code }) => code === 'ROLLBACK_INCOMPLETE');
   expect(incomplete?.hint).toMatch(
-    /^infra recover --rollback continues the rollback\. To keep the resources instead, run infra recover/,
+    /^infra recover --rollback playbook.yaml --stack gateway continues the rollback\. To keep the resources instead, run infra recover/,
   );
 }, 60_000);
 
@@ -81,7 +81,7 @@ it('keeping and rolling back are alternatives, and both say so', async () => {
   const applied = await cloud.converge();
   expectExit(applied, 7);
   const [uncertain] = stepAt(applied.report, 'instance').diagnostics;
-  expect(uncertain?.hint).toContain('infra recover, which keeps what was made, or infra recover --rollback');
+  expect(uncertain?.hint).toMatch(/infra recover [^,]*, which keeps what was made, or infra recover --rollback/);
   cloud.fake.clearFaults();
   const kept = await cloud.recover();
   expect(kept.document.resolved).toMatchObject([

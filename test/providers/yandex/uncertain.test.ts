@@ -50,9 +50,9 @@ const LOST: readonly [what: string, action: FakeYcFaultAction, word: string][] =
   ['is killed', { kind: 'die', when: 'after' }, 'signal'],
   ['is refused: no permission', { kind: 'fail', failure: 'permission_denied' }, 'PERMISSION_DENIED'],
   ['is refused: a quota', { kind: 'fail', failure: 'quota' }, 'vpc.networks.count'],
-  ['is throttled', { kind: 'fail', failure: 'throttled' }, 'THROTTLED'],
-  ['is not let in', { kind: 'fail', failure: 'unauthenticated' }, 'AUTHENTICATION'],
-  ['comes too late', { kind: 'fail', failure: 'deadline' }, 'TIMEOUT'],
+  ['is throttled', { kind: 'fail', failure: 'throttled' }, 'RESOURCE_EXHAUSTED'],
+  ['is not let in', { kind: 'fail', failure: 'unauthenticated' }, 'UNAUTHENTICATED'],
+  ['comes too late', { kind: 'fail', failure: 'deadline' }, 'DEADLINE_EXCEEDED'],
   ['fails in the operation', { kind: 'fail', failure: 'operation_failed' }, 'yc operation get'],
   ['fails for an unknown reason', { kind: 'fail', failure: 'unknown_error' }, 'COMMAND_FAILED'],
   [

@@ -96,7 +96,7 @@ test('partly done', () => {
     Uncertain or still running (2):
       ? slow  still running: project acme-dns-prod "Acme DNS Prod", 2 min 0 s
           operation: operations/cp.1
-      ? lost  uncertain: sent, but no answer came: project acme-dns-prod "Acme DNS Prod"
+      ? lost  uncertain: sent, but not confirmed: project acme-dns-prod "Acme DNS Prod"
           error[OUTCOME_UNKNOWN]: It is not known whether the write happened
             The connection was reset after the request was sent.
             operation: operations/cp.2

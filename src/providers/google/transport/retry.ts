@@ -99,7 +99,8 @@ export class Retries {
         return unlessUncertain({ kind: 'unsent', diagnostic: last.why }, last.why.detail);
       case 'refused': {
         const { status, canonical, message } = last.failure;
-        if (!isRead && status >= 500 && status !== 501) return outcomeUnknown(`HTTP ${status}: ${message}`);
+        if (!isRead && status >= 500 && status !== 501)
+          return outcomeUnknown(`HTTP ${status}: ${message}`, `HTTP ${status} (a fault or an outage of the service)`);
         const mayBeOwnEffect = [404, 409, 412].includes(status) || canonical === 'FAILED_PRECONDITION';
         return mayBeOwnEffect ? unlessUncertain(last, last.failure.diagnostic.detail) : last;
       }
@@ -124,9 +125,9 @@ export class Retries {
   }
 }
 
-function outcomeUnknown(why: string): ApiResult {
+function outcomeUnknown(why: string, answer?: string): ApiResult {
   const detail = `The write was sent, and it is not known whether it was carried out (${why}).`;
-  return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail) };
+  return { kind: 'lost', diagnostic: diagnostic('OUTCOME_UNKNOWN', detail, answer ? { answer } : {}) };
 }
 
 function isQuotaUsedUp(failure: ApiFailure): boolean {

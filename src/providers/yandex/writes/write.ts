@@ -1,4 +1,4 @@
-import { advice, type Hint, infra, onRealCloud, quoteArgument } from '../../../core/advice.ts';
+import { advice, type Hint, infra, onRealCloud, quoteArgument, SOME_URN, type Word } from '../../../core/advice.ts';
 import { causeOf, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import type { CommandResult } from '../../command-runner.ts';
@@ -7,11 +7,12 @@ import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-pr
 import { kindOf } from '../actions.ts';
 import type { Live } from '../live.ts';
 import { type FilePlace, withFiles } from '../local-files.ts';
+import { mayBlock } from '../lost-writes.ts';
 import type { KindDefinition, Words } from '../model.ts';
 import { type Owner, ownerOf } from '../ownership.ts';
 import { oneDocument, operationInAnswer } from '../yc/answers.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
-import { failureOf, operationInError, YcError } from '../yc/errors.ts';
+import { answerOf, failureOf, operationFailure, operationInError, YcError, type YcFailure } from '../yc/errors.ts';
 import { operationOf, readOperation } from '../yc/operations.ts';
 import { runYc, withCloud, type Yc } from '../yc/reads.ts';
 import { Pauses, type Sleep } from './waiting.ts';
@@ -49,6 +50,8 @@ class StillRunning extends Error {
 const NEXT_STEP = {
   create: advice`Then run ${infra('recover')}, which keeps what was made, or ${infra('recover', '--rollback')}, which deletes what this run made.`,
   change: advice`Then run ${infra('recover')}.`,
+  abandon: (urn: Word) =>
+    advice`If it had an effect, apply again. If not, this lets the step be planned again: ${infra('recover', '--abandon', urn)}`,
   rollback: advice`${infra('recover', '--rollback')} continues the rollback. A plain ${infra('recover')} keeps the remaining resources, which ${infra('destroy')} can remove.`,
 };
 
@@ -133,7 +136,24 @@ export class Write {
     const reason = failureOf(result, words);
     if (reason.isDefinite) throw new YcError('The command was not sent', reason);
     const remedy = result.end === 'exited' ? this.#createByHand(command) : '';
-    throw this.uncertain(`${reason.detail.replace(/\.$/, '')} (${reason.code}).`, operationInError(result), remedy);
+    throw this.#failed(reason, operationInError(result), remedy);
+  }
+
+  /** An error from `yc` is told as one, but does not prove that the command had no effect. */
+  #failed(reason: YcFailure, operation: string | null, remedy: Hint = ''): DiagnosticError {
+    const answer = answerOf(reason);
+    if (answer === null)
+      return this.uncertain(`${reason.detail.replace(/\.$/, '')} (${reason.code}).`, operation, remedy);
+    const { declaration, change, isRollback } = this.operation;
+    // Abandoning a write that has had an effect would make the log forget it.
+    const isUntouched = !(this.#hasSent || this.isResumed || isRollback);
+    const next =
+      isUntouched && mayBlock(this.definition, change)
+        ? NEXT_STEP.abandon(declaration.urn ?? SOME_URN)
+        : this.#nextStep();
+    const detail = `yc answered ${answer} to the ${this.#subject()}. It may still have had an effect, so nothing is sent again.`;
+    const hint = advice`${reason.hint ? `${reason.hint.replace(/\.?$/, '.')} ` : ''}To look: ${this.#lookup(operation)}.${remedy} ${next}`;
+    return new DiagnosticError([diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation, answer })]);
   }
 
   /** The command carries this write's labels, so the next plan finds its result by the nonce. */
@@ -155,8 +175,7 @@ export class Write {
       this.#hooks.onOperation?.(this.operation.declaration.address, id, this.#pauses.attempts + 1);
       const found = await readOperation(this.yc, id);
       if (found?.state === 'succeeded') return found.response;
-      if (found?.state === 'failed')
-        throw this.uncertain(`its operation ended with the gRPC code ${found.code ?? 'of an error'}.`, id);
+      if (found?.state === 'failed') throw this.#failed(operationFailure(found.code), id);
       unread = found === null ? unread + 1 : 0;
     } while (unread < MOST_UNREAD_POLLS && (await this.#pauses.next()));
     throw new StillRunning(id);
@@ -189,13 +208,23 @@ export class Write {
   }
 
   uncertain(reason: string, operation: string | null = null, remedy: Hint = ''): DiagnosticError {
-    const { definition, owner } = this;
-    const { declaration, change, nonce, id, isRollback } = this.operation;
     const seconds = (this.#elapsedMs / 1000).toFixed(1);
-    const detail = `It is not known whether the ${change} of the ${definition.kind} in the folder ${owner.folderId} happened; after ${seconds} s: ${reason} Nothing is sent again.`;
-    const look = lookupCommands(declaration, { change, nonce, resourceId: id, operation });
-    const next = change === 'create' ? NEXT_STEP.create : NEXT_STEP.change;
-    const hint = advice`To look: ${look}. ${isRollback ? NEXT_STEP.rollback : next}${remedy}`;
+    const detail = `It is not known whether the ${this.#subject()} happened; after ${seconds} s: ${reason} Nothing is sent again.`;
+    const hint = advice`To look: ${this.#lookup(operation)}. ${this.#nextStep()}${remedy}`;
     return new DiagnosticError([diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation })]);
+  }
+
+  #subject(): string {
+    return `${this.operation.change} of the ${this.definition.kind} in the folder ${this.owner.folderId}`;
+  }
+
+  #lookup(operation: string | null): Hint {
+    const { declaration, change, nonce, id } = this.operation;
+    return lookupCommands(declaration, { change, nonce, resourceId: id, operation });
+  }
+
+  #nextStep(): Hint {
+    if (this.operation.isRollback) return NEXT_STEP.rollback;
+    return this.operation.change === 'create' ? NEXT_STEP.create : NEXT_STEP.change;
   }
 }

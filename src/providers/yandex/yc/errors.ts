@@ -13,7 +13,31 @@ export interface YcFailure {
   readonly retryable?: boolean;
   /** Nothing was sent: it never ran, or its own parser refused its arguments. */
   readonly isDefinite?: boolean;
+  /** The gRPC status that `yc` answered with. */
+  readonly status?: Status;
 }
+
+/** By their numbers (google/rpc/code.proto). */
+const STATUSES = [
+  'OK',
+  'CANCELLED',
+  'UNKNOWN',
+  'INVALID_ARGUMENT',
+  'DEADLINE_EXCEEDED',
+  'NOT_FOUND',
+  'ALREADY_EXISTS',
+  'PERMISSION_DENIED',
+  'RESOURCE_EXHAUSTED',
+  'FAILED_PRECONDITION',
+  'ABORTED',
+  'OUT_OF_RANGE',
+  'UNIMPLEMENTED',
+  'INTERNAL',
+  'UNAVAILABLE',
+  'DATA_LOSS',
+  'UNAUTHENTICATED',
+] as const;
+type Status = (typeof STATUSES)[number];
 
 export class YcError extends ReadFailed {
   readonly failure: YcFailure;
@@ -27,8 +51,8 @@ export class YcError extends ReadFailed {
 }
 
 interface Marker extends YcFailure {
-  /** The outermost gRPC status, in lower case without "_". Left out: any. */
-  readonly status?: readonly string[];
+  /** The outermost gRPC status is one of these; null stands for none. Left out: any. */
+  readonly statuses?: readonly (Status | null)[];
   /** Matched anywhere in the output of `yc`. */
   readonly pattern?: RegExp;
 }
@@ -37,7 +61,14 @@ const MISSING: YcFailure = {
   code: 'NOT_FOUND',
   detail: 'the folder, or something else that it needs, does not exist.',
 };
-const DEADLINE: YcFailure = { code: 'TIMEOUT', detail: 'Yandex Cloud did not answer in time.', retryable: true };
+const DEADLINE: YcFailure = { code: 'TIMEOUT', detail: 'Yandex Cloud did not finish in time.', retryable: true };
+const SIGNED_OUT: YcFailure = {
+  code: 'AUTHENTICATION',
+  detail: "Yandex Cloud does not accept the profile's credentials.",
+  hint: 'Renew the session of the profile outside of infra (yc init, or a service account key), then run again.',
+};
+const UPDATE = 'yc components update';
+const SEE_LOG = 'See the log of yc in ~/.config/yandex-cloud/logs.';
 
 /** The known errors of `yc`. The first match wins, so authentication comes first. */
 const MARKERS: readonly Marker[] = [
@@ -50,40 +81,62 @@ const MARKERS: readonly Marker[] = [
   {
     pattern:
       /iam token create failed|OAuth token is invalid|token is invalid|does not registered in Yandex|service account token from instance metadata|code = UNAUTHENTICATED|code = Unauthenticated/,
-    code: 'AUTHENTICATION',
-    detail: "Yandex Cloud does not accept the profile's credentials.",
-    hint: 'Renew the session of the profile outside of infra (yc init, or a service account key), then run again.',
+    ...SIGNED_OUT,
   },
+  { statuses: ['UNAUTHENTICATED'], ...SIGNED_OUT },
   {
-    status: ['permissiondenied'],
+    statuses: ['PERMISSION_DENIED'],
     code: 'PERMISSION_DENIED',
     detail: 'the profile may not do this in the folder, or the folder is not there.',
   },
   {
-    status: ['resourceexhausted'],
+    statuses: ['RESOURCE_EXHAUSTED'],
     pattern: /quota limit|limit on maximum/i,
     code: 'COMMAND_FAILED',
     detail: 'a quota is used up.',
     hint: 'Delete unused resources, or ask for a higher quota in the console.',
   },
-  { status: ['resourceexhausted'], code: 'THROTTLED', detail: 'Yandex Cloud throttles.', retryable: true },
-  { status: ['notfound'], ...MISSING },
   {
-    status: ['alreadyexists'],
+    statuses: ['RESOURCE_EXHAUSTED'],
+    code: 'THROTTLED',
+    detail: 'Yandex Cloud throttles, or a quota is used up.',
+    retryable: true,
+  },
+  { statuses: ['NOT_FOUND'], ...MISSING },
+  {
+    statuses: ['ALREADY_EXISTS'],
     code: 'CONFLICT',
     detail: 'a resource of this name already exists in the folder.',
     hint: 'Adopt the existing resource, or choose another name.',
   },
   {
-    status: ['failedprecondition', 'aborted'],
+    statuses: ['FAILED_PRECONDITION', 'ABORTED'],
     code: 'CONFLICT',
     detail: 'the resource is in use, not empty, protected, or being changed.',
   },
-  { status: ['deadlineexceeded'], ...DEADLINE },
-  { status: ['invalidargument'], code: 'COMMAND_FAILED', detail: 'Yandex Cloud refused the request as invalid.' },
-  { status: ['unavailable'], code: 'COMMAND_FAILED', detail: 'Yandex Cloud could not be reached.' },
-  { status: [''], pattern: /with (id or )?name ".*" not found/i, ...MISSING },
-  { status: [''], pattern: /context deadline exceeded/i, ...DEADLINE },
+  { statuses: ['DEADLINE_EXCEEDED'], ...DEADLINE },
+  {
+    statuses: ['INVALID_ARGUMENT', 'OUT_OF_RANGE'],
+    code: 'COMMAND_FAILED',
+    detail: 'Yandex Cloud refused the request as invalid.',
+    hint: SEE_LOG,
+  },
+  { statuses: ['UNAVAILABLE'], code: 'COMMAND_FAILED', detail: 'Yandex Cloud could not be reached.' },
+  { statuses: ['CANCELLED'], code: 'COMMAND_FAILED', detail: 'the request or its operation was cancelled.' },
+  {
+    statuses: ['UNIMPLEMENTED'],
+    code: 'COMMAND_FAILED',
+    detail: 'the service does not offer this call to this version of yc.',
+    hint: UPDATE,
+  },
+  {
+    statuses: ['UNKNOWN', 'INTERNAL', 'DATA_LOSS'],
+    code: 'COMMAND_FAILED',
+    detail: 'Yandex Cloud had a fault of its own.',
+    hint: SEE_LOG,
+  },
+  { statuses: [null], pattern: /with (id or )?name ".*" not found/i, ...MISSING },
+  { statuses: [null], pattern: /context deadline exceeded/i, ...DEADLINE },
 ];
 
 const STATUS = /rpc error: code = ([A-Za-z_]{1,40}) desc = /;
@@ -91,7 +144,6 @@ const STATUS = /rpc error: code = ([A-Za-z_]{1,40}) desc = /;
 const QUOTA_NAME = /Quota limit ((?:vpc|compute)(?:\.[a-z][a-zA-Z]{0,40}){1,3}) exceeded/;
 const UNKNOWN_FLAG = /^ERROR: (?:execute command: )?unknown flag: (--[a-z0-9-]+)$/;
 const UNKNOWN_COMMAND = /^ERROR: (?:execute command: )?unknown command ["']([a-z0-9 -]{1,200})["']/im;
-const UPDATE = 'yc components update';
 const MISSING_PORT = 'ERROR: execute command: run command: for rule spec port or [from/to]-port fields is required';
 const RULE_FLAGS: readonly string[] = ['--rule', '--add-rule'];
 /** The error is at the start of stderr. */
@@ -136,16 +188,41 @@ function exitFailure(result: CommandResult, words: Words): YcFailure {
       detail: `this version of yc has no command "yc ${lacked}", and may be too old.`,
       hint: UPDATE,
     };
-  const status = (STATUS.exec(stderr)?.[1] ?? '').toLowerCase().replaceAll('_', '');
-  const marker = MARKERS.find(
-    (each) => (each.status?.includes(status) ?? true) && (each.pattern?.test(stderr) ?? true),
+  const unknown = `yc ended with exit code ${result.exitCode} for a reason that infra does not know.`;
+  return (
+    knownFailure(statusOf(STATUS.exec(stderr)?.[1]), stderr) ?? {
+      code: 'COMMAND_FAILED',
+      detail: unknown,
+      hint: SEE_LOG,
+    }
   );
-  if (marker === undefined) {
-    const detail = `yc ended with exit code ${result.exitCode} for a reason that infra does not know.`;
-    return { code: 'COMMAND_FAILED', detail, hint: 'See the log of yc in ~/.config/yandex-cloud/logs.' };
-  }
+}
+
+/** Why an operation failed, going by the code of its error. */
+export function operationFailure(code: number | string | null): YcFailure {
+  const unknown = 'its operation failed for a reason that infra does not know.';
+  return knownFailure(statusOf(code), '') ?? { code: 'COMMAND_FAILED', detail: unknown };
+}
+
+function knownFailure(status: Status | null, stderr: string): YcFailure | null {
+  const marker = MARKERS.find(
+    (each) => (each.statuses?.includes(status) ?? true) && (each.pattern?.test(stderr) ?? true),
+  );
+  if (marker === undefined) return null;
   const quota = QUOTA_NAME.exec(stderr)?.[1];
-  return quota === undefined ? marker : { ...marker, detail: `the quota ${quota} is used up.` };
+  return { ...marker, ...(status && { status }), ...(quota && { detail: `the quota ${quota} is used up.` }) };
+}
+
+/** `yc` prints `NotFound` or `NOT_FOUND`, and Go spells `Canceled` with one l. An operation has the number. */
+function statusOf(code: number | string | null | undefined): Status | null {
+  if (typeof code === 'number') return STATUSES[code] ?? null;
+  const letters = code?.toUpperCase().replaceAll('_', '').replace('CANCELED', 'CANCELLED');
+  return STATUSES.find((status) => status.replaceAll('_', '') === letters) ?? null;
+}
+
+/** The status and its usual cause, in words that may be shown and logged. Null if `yc` gave no status. */
+export function answerOf({ status, detail }: YcFailure): string | null {
+  return status === undefined ? null : `${status} (${detail.replace(/\.$/, '')})`;
 }
 
 /** Only an exact match proves that the local parser refused the command and nothing was sent. */

@@ -9,7 +9,7 @@ export interface Operation {
   readonly id: string;
   readonly state: OperationState;
   /** The gRPC code of a failure. */
-  readonly code: number | null;
+  readonly code: number | string | null;
   readonly response: unknown;
 }
 
@@ -26,7 +26,7 @@ export function operationOf(document: unknown): Operation | null {
   if (data === undefined) return null;
   const { id, done, error, response } = data;
   const ended = error === undefined ? 'succeeded' : 'failed';
-  return { id, state: done ? ended : 'running', code: typeof error?.code === 'number' ? error.code : null, response };
+  return { id, state: done ? ended : 'running', code: error?.code ?? null, response };
 }
 
 /** Null if it can't be read now. A new operation may not have reached every server yet. */
