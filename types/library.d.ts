@@ -389,6 +389,8 @@ export interface DestroyOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
+  /** `--prune`: also delete owned resources that the playbook no longer declares */
+  readonly prune?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
   /** The opposite of `--no-save`: don't keep the plan in .infra/plans */

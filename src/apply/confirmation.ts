@@ -32,7 +32,7 @@ export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: Re
   const lacksReplace =
     !options.replaces?.length && differences.some(({ field, then }) => field === 'change' && then === 'replace');
   const lacking = [...(lacksPrune ? ['--prune'] : []), ...(lacksReplace ? ['--replace'] : [])];
-  const reminders = lacking.map((flag) => ` If you planned with ${flag}, apply needs it too.`).join('');
+  const reminders = lacking.map((flag) => ` If you planned with ${flag}, ${request.verb} needs it too.`).join('');
   const hint = `Plan again, review what differs, and confirm the new digest.${reminders}`;
   return refusal([diagnostic('DIGEST_STALE', detail, { hint }), ...logMismatch(differences)], differences);
 }

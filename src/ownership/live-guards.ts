@@ -42,9 +42,18 @@ export async function readLiveGuards(
   return live;
 }
 
-/** Reads a resource as its fact has it. Null for a kind that this version does not know. */
-export async function readOwned(ownership: Ownership, { owned, open }: Deleted, sessionOf: Sessions) {
+/** Reads a resource as its fact has it, `forDelete` with its obstacles. Null for a kind that this version does not know. */
+export async function readOwned(
+  ownership: Ownership,
+  { owned, open }: Deleted,
+  sessionOf: Sessions,
+  forDelete = false,
+) {
   const declaration = ownership.declarationOf(owned);
   if (declaration === null) return null;
-  return await readTarget(await open(declaration), declaredTarget(declaration, owned.resourceId), sessionOf);
+  return await readTarget(
+    await open(declaration),
+    { ...declaredTarget(declaration, owned.resourceId), forDelete },
+    sessionOf,
+  );
 }

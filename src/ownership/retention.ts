@@ -66,6 +66,11 @@ export interface Candidate {
   readonly needs?: readonly ResourceKey[];
 }
 
+interface Dependant {
+  readonly name: string;
+  readonly needs: readonly ResourceKey[];
+}
+
 export interface Deletion {
   readonly ownership: Ownership;
   readonly containment: Containment;
@@ -80,7 +85,9 @@ export interface Deletion {
   /** A candidate that stays, or an excluded resource, also keeps what it needs without naming it. */
   readonly needs?: Uses;
   /** Further resources that stay, each with what it needs and a name that completes "needed by ...". */
-  readonly users?: readonly { readonly name: string; readonly needs: readonly ResourceKey[] }[];
+  readonly users?: readonly Dependant[];
+  /** The same, but each needs nothing while a container that is deleted takes it along. */
+  readonly leftovers?: readonly (Dependant & { readonly resource: Placed })[];
   readonly live?: LiveResources;
   readonly includeFound: boolean;
   /** Whether a container that is not a candidate, and is protected only by default, keeps its own stack's contents. */
@@ -245,10 +252,11 @@ class DeletionRules {
 
   /** Returns whether it kept anything. */
   keepUnnamedNeeds(): boolean {
-    const { needs = () => [], users = [], excluded = [] } = this.#deletion;
+    const { needs = () => [], users = [], leftovers = [], excluded = [] } = this.#deletion;
     const { reasons } = this.retention;
     const before = reasons.size;
     for (const user of users) this.retention.keepNeeded(user.needs, user.name);
+    for (const one of leftovers) if (!this.#goesAlong(one.resource)) this.retention.keepNeeded(one.needs, one.name);
     for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed));
     // The iterator also visits the reasons that this loop adds.
     for (const key of reasons.keys()) {
@@ -270,6 +278,13 @@ class DeletionRules {
       if (one.isLeft || !(isShield || one.whyUndeletable))
         reasons.set(key, { kind: 'shared', text: this.#claimedBy(one) });
     }
+  }
+
+  #goesAlong(resource: Placed): boolean {
+    const { ownership, containment } = this.#deletion;
+    const isDeleted = (key: ResourceKey) =>
+      this.#candidates.has(key) && !this.#candidates.get(key)?.isForeign && !this.retention.reasons.has(key);
+    return ownership.hasTrait(resource, 'endsWithContainer') && containment.around(resource).some(isDeleted);
   }
 
   #rivalsOf({ owned, isLeft }: Candidate): readonly Owned[] {

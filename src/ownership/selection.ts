@@ -8,6 +8,10 @@ export interface Selection {
   readonly excludes: readonly string[];
 }
 
+export function isTargeted({ targets, excludes }: Selection): boolean {
+  return targets.length + excludes.length > 0;
+}
+
 export function isSelected({ targets, excludes }: Selection, matches: (word: string) => boolean): boolean {
   return (targets.length === 0 || targets.some(matches)) && !excludes.some(matches);
 }

@@ -1,5 +1,6 @@
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
 import { type Aliases, resolveAliases } from '../ownership/aliases.ts';
@@ -23,6 +24,8 @@ export interface Planning extends Aliases {
   readonly openIntents: Map<string, OpenIntent>;
   /** By address: intents that `destroy` settled before it chose its steps. */
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
+  /** What has left the playbooks of a `destroy`, which finds that before it chooses its steps. */
+  readonly undeclared?: readonly UndeclaredEntry[];
   /** Set if part of the log could not be read. */
   readonly logGap: Diagnostic | null;
   /** The steps that an earlier run of the confirmed digest has written. None of them is replaced again. */

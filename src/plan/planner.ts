@@ -101,7 +101,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const reordered = deleteClashingFirst(runs);
   for (const run of reordered) shown.set(run, show(run));
   awaitFormerUsers(context, runs);
-  if (runs.some(({ item }) => item.isPruned)) {
+  // A destroy has put its pruned resources in order among the declared ones.
+  if ((isConverging(prepared) || prepared.playbook.isFromLog) && runs.some(({ item }) => item.isPruned)) {
     pruneGrantsAfterReplacements(runs);
     (await import('./deletion/prune.ts')).schedulePruning(runs);
   }
@@ -151,7 +152,7 @@ type PlanAll = (context: PlanContext, items: readonly PreparedStep[]) => Promise
 /** Lists the resources that the playbook no longer declares, and under `--prune` plans their deletion. */
 async function planUndeclared(context: PlanContext, own: readonly StepRun[], planAll: PlanAll) {
   const { ports, prepared, ownership } = context;
-  if (!isConverging(prepared)) return { runs: own, all: [], entries: [], diagnostics: [] };
+  if (!isConverging(prepared)) return { runs: own, all: [], entries: context.undeclared ?? [], diagnostics: [] };
   const { playbook, declared, options } = prepared;
   // A step that takes its name from a replaced resource may turn out to mean the resource that it has now.
   const replaced = new Set(own.flatMap(({ deletion }) => deletion?.address ?? []));

@@ -15,7 +15,7 @@ import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
-import { checkFiles, isConverging, type Prepared, prepare } from '../plan/prepare/prepare.ts';
+import { checkFiles, type Prepared, prepare, prunesUndeclared } from '../plan/prepare/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import { planVerb, refuseUnknownTargets } from './plan.ts';
 
@@ -38,8 +38,7 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
 
 function stacksToLock(prepared: Prepared): readonly string[] {
   const { steps, playbook, options } = prepared;
-  const prunes = playbook.isFromLog || (isConverging(prepared) && (options.prune ?? playbook.prune));
-  if (prunes) return [...stacksOfPlaybooks([playbook], options)];
+  if (prunesUndeclared(prepared)) return [...stacksOfPlaybooks([playbook], options)];
   const stacks = [...steps.values()].flatMap(({ spec, stack }) => (spec.kind === 'read' ? [] : [stackName(stack)]));
   return stacks.length === 0 ? [UNSCOPED] : stacks;
 }

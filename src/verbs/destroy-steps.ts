@@ -1,5 +1,5 @@
-import { throwErrors } from '../core/diagnostics.ts';
-import { type Edges, reversed } from '../core/graph.ts';
+import { type Diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { append, type Edges, reversed } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
@@ -7,8 +7,9 @@ import type { Hold, Skip } from '../core/steps/hold.ts';
 import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import type { Step } from '../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown } from '../core/values/value.ts';
-import type { Containment } from '../ownership/containment.ts';
-import { isRenamable } from '../ownership/identity.ts';
+import { type Containment, usesAmong } from '../ownership/containment.ts';
+import { isRenamable, type Ownership } from '../ownership/identity.ts';
+import { needsAmong } from '../ownership/needs.ts';
 import {
   type IntendedVerdict,
   type Linked,
@@ -20,7 +21,7 @@ import {
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import { firmDependencies, withSoftDependencies } from '../plan/prepare/soft-dependencies.ts';
 
-/** An ensure step, its resource in the log, and destroy's decision about it. */
+/** An ensure step or a pruned resource's step, the resource in the log, and destroy's decision about it. */
 export interface Teardown {
   readonly item: PreparedStep;
   readonly urn: string | null;
@@ -28,8 +29,9 @@ export interface Teardown {
   /** The fact that ended an earlier ownership. */
   readonly tombstone: ProviderFact | null;
   held: Hold | null;
-  /** How to release it, where `protect: false` would not. */
-  release?: string | undefined;
+  /** Why it stays, where the reason alone does not say how to release it. */
+  remark?: Diagnostic | undefined;
+  readonly whyUndeletable?: string | undefined;
   verdict: IntendedVerdict | null;
 }
 
@@ -41,7 +43,12 @@ export function ownedOnes(all: Teardowns) {
 }
 
 /** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
-export function asDeleteSteps(base: Prepared, all: Teardowns, containment: Containment): Prepared {
+export function asDeleteSteps(
+  base: Prepared,
+  all: Teardowns,
+  ownership: Ownership,
+  containment: Containment,
+): Prepared {
   const dependantsBy = (dependencies: (item: PreparedStep) => readonly string[]) =>
     reversed(new Map([...base.steps].map(([address, item]) => [address, dependencies(item)])));
   const firmDependants = dependantsBy(firmDependencies);
@@ -61,8 +68,10 @@ export function asDeleteSteps(base: Prepared, all: Teardowns, containment: Conta
     const node = { ...nodeOf(step, linked, addresses), soft: [] };
     return { ...item, ...node, spec: declaration.action, declaration, reconcile: null, held, verdict };
   });
-  const logged = dependantsInLog(all, containment);
-  const deletes = withSoftDependencies(withSoftDependencies(firm), ({ step }) => logged.get(step.address) ?? []);
+  const deletes = [dependantsInLog(all, containment), usersBesidePruned(all, ownership, containment)].reduce(
+    (steps, first) => withSoftDependencies(steps, ({ step }) => first.get(step.address) ?? []),
+    withSoftDependencies(firm),
+  );
   const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
   return {
     ...base,
@@ -92,9 +101,28 @@ function dependantsInLog(all: Teardowns, containment: Containment): Edges {
   return new Map([...addresses].map(([urn, address]) => [address, stepsOf(dependants.get(urn))]));
 }
 
+/** By address. No playbook ties a pruned resource to the others, so the facts must say which uses which. */
+function usersBesidePruned(all: Teardowns, ownership: Ownership, containment: Containment): Edges {
+  const going = ownedOnes(all).filter(({ verdict }) => verdict === null || verdict.kind === 'within');
+  const users = new Map<string, string[]>();
+  if (!going.some(({ item }) => item.isPruned)) return users;
+  const resources = going.map(({ owned }) => owned);
+  const [uses, needs] = [usesAmong(ownership, resources), needsAmong(ownership, resources)];
+  const byKey = new Map(going.map((one) => [ownership.keyOf(one.owned.urn), one]));
+  const senderOf = ({ item, verdict }: Teardown) =>
+    verdict?.kind === 'within' ? verdict.container : item.step.address;
+  for (const [key, user] of byKey) {
+    const keys = [...containment.ancestorsOf(key), ...uses(user.owned), ...needs(user.owned)];
+    for (const used of keys.flatMap((one) => byKey.get(one) ?? []))
+      if (user.item.isPruned || used.item.isPruned) append(users, senderOf(used), senderOf(user));
+  }
+  return users;
+}
+
 /** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */
 function linkOwned(base: Prepared, mirrored: readonly (Teardown & { readonly step: Step })[]): Linked {
-  const owned = mirrored.filter((one) => one.owned !== null);
+  // A pruned resource that needs no request keeps the declaration that it has.
+  const owned = mirrored.filter((one) => one.owned !== null && (!one.item.isPruned || one.verdict === null));
   const together = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [] : [step]));
   const alone = owned.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [[step]] : []));
   const linked = [together, ...alone].map((steps) => linkSteps(base, steps));

@@ -18,25 +18,35 @@ import { ownedReader, type ReadOwned, retainedUnlessGone } from '../ownership/go
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
+import type { Reason } from '../ownership/retention.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
 import { readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
+import { notPruned } from '../plan/deletion/removals.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { Settlement } from '../plan/step-run.ts';
+import { findLeftovers, type Leftovers, needsOfTheRest, takePrunedAlong } from './destroy-leftovers.ts';
 import { asDeleteSteps, ownedOnes, type Teardown, type Teardowns } from './destroy-steps.ts';
 
-/** `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. */
+/**
+ * `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. Under
+ * `--prune`, also for each that has left the playbook.
+ */
 export async function intendDestroy(planning: Planning): Promise<Planning> {
   const { prepared: base } = planning;
   const settled = await resolveInterruptedCreates({ ...planning, sessionOf: readSessions() });
-  const ownership = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
-  const all = await ensuredResources(planning, ownership);
+  const logged = planning.ownership.withFacts([...settled.values()].flatMap(({ facts }) => facts));
+  const ensured = await ensuredResources(planning, logged);
+  const leftovers = await findLeftovers({ ...planning, ownership: logged, settledBefore: settled }, ensured);
+  const { ownership } = leftovers;
+  const all: Teardowns = new Map([...ensured, ...leftovers.pruned]);
   const containment = new Containment(ownership);
-  const gone = await holdRetained({ ...planning, ownership }, all, containment);
+  const gone = await holdRetained({ ...planning, ownership }, all, leftovers, containment);
   blockForeign(all, ownership, containment);
+  takePrunedAlong(all, ownership, containment);
   const taking = new Map<string, Teardown>();
   for (const [address, one] of all) {
     const verdict = verdictFor(one, all, settled.get(address));
@@ -45,9 +55,9 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
     if (verdict?.kind !== 'within' || !isUnrecorded)
       taking.set(address, { ...one, item: { ...one.item, gone }, verdict });
   }
-  const diagnostics = [...base.diagnostics, ...formerResources(base, all, ownership)];
-  const prepared = asDeleteSteps({ ...base, diagnostics }, taking, containment);
-  return { ...planning, ownership, settledBefore: settled, prepared };
+  const diagnostics = [...base.diagnostics, ...formerResources(base, all, ownership), ...leftovers.diagnostics];
+  const prepared = asDeleteSteps({ ...base, diagnostics }, taking, ownership, containment);
+  return { ...planning, ownership, settledBefore: settled, undeclared: leftovers.undeclared, prepared };
 }
 
 async function ensuredResources(planning: Planning, ownership: Ownership): Promise<Teardowns> {
@@ -146,7 +156,7 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
 }
 
 /** Returns the resources that would be held, but are gone. */
-async function holdRetained(planning: Planning, all: Teardowns, containment: Containment) {
+async function holdRetained(planning: Planning, all: Teardowns, leftovers: Leftovers, containment: Containment) {
   const { ownership, sessionOf } = planning;
   const { includeFound } = planning.prepared.options;
   const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
@@ -157,10 +167,13 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
     isForeign: isForeign(one),
     isLeft: isLeft(one),
     isProtected: declaresProtection(one.item, one.owned, ownership),
+    whyUndeletable: one.whyUndeletable,
     needs: ownedNeeds(one, all, ownership),
   }));
   const resources = candidates.map(({ owned }) => owned);
-  const rules = { uses: usesAmong(ownership, resources), includeFound, shieldsByDefault: () => true };
+  const uses = usesAmong(ownership, resources);
+  const rest = await needsOfTheRest(planning, leftovers, all, containment);
+  const rules = { uses, ...rest, includeFound, shieldsByDefault: () => true };
   const read = underBothNames(planning, all, ownedReader(ownership, readers, sessionOf, planning.openIntents));
   const { retained, gone } = await retainedUnlessGone({ ownership, containment, candidates, live, ...rules }, read);
   for (const one of ownedOnes(all)) {
@@ -173,10 +186,15 @@ async function holdRetained(planning: Planning, all: Teardowns, containment: Con
       };
     else if (kept !== undefined)
       one.held = { reason: 'retained', text: kept.text, isProtected: kept.kind === 'protected' };
-    one.release = kept?.hint;
+    one.remark = kept && one.held !== null ? remarkOn(one, kept) : undefined;
     if (gone.has(ownership.keyOf(one.owned.urn))) one.verdict ??= { kind: 'gone' };
   }
   return gone;
+}
+
+function remarkOn({ item, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
+  if (item.isPruned) return notPruned(item, kept, whyUndeletable);
+  return kept.hint === undefined ? undefined : diagnostic('PROTECTED', kept.hint, { severity: 'warning' });
 }
 
 /** A resource that the playbook spells in another way than the log is absent only if both spellings find nothing. */
@@ -220,8 +238,7 @@ function blockForeign(all: Teardowns, ownership: Ownership, containment: Contain
 function verdictFor(one: Teardown, all: Teardowns, settled: Settlement | undefined): IntendedVerdict | null {
   if (isForeign(one)) return one.verdict;
   if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return unowned(one);
-  if (one.release !== undefined)
-    return { kind: 'kept', why: diagnostic('PROTECTED', one.release, { severity: 'warning' }) };
+  if (one.remark !== undefined) return { kind: 'kept', why: one.remark };
   if (one.held !== null) return { kind: 'kept' };
   if (one.verdict !== null) return one.verdict;
   const container = one.item.declaration.needs.find((address) => takesContentsAlong(all.get(address)));

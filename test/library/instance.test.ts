@@ -61,6 +61,15 @@ it('takes a stack through its life, with the documents of --format json, and pri
   expect(host.written).toEqual({ stdout: '', stderr: '' });
 });
 
+it('destroys what left the playbook under the option `prune`', async () => {
+  const { infra } = await open();
+  await infra.apply({ playbooks: [SHOP], confirm: (await infra.plan({ playbooks: [SHOP] })).digest });
+  const options = { playbooks: [playbookOf([topic('orders')])], prune: true };
+  const { digest, undeclared } = await infra.destroy(options);
+  expect(undeclared).toHaveLength(1);
+  expect((await infra.destroy({ ...options, confirm: digest })).summary.deleted).toBe(2);
+});
+
 it('gives onEvent the events of --format ndjson', async () => {
   const { cwd, infra } = await open();
   const events: InfraEvent[] = [];

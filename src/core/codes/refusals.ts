@@ -108,6 +108,10 @@ export const REFUSALS = {
     'A former resource of this step stays',
     'The step takes its name from a read, and now means another resource than the one that it recorded. `destroy` leaves the recorded one, which the stack still owns.',
   ),
+  STILL_OWNED: warn(
+    'This destroy leaves a resource behind',
+    'The stack owns the resource, or was interrupted while creating it, and no step of the destroy deletes it. The confirmed destroy exits 2.',
+  ),
   OTHER_STACK: warn('Another stack owns this resource', 'The log shows that another stack created or adopted it.'),
   ADOPT_ABSENT: entry(
     'refused',

@@ -231,6 +231,12 @@ export function goesWithContainer(step: Pick<PlanStep, 'change' | 'reconcile' | 
   return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
+/** The undeclared resources that `--prune` gave no step. Such a step has the URN for an address. */
+export function unprunedIn({ undeclared, steps }: Pick<Plan, 'undeclared' | 'steps'>): readonly UndeclaredEntry[] {
+  const addresses = new Set(steps.map(({ address }) => address));
+  return undeclared.filter(({ urn }) => !addresses.has(urn));
+}
+
 /** Whether any step is pending, held, blocked or unknown. */
 export function hasChanges(plan: Plan): boolean {
   return plan.steps.some((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);

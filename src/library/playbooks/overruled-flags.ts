@@ -38,9 +38,13 @@ function unusedStack({ stack }: Flags, { playbook, options }: Loaded): readonly 
   return [diagnostic('FLAG_UNUSED', detail, { hint: STACK_HINT })];
 }
 
-function checkDestroyedStacks({ flags: { stack }, catalogues }: Call, { playbook }: Loaded): readonly Diagnostic[] {
+function checkDestroyedStacks(
+  { flags: { stack }, catalogues }: Call,
+  { playbook, options }: Loaded,
+): readonly Diagnostic[] {
   if (stack === null) return [];
-  const stacks = new Set(stepsOfKind(catalogues, playbook, 'ensure').map((step) => step.stack ?? stack));
+  const declaring = stepsOfKind(catalogues, playbook, 'ensure').map((step) => step.stack ?? stack);
+  const stacks = options.prune ? stacksOfPlaybooks([playbook], options) : new Set(declaring);
   const others = [...stacks].filter((name) => name !== stack).join(', ');
   if (others === '') return [];
   if (!stacks.has(stack)) {

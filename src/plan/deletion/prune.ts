@@ -1,14 +1,9 @@
-import { advice, type Hint, infra } from '../../core/advice.ts';
-import { diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
-import { UNSCOPED } from '../../core/log/facts.ts';
-import { type Owned, stackName } from '../../core/log/fold.ts';
+import type { Owned } from '../../core/log/fold.ts';
 import { reasonText } from '../../core/steps/hold.ts';
-import { localAddress, type Step } from '../../core/steps/step.ts';
-import { displayObject, isKnown, jsonEquals, objectOf, textAt } from '../../core/values/value.ts';
-import { resolveAliases } from '../../ownership/aliases.ts';
-import { rivalsOf, underEachUrn } from '../../ownership/claims.ts';
+import { displayObject, isKnown, objectOf, textAt } from '../../core/values/value.ts';
+import { underEachUrn } from '../../ownership/claims.ts';
 import { Containment, type Uses, usesAmong } from '../../ownership/containment.ts';
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
@@ -17,34 +12,25 @@ import { needsAmong } from '../../ownership/needs.ts';
 import type { Deletion, Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
-import {
-  fullStepName,
-  graphOf,
-  linkRemovals,
-  orderOf,
-  type PreparedStep,
-  type Removal,
-  reconcileOf,
-} from '../prepare/link.ts';
-import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { fullStepName, graphOf, orderOf, type PreparedStep, type Removal } from '../prepare/link.ts';
+import type { Prepared } from '../prepare/prepare.ts';
 import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 import type { StepRun } from '../step-run.ts';
-import { leftoversOf, outdatedUsers, PINNED, pinnedUsers } from './former-users.ts';
+import { leftoversOf, outdatedUsers, pinnedUsers } from './former-users.ts';
 import { uniqueName } from './obstacles.ts';
+import { carrierOf, notPruned, removalsOf } from './removals.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
-const UNNAMED = 'no fact names its playbook';
 const LEFTOVER = 'in which a live value still names it';
 const GONE = { kind: 'gone' } as const;
 
 /** `--prune`: a delete step for each undeclared resource, dependants first. The playbook's own steps are planned already. */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
-  // A playbook that does not load may declare any of them.
-  throwErrors(undeclared.errors);
-  const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
-  const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
-  for (const { owned } of doubtful) undeletable.set(owned.urn, 'it may be declared or owned under another name');
-  for (const [urn, why] of unsafeToPrune(context, undeclared.selected, planned)) undeletable.set(urn, why);
+  const { ownership, pruned, undeletable, diagnostics } = await removalsOf(
+    context,
+    undeclared,
+    unsafeToPrune(context, undeclared.selected, planned),
+  );
   const leaving = leavingSteps(ownership, planned);
   const unlisted = new Set(undeclared.all);
   const selected = new Set(undeclared.selected);
@@ -83,7 +69,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
       return [
         { ...item, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: reason.text } } as const,
       ];
-    return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn) === UNNAMED)];
+    return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn))];
   });
   const going = pruned
     .filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)))
@@ -107,86 +93,17 @@ async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all
   return users.map(({ user, name }) => ({ name, needs: needs(user) }));
 }
 
-function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
-  const { options } = prepared;
-  const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
-  const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
-    if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
-      undeletable.set(owned.urn, 'the playbook has no step or defaults for its cloud');
-    const mode = reconcileOf(linked.step, options);
-    const item: PreparedStep = {
-      ...linked,
-      playbook: playbookOf(prepared, owned).name,
-      declaration: { ...linked.declaration, urn: owned.urn },
-      stack: owned.stack === UNSCOPED ? null : owned.stack,
-      held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
-      dependsOn: [],
-      soft: [],
-      after: [],
-      isPruned: true,
-    };
-    return { owned, item, tool };
-  });
-  const withStep = new Set(pruned.map(({ owned }) => owned));
-  const notPruned = ({ urn }: Owned) =>
-    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', {
-      urn,
-      hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
-    });
-  return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(notPruned) };
-}
-
-/** A deletion borrows auth, endpoint and guard from the step that declared the resource, else from a like step or `defaults`. */
-function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
-  const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
-  const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
-  return (owned) => {
-    const playbook = playbookOf(prepared, owned);
-    const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);
-    const alike = byStack.get(`${playbook.name} ${owned.provider} ${owned.stack}`) ?? [];
-    const name = stepNameOf(owned);
-    const own =
-      alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
-    const lender =
-      (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
-    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1 };
-    if (lender === undefined) return { source };
-    const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
-    const { dryRun } = defaults ?? lender;
-    const reconcile = defaults?.reconcile ?? lender.reconcile;
-    return { source, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, reconcile };
-  };
-}
-
-/** The undeclared resources were found without requests. The cloud must rule out that one is an alias of another. */
-async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
-  const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
-  const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
-  const { ownership, unresolved } = await resolveAliases(context.ownership, [
-    ...pruned.map(({ owned, item }) => ({ ...ask(owned.urn, item), isDeleted: true })),
-    ...[...lenders].flatMap(([catalogue, item]) =>
-      declaredUrns.filter((urn) => context.ownership.catalogueOf(urn) === catalogue).map((urn) => ask(urn, item)),
-    ),
-  ]);
-  const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
-  const isAlsoOthers = (owned: Owned) =>
-    rivalsOf(ownership, owned).length === 0 && ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
-  const isDoubtful = ({ owned }: Removal) => keys.has(ownership.keyOf(owned.urn)) || isAlsoOthers(owned);
-  return { ownership, doubtful: pruned.filter(isDoubtful) };
-}
-
 /** A URN, and the reason to keep its resource. The texts enter digests. */
 type Kept = readonly [urn: string, why: string];
 
 /** Of several reasons for one resource, the last one stands. */
 function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
-  const { ports, prepared, ownership } = context;
+  const { prepared, ownership } = context;
   return new Map([
     ...wantedByBlockedSteps(ownership, resources, planned),
     ...holdingDeclaredNames(planned),
     ...readBySteps(ownership, planned),
     ...withStuckSuccessors(prepared, resources, planned),
-    ...(ports.otherPlaybooks === undefined ? withoutPlaybook(resources) : []),
   ]);
 }
 
@@ -231,10 +148,6 @@ function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], pl
   });
 }
 
-function withoutPlaybook(resources: readonly Owned[]): Kept[] {
-  return resources.filter(({ playbook }) => playbook === null).map(({ urn }) => [urn, UNNAMED]);
-}
-
 /** The steps that take an owned resource out of its container, by moving or deleting it. */
 function leavingSteps(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, PreparedStep> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
@@ -249,24 +162,9 @@ function placeAfterApply({ item: { spec, declaration }, urn, address, desired }:
   return [{ ...spec, urn: urn ?? address, lastDesired: displayObject(desired) }];
 }
 
-const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
-  protected: 'Declare it again with protect: false, apply that, then remove the step.',
-  contained: 'Apply protect: false to it or to its container, then remove the step.',
-  part: 'It is deleted with its container, once no other resource needs that.',
-  needed: advice`Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use ${infra('forget')}.`,
-  found: 'Pass --include-found to delete it.',
-};
-const UNPIN =
-  'Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again. Or use a delete step.';
-const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
-
-function keptStep(item: PreparedStep, { kind, text, hint: release }: Reason, isUnnamed: boolean): PreparedStep {
-  const { address, source } = item.step;
-  const way = release ?? (text.includes(PINNED) ? UNPIN : RELEASE[kind]) ?? null;
-  const naming = isUnnamed ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
-  const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
-  const why = diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
-  return { ...item, held: { reason: 'retained', text }, verdict: { kind: 'kept', why } };
+function keptStep(item: PreparedStep, reason: Reason, whyUndeletable: string | undefined): PreparedStep {
+  const why = notPruned(item, reason, whyUndeletable);
+  return { ...item, held: { reason: 'retained', text: reason.text }, verdict: { kind: 'kept', why } };
 }
 
 function dependantsFirst(
@@ -313,27 +211,6 @@ function dependantsFirst(
   );
   for (const item of ordered) byAddress.set(item.step.address, item);
   return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
-}
-
-/** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */
-function carrierOf(
-  { owned, item }: Removal,
-  ownership: Ownership,
-  containment: Containment,
-  removers: ReadonlyMap<ResourceKey, PreparedStep>,
-): string | null {
-  const { catalogue } = item;
-  const key = ownership.keyOf(owned.urn);
-  const alias = removers.get(key) ?? item;
-  if (alias !== item) return alias.step.address;
-  if (!catalogue.traitsOf(owned.resourceType).endsWithContainer) return null;
-  for (const { spec, step } of containment.ancestorsOf(key).flatMap((outer) => removers.get(outer) ?? []))
-    if (spec.kind === 'delete' && catalogue.traitsOf(spec.resourceType).takesContents) return step.address;
-  const deleted = catalogue.containersOf(owned.resourceType, owned.urn, owned.lastDesired).find((urn) => {
-    const fact = ownership.model.tombstones.get(urn);
-    return fact?.outcome === 'deleted' && catalogue.traitsOf(fact.resource_type).takesContents;
-  });
-  return deleted ?? null;
 }
 
 /**

@@ -45,6 +45,8 @@ export interface Undeclared {
   /** The resources that `--target` and `--exclude` select, and their entries for reports. */
   readonly selected: readonly Owned[];
   readonly entries: readonly UndeclaredEntry[];
+  /** The playbooks' other resources: those that a step names, even a held or skipped one. */
+  readonly declared: readonly Owned[];
   readonly declaredUrns: readonly string[];
   /** Why another playbook of infra.yaml does not load, and a warning about that. */
   readonly errors: readonly Diagnostic[];
@@ -54,9 +56,7 @@ export interface Undeclared {
 /** The resources that the playbooks' stacks own and no playbook declares any more. Sends no request. */
 export async function findUndeclared(ports: Ports, ownership: Ownership, query: UndeclaredQuery): Promise<Undeclared> {
   const { playbooks, options } = query;
-  const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
-  const stacks = stacksOfPlaybooks(playbooks, options);
-  const isOurs = ({ stack, playbook }: Owned) => stacks.has(stack) && (playbook === null || names.has(playbook));
+  const isOurs = recordedBy(playbooks, options);
   // A stack can give up its claim on a resource that another one has under another URN.
   const isShared = (owned: Owned) => rivalsOf(ownership, owned).length > 0;
   let left = [...ownership.resources.values()].flatMap((entries) =>
@@ -66,9 +66,11 @@ export async function findUndeclared(ports: Ports, ownership: Ownership, query: 
   const subtract = (from: UndeclaredQuery) => {
     const { urns, covers } = declaredBy(ports, ownership, from);
     for (const urn of urns) declaredUrns.push(urn);
-    left = left.filter((owned) => !covers(owned));
+    const covered = new Set(left.filter(covers));
+    left = left.filter((owned) => !covered.has(owned));
+    return [...covered];
   };
-  if (left.length > 0) subtract(query);
+  const declared = left.length > 0 ? subtract(query) : [];
   let errors: readonly Diagnostic[] = [];
   try {
     const others = left.length === 0 ? [] : ((await ports.otherPlaybooks?.()) ?? []);
@@ -83,7 +85,15 @@ export async function findUndeclared(ports: Ports, ownership: Ownership, query: 
     const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
     return { urn, stack, resource_type, step, playbook, last_desired, protected: ownership.isProtected(owned) };
   });
-  return { all, selected, entries, declaredUrns, errors, diagnostics: errors.slice(0, 1).map(invalidPlaybook) };
+  const diagnostics = errors.slice(0, 1).map(invalidPlaybook);
+  return { all, selected, entries, declared, declaredUrns, errors, diagnostics };
+}
+
+/** Tells whether a resource is of these playbooks and their stacks. Early facts name no playbook, and count for each. */
+export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions): (owned: Owned) => boolean {
+  const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
+  const stacks = stacksOfPlaybooks(playbooks, options);
+  return ({ stack, playbook }) => stacks.has(stack) && (playbook === null || names.has(playbook));
 }
 
 function invalidPlaybook(error: Diagnostic): Diagnostic {

@@ -73,7 +73,7 @@ export function prepare(
     ...cycles(ordering, nodes),
   ];
   // A plan may also target a step that has left the playbook. The planner checks that against the log.
-  if (hasErrors(mistakes) || !(isConverging(request) || playbook.isFromLog))
+  if (hasErrors(mistakes) || !(isConverging(request) || prunesUndeclared({ ...request, playbook })))
     mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));
   if (ordering.kind === 'cycles' || hasErrors(mistakes))
     throw new DiagnosticError(byPlace([...mistakes, ...duplicates]));
@@ -133,6 +133,13 @@ function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): re
 /** `plan` and `apply` take the steps as written, and share one digest. */
 export function isConverging({ verb }: LinkRequest): boolean {
   return verb === 'plan' || verb === 'apply';
+}
+
+/** Whether the run may delete resources that no step declares. `defaults.prune` never makes a destroy do so. */
+export function prunesUndeclared(run: LinkRequest & Pick<Prepared, 'playbook'>): boolean {
+  const { verb, options, playbook } = run;
+  if (verb === 'destroy') return playbook.isFromLog === true || options.prune === true;
+  return isConverging(run) && (options.prune ?? playbook.prune) === true;
 }
 
 /** Checks the local files that the selected steps would send. Returns warnings, and throws DiagnosticError on errors. */

@@ -1,29 +1,34 @@
-import type { Plan, UndeclaredEntry } from '../../core/documents/plan.ts';
+import { type Plan, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
-import { entry, type Resource, type Section } from './view.ts';
+import { entry, type Resource, type Section, type View } from './view.ts';
 
-/** The section of a plan, an apply or a drift report that lists what the playbook no longer declares. */
+/** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
 export function undeclaredSection({
   undeclared,
   steps = [],
-}: Pick<Plan, 'undeclared'> & Partial<Pick<Plan, 'steps'>>): Section {
+  command,
+}: Pick<Plan, 'undeclared'> & Partial<Pick<Plan, 'steps'>> & { readonly command?: string }): Section {
   const isPruning = steps.some(({ address, urn }) => address === urn);
   const entries = undeclared.map((item) => {
     const text = escapeText(undeclaredDetails(item).join(', '));
     return entry(escapeText(item.urn), { text, status: 'doubtful', rule: 'undeclared', resource: item.urn });
   });
-  const note = isPruning ? undefined : 'The stack still owns these. Plan with --prune to delete them.';
+  const verb = command === 'destroy' ? 'Destroy' : 'Plan';
+  const note = isPruning ? undefined : `The stack still owns these. ${verb} with --prune to delete them.`;
   return { layout: 'names', title: 'No longer declared', ink: 'warning', separator: ', ', entries, note };
 }
 
 /** Without those that `--prune` gave a step. */
-export function undeclaredResources({ undeclared, steps }: Pick<Plan, 'undeclared' | 'steps'>): readonly Resource[] {
-  const addresses = new Set(steps.map(({ address }) => address));
-  return undeclared
-    .filter(({ urn }) => !addresses.has(urn))
-    .map(({ urn, last_desired }) => urnResource(urn, last_desired));
+export function undeclaredResources(plan: Pick<Plan, 'undeclared' | 'steps'>): readonly Resource[] {
+  return unprunedIn(plan).map(({ urn, last_desired }) => urnResource(urn, last_desired));
+}
+
+/** The offer comes first, so that the command which confirms the plan stays the last line. */
+export function withPruneOffer(destroy: View, command: string): View {
+  const offer = ['To destroy the resources that are no longer declared too, review this plan:', { command }];
+  return { ...destroy, closing: [...offer, ...destroy.closing] };
 }
 
 /** The display name, the declaring step and the protection, none of which the URN shows. */

@@ -144,7 +144,7 @@ it('prune deletes the former resource when a read gives another name', async () 
 it('destroy leaves the former resource when a read gives another name', async () => {
   const cloud = await withNamedTopic();
   write(cloud, [described('acme-test'), named]);
-  expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
+  expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 2);
   expect(cloud.writes).toEqual([]);
 });
 

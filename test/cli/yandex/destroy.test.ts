@@ -41,8 +41,8 @@ const made = copying(async () => {
 const toDestroy = planSchema.extend({ command: z.literal('destroy') });
 const done = applySchema.extend({ command: z.literal('destroy') });
 
-async function planned(cloud: YcCloud) {
-  const { stdout } = await cloud.run(['destroy', 'playbook.yaml', '--format', 'json']);
+async function planned(cloud: YcCloud, ...flags: readonly string[]) {
+  const { stdout } = await cloud.run(['destroy', 'playbook.yaml', ...flags, '--format', 'json']);
   return toDestroy.parse(JSON.parse(stdout));
 }
 
@@ -160,4 +160,18 @@ it('--prune deletes a subnet before its network, and keeps the disk of a step th
   const { plan } = await cloud.plan('--prune');
   expectExit(await cloud.apply(plan.digest, '--prune'), 5);
   expect(cloud.counts).toMatchObject({ network: 1, subnet: 0, disk: 1 });
+});
+
+it.each([
+  ['subnet', /^ {2}- step: suba\n.*\n/m, 5, { neta: 'blocked' }],
+  ['network with its subnet', /^ {2}- step: neta\n(.*\n){3}/m, 2, {}],
+])('a %s that left the playbook goes only under --prune', async (_, removed, code, others) => {
+  const cloud = await made();
+  playbook(cloud, STEPS.replace(removed, ''));
+  const without = await destroyed(cloud, (await planned(cloud)).digest);
+  expectExit(without, code);
+  expect(ends(without)).toEqual({ netb: 'deleted', diskx: 'deleted', ...others });
+  const { digest } = await planned(cloud, '--prune');
+  expectExit(await cloud.run(['destroy', 'playbook.yaml', '--prune', '--confirm', digest ?? '']), 0);
+  expect(cloud.counts).toMatchObject({ network: 0, subnet: 0, disk: 0 });
 });

@@ -187,20 +187,22 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
 
 /** The verdict on a plan without changes. */
 function idleVerdict(plan: Plan): Verdict | string {
-  if (plan.undeclared.length > 0)
+  if (plan.undeclared.length > 0 && plan.command !== 'destroy')
     return 'An apply would leave the undeclared resources in place, and no step needs a change.';
   const doubts = nonZero(countDoubts(plan.steps)).join(', ');
   if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
   const { nothing, partly } = wordsOf(plan);
   return (
-    heldDestroyLine(plan) ?? formerLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
+    heldDestroyLine(plan) ?? leftoverLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
   );
 }
 
-function formerLine({ diagnostics }: Plan): string | null {
-  const { length } = diagnostics.filter(({ code }) => code === 'FORMER_RESOURCE');
-  if (length === 0) return null;
-  return `This deletes nothing, but the stack still owns ${count(length, 'former resource')}. See the warnings above.`;
+function leftoverLine({ diagnostics, undeclared }: Plan): string | null {
+  const warned = (wanted: string) => diagnostics.filter(({ code }) => code === wanted).length;
+  const [former, left] = [warned('FORMER_RESOURCE'), undeclared.length + warned('STILL_OWNED')];
+  if (left === 0 && former === 0) return null;
+  const owned = former >= left ? count(former, 'former resource') : count(left, 'resource');
+  return `This deletes nothing, but the stack still owns ${owned}. See above.`;
 }
 
 /** `destroy` skips held steps, so an empty plan does not mean that the stack owns nothing. */

@@ -161,7 +161,7 @@ describe('both names owned by one stack', () => {
   it('are released together', async () => {
     const cloud = await openedWith(rows);
     declare(cloud, INSIDE.slice(1, 2));
-    expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
+    expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 2);
     const left = (await owned(cloud)).document.owned.map(({ urn }) => urn);
     expect(left.filter((urn) => urn.includes('dns'))).toEqual([]);
   });

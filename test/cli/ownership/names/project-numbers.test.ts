@@ -79,7 +79,7 @@ it('destroy deletes a resource owned under the number, and releases both URNs', 
   cloud.write({ defaults: { stack: 'prod' }, steps: INSIDE });
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
-  expectExit(done, 0);
+  expectExit(done, 2);
   expect(done.document.summary).toMatchObject({ deleted: 3, held: 0 });
   expect(cloud.enabledServices('acme-web')).toEqual([]);
   expect((await owned(cloud)).document.owned.map(({ urn }) => urn)).toEqual([PROJECT]);

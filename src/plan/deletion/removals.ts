@@ -1,0 +1,150 @@
+// The delete steps of undeclared resources, for the `--prune` of both `apply` and `destroy`.
+import { advice, type Hint, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { localAddress, type Step } from '../../core/steps/step.ts';
+import { jsonEquals } from '../../core/values/value.ts';
+import { resolveAliases } from '../../ownership/aliases.ts';
+import { rivalsOf } from '../../ownership/claims.ts';
+import type { Containment } from '../../ownership/containment.ts';
+import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
+import type { Reason } from '../../ownership/retention.ts';
+import { stepNameOf } from '../../ownership/selection.ts';
+import type { Planning } from '../context.ts';
+import { linkRemovals, type PreparedStep, type Removal, reconcileOf } from '../prepare/link.ts';
+import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
+import { PINNED } from './former-users.ts';
+import { playbookOf, type Undeclared } from './undeclared.ts';
+
+const UNNAMED = 'no fact names its playbook';
+
+/**
+ * A delete step for each selected resource, not yet ordered. `undeletable` says by URN why some must stay, and includes
+ * the caller's `unsafe`. The returned ownership knows the aliases of these resources.
+ */
+export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, string>) {
+  // A playbook that does not load may declare any of them.
+  throwErrors(undeclared.errors);
+  const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
+  const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
+  for (const { owned } of doubtful) undeletable.set(owned.urn, 'it may be declared or owned under another name');
+  for (const [urn, why] of unsafe) undeletable.set(urn, why);
+  if (context.ports.otherPlaybooks === undefined)
+    for (const { urn, playbook } of undeclared.selected) if (playbook === null) undeletable.set(urn, UNNAMED);
+  return { ownership, pruned, undeletable, diagnostics };
+}
+
+function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
+  const { options } = prepared;
+  const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
+  const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
+    if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
+      undeletable.set(owned.urn, 'the playbook has no step or defaults for its cloud');
+    const mode = reconcileOf(linked.step, options);
+    const item: PreparedStep = {
+      ...linked,
+      playbook: playbookOf(prepared, owned).name,
+      declaration: { ...linked.declaration, urn: owned.urn },
+      stack: owned.stack === UNSCOPED ? null : owned.stack,
+      held: linked.held ?? (mode === 'enforce' ? null : { reason: mode }),
+      dependsOn: [],
+      soft: [],
+      after: [],
+      isPruned: true,
+    };
+    return { owned, item, tool };
+  });
+  const withStep = new Set(pruned.map(({ owned }) => owned));
+  const withoutStep = ({ urn }: Owned) =>
+    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', {
+      urn,
+      hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
+    });
+  return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(withoutStep) };
+}
+
+/** A deletion borrows auth, endpoint and guard from the step that declared the resource, else from a like step or `defaults`. */
+function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
+  const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
+  const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
+  return (owned) => {
+    const playbook = playbookOf(prepared, owned);
+    const defaults = playbook.defaults?.find(({ provider }) => provider === owned.provider);
+    const alike = byStack.get(`${playbook.name} ${owned.provider} ${owned.stack}`) ?? [];
+    const name = stepNameOf(owned);
+    const own =
+      alike.find(({ step }) => localAddress(step) === owned.step) ?? alike.find(({ step }) => step.name === name);
+    const lender =
+      (own ?? alike.find(({ step }) => jsonEquals(step.auth, defaults?.auth ?? null)) ?? alike[0])?.step ?? defaults;
+    const source = own?.step.source ?? { file: playbook.path, line: 1, column: 1 };
+    if (lender === undefined) return { source };
+    const { auth, endpoint, guard, poll, timeoutMs, settings } = lender;
+    const { dryRun } = defaults ?? lender;
+    const reconcile = defaults?.reconcile ?? lender.reconcile;
+    return { source, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, reconcile };
+  };
+}
+
+/** The undeclared resources were found without requests. The cloud must rule out that one is an alias of another. */
+async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
+  const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
+  const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
+  const { ownership, unresolved } = await resolveAliases(context.ownership, [
+    ...pruned.map(({ owned, item }) => ({ ...ask(owned.urn, item), isDeleted: true })),
+    ...[...lenders].flatMap(([catalogue, item]) =>
+      declaredUrns.filter((urn) => context.ownership.catalogueOf(urn) === catalogue).map((urn) => ask(urn, item)),
+    ),
+  ]);
+  const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
+  const isAlsoOthers = (owned: Owned) =>
+    rivalsOf(ownership, owned).length === 0 && ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
+  const isDoubtful = ({ owned }: Removal) => keys.has(ownership.keyOf(owned.urn)) || isAlsoOthers(owned);
+  return { ownership, doubtful: pruned.filter(isDoubtful) };
+}
+
+const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
+  protected: 'Declare it again with protect: false, apply that, then remove the step.',
+  contained: 'Apply protect: false to it or to its container, then remove the step.',
+  part: 'It is deleted with its container, once no other resource needs that.',
+  needed: advice`Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use ${infra('forget')}.`,
+  found: 'Pass --include-found to delete it.',
+};
+const UNPIN =
+  'Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again. Or use a delete step.';
+const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
+
+/** Says why an undeclared resource stays, and how to release it. */
+export function notPruned(
+  item: PreparedStep,
+  { kind, text, hint: release }: Reason,
+  whyUndeletable?: string,
+): Diagnostic {
+  const { address, source } = item.step;
+  const way = release ?? (text.includes(PINNED) ? UNPIN : RELEASE[kind]) ?? null;
+  const naming = whyUndeletable === UNNAMED ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
+  return diagnostic('NOT_PRUNED', `It stays: ${text}.`, { address, urn: address, source, hint });
+}
+
+/** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */
+export function carrierOf(
+  { owned, item }: Pick<Removal, 'owned' | 'item'>,
+  ownership: Ownership,
+  containment: Containment,
+  removers: ReadonlyMap<ResourceKey, PreparedStep>,
+): string | null {
+  const { catalogue } = item;
+  const key = ownership.keyOf(owned.urn);
+  const alias = removers.get(key) ?? item;
+  if (alias !== item) return alias.step.address;
+  if (!catalogue.traitsOf(owned.resourceType).endsWithContainer) return null;
+  for (const { spec, step } of containment.ancestorsOf(key).flatMap((outer) => removers.get(outer) ?? []))
+    if (spec.kind === 'delete' && catalogue.traitsOf(spec.resourceType).takesContents) return step.address;
+  const deleted = catalogue.containersOf(owned.resourceType, owned.urn, owned.lastDesired).find((urn) => {
+    const fact = ownership.model.tombstones.get(urn);
+    return fact?.outcome === 'deleted' && catalogue.traitsOf(fact.resource_type).takesContents;
+  });
+  return deleted ?? null;
+}

@@ -1,0 +1,165 @@
+// The resources of a destroy's playbooks that have no ensure step in the run. `--prune` deletes the undeclared ones.
+import { advice, infra } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, isError } from '../core/diagnostics.ts';
+import type { UndeclaredEntry } from '../core/documents/plan.ts';
+import { foldFacts, type Owned } from '../core/log/fold.ts';
+import { reasonText } from '../core/steps/hold.ts';
+import { displayObject, once, textAt } from '../core/values/value.ts';
+import { type Containment, usesAmong } from '../ownership/containment.ts';
+import type { Ownership, ResourceKey } from '../ownership/identity.ts';
+import { readOwned } from '../ownership/live-guards.ts';
+import { needsAmong } from '../ownership/needs.ts';
+import type { Deletion } from '../ownership/retention.ts';
+import { isTargeted } from '../ownership/selection.ts';
+import type { Planning } from '../plan/context.ts';
+import { fulfilledFact } from '../plan/decide/open-intents.ts';
+import { carrierOf, removalsOf } from '../plan/deletion/removals.ts';
+import { findUndeclared, recordedBy, type Undeclared } from '../plan/deletion/undeclared.ts';
+import type { PreparedStep } from '../plan/prepare/link.ts';
+import { prunesUndeclared } from '../plan/prepare/prepare.ts';
+import { ownedOnes, type Teardown, type Teardowns } from './destroy-steps.ts';
+
+export interface Leftovers {
+  /** Under `--prune`, it knows the aliases of the undeclared resources too. */
+  readonly ownership: Ownership;
+  readonly undeclared: readonly UndeclaredEntry[];
+  readonly pruned: Teardowns;
+  /** Those that get no step. `why` completes "which ...", and enters digests. */
+  readonly staying: readonly { readonly resource: Owned; readonly why: string }[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export async function findLeftovers(planning: Planning, ensured: Teardowns): Promise<Leftovers> {
+  const { playbook, declared, options } = planning.prepared;
+  const meant = [...ensured].map(
+    ([address, { owned, urn }]) => [address, { urn: owned?.urn ?? urn, id: null }] as const,
+  );
+  const query = { playbooks: [playbook], declared, resolved: new Map(meant), options };
+  const undeclared = await findUndeclared(planning.ports, planning.ownership, query);
+  const { ownership, pruned, diagnostics } = await prunedResources(planning, undeclared);
+  const withStep = new Set(ownedOnes(ensured).map(({ owned }) => ownership.keyOf(owned.urn)));
+  // A targeted destroy is meant to leave things.
+  const [inactive, interrupted] = isTargeted(options)
+    ? [[], []]
+    : [undeclared.declared.filter(({ urn }) => !withStep.has(ownership.keyOf(urn))), interruptedCreates(planning)];
+  const unpruned = undeclared.all.filter(({ urn }) => !pruned.has(urn));
+  return {
+    ownership,
+    undeclared: undeclared.entries,
+    pruned,
+    staying: [
+      ...unpruned.map((resource) => ({ resource, why: 'is no longer declared and stays' })),
+      ...inactive.map((resource) => ({ resource, why: 'this destroy skips' })),
+      ...interrupted.map((resource) => ({ resource, why: 'an interrupted run may have created' })),
+    ],
+    diagnostics: [...diagnostics, ...inactive.map(skippedWarning), ...interrupted.map(interruptedWarning)],
+  };
+}
+
+async function prunedResources(planning: Planning, undeclared: Undeclared) {
+  const pruned = new Map<string, Teardown>();
+  if (!prunesUndeclared(planning.prepared) || undeclared.selected.length === 0)
+    return { ownership: planning.ownership, pruned, diagnostics: undeclared.diagnostics };
+  const removals = await removalsOf(planning, undeclared, describedResources(planning));
+  for (const { owned, item } of removals.pruned) {
+    const { urn } = owned;
+    const whyUndeletable = item.held === null ? removals.undeletable.get(urn) : reasonText(item.held);
+    pruned.set(urn, { item, urn, owned, tombstone: null, held: null, verdict: null, whyUndeletable });
+  }
+  return { ...removals, pruned };
+}
+
+/** An ensure step that became a describe step still needs its resource, so no prune deletes it. */
+function describedResources({ prepared, ownership }: Planning): ReadonlyMap<string, string> {
+  const reads = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'read');
+  return new Map(
+    reads.flatMap(({ step, declaration }) =>
+      ownership
+        .withId(textAt(displayObject(declaration.desired), 'name'))
+        .map(({ urn }) => [urn, `${step.address} reads it`]),
+    ),
+  );
+}
+
+/** What the open creates of the playbooks would own, where no step of this run settles them. */
+function interruptedCreates({ prepared, ownership, openIntents, settledBefore }: Planning): readonly Owned[] {
+  const settled = new Set([...(settledBefore?.values() ?? [])].map(({ open }) => open));
+  const facts = [...openIntents.values()]
+    .filter((open) => open.intent.operation !== 'delete' && !settled.has(open))
+    .filter(({ intent }) => ownership.entryOf(intent.urn) === null)
+    .map((open) => fulfilledFact(open, null));
+  return [...foldFacts(facts).owned.values()].filter(recordedBy([prepared.playbook], prepared.options));
+}
+
+function skippedWarning({ urn }: Owned): Diagnostic {
+  const detail = `The stack still owns ${urn}. Its step is held, is skipped or is no ensure step, so destroy leaves it.`;
+  const hint = advice`Let the step run under reconcile: enforce, or remove it and destroy with --prune. To keep the resource unmanaged: ${infra('forget', urn)}`;
+  return diagnostic('STILL_OWNED', detail, { urn, hint });
+}
+
+function interruptedWarning({ urn }: Owned): Diagnostic {
+  const detail = `An interrupted run may have created ${urn}, and no step of this destroy declares it.`;
+  const hint = advice`Settle that with \`${infra('recover')}\`, then destroy with --prune.`;
+  return diagnostic('STILL_OWNED', detail, { urn, hint });
+}
+
+/**
+ * What the resources without a step keep. A leftover keeps all that it needs, unless it is a grant. Any other resource
+ * in the log keeps the pruned ones that it lies in or uses, as in every prune.
+ */
+export async function needsOfTheRest(
+  planning: Planning,
+  { ownership, staying, pruned }: Leftovers,
+  all: Teardowns,
+  containment: Containment,
+): Promise<Pick<Deletion, 'leftovers' | 'users'>> {
+  const resources = ownedOnes(all).map(({ owned }) => owned);
+  const [uses, needs] = [usesAmong(ownership, resources), needsAmong(ownership, resources)];
+  const named = (resource: Owned) => [...containment.around(resource), ...uses(resource)];
+  const blocks = obstacleTest({ ...planning, ownership }, all);
+  const leftovers = await Promise.all(
+    staying
+      .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant'))
+      .map(async ({ resource, why }) => {
+        const needed = [...named(resource), ...needs({ ...resource, dependsOn: [] })];
+        const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
+        // Those stay in any case, and their steps say what is in the way.
+        const safe = new Set(blocked.flat().flatMap((key) => [key, ...containment.ancestorsOf(key)]));
+        return { resource, name: `${resource.urn}, which ${why}`, needs: needed.filter((key) => !safe.has(key)) };
+      }),
+  );
+  if (pruned.size === 0) return { leftovers };
+  const keyOf = ({ urn }: Owned) => ownership.keyOf(urn);
+  const withStep = new Set(resources.map(keyOf));
+  const prunedKeys = new Set(ownedOnes(pruned).map(({ owned }) => keyOf(owned)));
+  const users = [...ownership.model.owned.values()]
+    .filter((owned) => !withStep.has(keyOf(owned)))
+    .map((owned) => ({ name: `${owned.urn}, which stays`, needs: named(owned).filter((key) => prunedKeys.has(key)) }));
+  return { leftovers, users };
+}
+
+/** Tells whether the cloud names a resource among the obstacles to another one's delete. */
+function obstacleTest({ ownership, sessionOf, open }: Planning, all: Teardowns) {
+  const byKey = new Map(ownedOnes(all).map((one) => [ownership.keyOf(one.owned.urn) as string, one]));
+  const obstaclesTo = once(async (key) => {
+    const one = byKey.get(key);
+    const seen = one && (await readOwned(ownership, { owned: one.owned, open: () => open(one.item) }, sessionOf, true));
+    if (seen?.kind !== 'present') return [];
+    const blockers = seen.blockers.filter(isError).map(({ urn, resourceId = null }) => ({ urn, id: resourceId }));
+    return [...(seen.occupants ?? []), ...blockers];
+  });
+  return async ({ urn, resourceId }: Owned, key: ResourceKey) =>
+    (await obstaclesTo(key)).some((one) => one.urn === urn || (one.id !== null && one.id === resourceId));
+}
+
+/** A pruned resource needs no request if the delete of its container takes it along, in this run or an earlier one. */
+export function takePrunedAlong(all: Teardowns, ownership: Ownership, containment: Containment): void {
+  const going = ownedOnes(all).filter(({ held, verdict }) => held === null && verdict === null);
+  const asDelete = (item: PreparedStep): PreparedStep =>
+    item.isPruned ? item : { ...item, spec: { ...item.spec, kind: 'delete' } };
+  const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), asDelete(item)]));
+  for (const one of going.filter(({ item }) => item.isPruned)) {
+    const container = carrierOf(one, ownership, containment, removers);
+    if (container !== null) one.verdict = { kind: 'within', container };
+  }
+}
