@@ -2,18 +2,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Budget } from '../../../src/playbook/template/budget.ts';
 import { filterNamed } from '../../../src/playbook/template/filters.ts';
+import { SLUGS } from './support/slugs.ts';
 
 function slug(text: string, length: number): string {
   const budget = new Budget();
   return String(budget.template(() => filterNamed('slug').apply(text, new Map([['length', length]]), budget)));
 }
 
-test.each([
-  ['pr-12', 5, /^pr-12$/],
-  ['Feature/Übung_2', 30, /^feature-ubung-2-[0-9a-f]{6}$/],
-  ['a-very-long-branch', 14, /^a-very-[0-9a-f]{6}$/],
-  ['12', 20, /^x12-[0-9a-f]{6}$/],
-])('%s in %i characters', (text, length, expected) => {
+test.each(SLUGS)('%s in %i characters', (text, length, expected) => {
   expect(slug(text, length)).toMatch(expected);
 });
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { builtCli } from '../support/safety/built-cli.ts';
+import { builtCli } from '../../support/safety/built-cli.ts';
 
 it('every file of the bundle starts in strict mode', async () => {
   const dist = dirname(await builtCli());
