@@ -78,7 +78,10 @@ export interface Holder extends KindFields {
   readonly list: string;
 }
 
-/** A function that conditions may call. A method's receiver is its first argument. It throws if it can't answer. */
+/**
+ * A function that conditions may call. A method's receiver is its first argument. It throws if it can't answer.
+ * A call is charged as one pass over the shorter arguments for each element of the longest, so it must do no more.
+ */
 export type PolicyFunction = (...args: readonly Json[]) => boolean;
 
 export interface PolicyCatalogue {

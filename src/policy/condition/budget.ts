@@ -2,7 +2,7 @@
 
 const CONDITION_STEPS = 1_000_000;
 const RUN_STEPS = 100_000_000;
-const CHARACTERS_PER_STEP = 16;
+export const CHARACTERS_PER_STEP = 16;
 
 /** Ends a condition at once: no `||` can drop it. */
 export class OverBudget extends Error {}
@@ -14,6 +14,11 @@ export class Budget {
 
   get isUsedUp(): boolean {
     return this.#run > RUN_STEPS;
+  }
+
+  /** By the present condition. */
+  get spent(): number {
+    return this.#condition;
   }
 
   startCondition(): void {

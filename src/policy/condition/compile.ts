@@ -1,6 +1,7 @@
 // Turns an expression into a function. The CEL library's own interpreter has no unknown values and no limit on work.
 import { CelScalar, isCelMap } from '@bufbuild/cel';
 import type { Budget } from './budget.ts';
+import { lengthOf } from './costs.ts';
 import type { BinaryOperation, Functions } from './functions.ts';
 import { type Expression, type Loop, RESULT } from './syntax.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
@@ -56,10 +57,10 @@ export class Compiler {
 
   #field({ of: node, key, isTest }: Expression & { kind: 'field' }, scope: Scope): Evaluate {
     const [of, budget] = [this.compile(node, scope), this.#budget];
-    if (isTest) return (variables) => hasMember(of(variables), key);
     return (variables) => {
       const value = of(variables);
       budget.spend(1);
+      if (isTest) return hasMember(value, key);
       return value instanceof Fields ? value.get(key) : this.#member(value, key);
     };
   }
@@ -86,7 +87,7 @@ export class Compiler {
   #call({ name, args, isMethod }: Expression & { kind: 'call' }, scope: Scope): Evaluate {
     const compiled = (nodes = args) => nodes.map((arg) => this.compile(arg, scope));
     if (isChain({ name })) return this.#logic(compiled(sidesOf(name, args)), name === '_||_');
-    if (name === '_?_:_') return choice(compiled());
+    if (name === '_?_:_') return choice(compiled(), this.#budget);
     if (name === '!_') return this.#negation(compiled());
     if (name === '_[_]') return this.#binary(compiled(), (of, key) => this.#element(of, key));
     if (args.length === 2) return this.#binary(compiled(), this.#functions.binary(name, isMethod));
@@ -165,7 +166,9 @@ export class Compiler {
   }
 
   #element(of: Value, key: Value): Value {
-    this.#budget.spend(1);
+    // The library tries all keys of a map for a number that it lacks.
+    this.#budget.spend(1 + (typeof key !== 'string' && isCelMap(of) ? of.size / 4 : 0));
+    this.#budget.spendOnText(lengthOf(key));
     return this.#member(of, key);
   }
 
@@ -221,8 +224,9 @@ function joined(soFar: Value, side: Value, deciding: boolean): Value {
   return side instanceof Failure ? side : NO_BOOLEAN;
 }
 
-function choice([test, then, otherwise]: readonly Evaluate[]): Evaluate {
+function choice([test, then, otherwise]: readonly Evaluate[], budget: Budget): Evaluate {
   return (variables) => {
+    budget.spend(1);
     const value = test?.(variables);
     if (typeof value !== 'boolean') return value instanceof Failure ? value : NO_BOOLEAN;
     return (value ? then : otherwise)?.(variables) ?? null;

@@ -9,13 +9,16 @@ import {
   isCelError,
   isCelList,
   isCelMap,
+  isCelUint,
   parse,
   plan,
 } from '@bufbuild/cel';
 import { messageOf } from '../../core/diagnostics.ts';
 import type { PolicyFunction } from '../../core/policies/catalogue.ts';
+import { containsText } from '../../core/text/search.ts';
 import { type Json, lazily } from '../../core/values/value.ts';
 import { type Budget, OverBudget } from './budget.ts';
+import { COSTS, lengthOf } from './costs.ts';
 import { Patterns } from './patterns.ts';
 import { stringFunctions } from './strings.ts';
 import { Failure, Fields, UNKNOWN, type Value } from './values.ts';
@@ -26,8 +29,8 @@ export type Operation = (args: readonly Value[]) => Value;
 export type BinaryOperation = (a: Value, b: Value) => Value;
 
 const LONGEST_TEXT = 1024 * 1024;
-/** Their work, or their result, can be as large as the product of their arguments. */
-const QUADRATIC: ReadonlySet<string> = new Set(['replace', 'join', 'indexOf', 'lastIndexOf']);
+/** A provider's function may read its shorter arguments again for each element of the longest. */
+const STEPS_OF_SHORT_ARGUMENTS = 16;
 
 const standard = lazily(() => celEnv({ funcs: stringFunctions() }).funcs);
 
@@ -128,7 +131,7 @@ export class Functions {
       case 'endsWith':
         return ofTexts((text, end) => text.endsWith(end));
       case 'contains':
-        return ofTexts((text, part) => text.includes(part));
+        return ofTexts(containsText);
       case 'matches':
         return ofTexts((text, pattern) => this.#patterns.matches(text, pattern));
       default:
@@ -142,7 +145,10 @@ export class Functions {
   }
 
   #isIn(wanted: Value, within: Value): Value | undefined {
-    if (within instanceof Fields) return typeof wanted === 'string' ? within.has(wanted) : false;
+    if (within instanceof Fields) {
+      this.#budget.spendOnText(lengthOf(wanted));
+      return typeof wanted === 'string' ? within.has(wanted) : false;
+    }
     if (!Array.isArray(within)) return undefined;
     this.#budget.spend(within.length);
     let found: Value = false;
@@ -159,13 +165,15 @@ export class Functions {
 
   #callStandard(name: string, isMethod: boolean, args: readonly Value[]): Value {
     if (name === 'size' && args.length === 1 && Array.isArray(args[0])) return BigInt(args[0].length);
-    const group = standard().find(name);
-    if (group === undefined) return new Failure(`there is no function ${name}.`);
+    const [group, cost] = [standard().find(name), COSTS.get(name)];
+    if (group === undefined || cost === undefined) return new Failure(`there is no function ${name}.`);
     const given = this.#allToLibrary(args);
     if (given instanceof Failure) return given;
-    if (QUADRATIC.has(name)) this.#budget.spendOnText(lengthOf(args[0]) * Math.max(...args.slice(1).map(lengthOf), 1));
-    // A call takes far longer than a step, above all one that fails or looks up a time zone.
-    this.#budget.spend(name.startsWith('get') ? 2000 : 10);
+    // A call takes far longer than a step, above all one that fails.
+    this.#budget.spend(10 + cost.work(args));
+    const length = cost.length(args);
+    if (length > LONGEST_TEXT) throw new OverBudget('it makes a text of more than 1 MiB.');
+    this.#budget.spendOnText(length);
     const call = () => (isMethod ? group.call(0, given[0], given.slice(1)) : group.call(0, undefined, given));
     const result = inLibrary()(call);
     if (result === undefined)
@@ -175,8 +183,6 @@ export class Functions {
       // The library's message may quote a value, which may be a secret.
       return new Failure(`${name.replace(/^[_@]|_$/g, '')} failed on its values.`);
     }
-    if (lengthOf(result) > LONGEST_TEXT) throw new OverBudget('it makes a text of more than 1 MiB.');
-    this.#budget.spendOnText(lengthOf(result));
     return this.fromLibrary(result);
   }
 
@@ -205,15 +211,30 @@ export class Functions {
 
   /** A map of the library is compared as a whole, so each use costs as much as all that is in it. */
   #weightOf(value: Value): number {
-    if (isCelMap(value)) for (const inner of value.values()) this.#toLibrary(this.fromLibrary(inner));
-    return 5 + (Array.isArray(value) ? 0 : lengthOf(value) / 16);
+    if (!isCelMap(value)) return 5 + lengthOf(value) / 16;
+    let weight = 5;
+    for (const [key, inner] of value) {
+      this.#toLibrary(this.fromLibrary(inner));
+      // The library finds an unsigned key by trying all keys.
+      weight += isCelUint(key) ? value.size : lengthOf(key) / 16;
+    }
+    return weight;
   }
 
   #callOwn(name: string, own: PolicyFunction, args: readonly Value[]): Value {
-    const given = this.#toJson(args);
-    if (given === undefined) return UNKNOWN;
+    const given: Json[] = [];
+    let [all, longest] = [0, 0];
+    for (const arg of args) {
+      const before = this.#budget.spent;
+      const json = this.#toJson(arg);
+      if (json === undefined) return UNKNOWN;
+      given.push(json);
+      all += this.#budget.spent - before;
+      longest = Math.max(longest, this.#budget.spent - before);
+    }
+    this.#budget.spend(1 + longest * Math.floor((all - longest) / STEPS_OF_SHORT_ARGUMENTS));
     try {
-      return own(...(given as readonly Json[]));
+      return own(...given);
     } catch (error) {
       this.#budget.spend(200);
       return new Failure(`${name}: ${messageOf(error)}`);
@@ -239,8 +260,4 @@ export class Functions {
     }
     return items;
   }
-}
-
-function lengthOf(value: Value | undefined): number {
-  return typeof value === 'string' || Array.isArray(value) || value instanceof Uint8Array ? value.length : 0;
 }

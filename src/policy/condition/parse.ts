@@ -6,12 +6,16 @@ import type { Scalar } from './values.ts';
 
 type Parsed = ReturnType<typeof parse>['expr'];
 
+/** The library's parser takes quadratic time in white space. */
+const LONG_GAP = /(?<!\s)\s{501}/;
+
 /** Throws an Error that says where the text is wrong. */
 export function parseExpression(text: string): Expression {
   return parseOrdinary(text) ?? parseByLibrary(text);
 }
 
 export function parseByLibrary(text: string): Expression {
+  if (LONG_GAP.test(text)) throw new Error('it has more than 500 spaces in a row');
   return fromLibrary(parse(text).expr, 0);
 }
 

@@ -1,12 +1,15 @@
 // `matches`, in linear time and within the budget. The library would compile a pattern for every call, and not tell its size.
 import { RE2JS } from 're2js';
 import { messageOf } from '../../core/diagnostics.ts';
+import { workToCompile } from '../../core/text/regex-work.ts';
+import { containsText } from '../../core/text/search.ts';
 import type { Budget } from './budget.ts';
 import { Failure, type Value } from './values.ts';
 
 const LONGEST_PATTERN = 1000;
 const LARGEST_PROGRAM = 10_000;
 const MOST_KEPT = 200;
+const STEPS_PER_UNIT = 5;
 
 interface Pattern {
   /** The work for one character of a text. */
@@ -24,7 +27,7 @@ export class Patterns {
 
   /** Throws OverBudget. */
   matches(text: string, source: string): Value {
-    if (/^[\w-]*$/.test(source)) return text.includes(source);
+    if (/^[\w-]*$/.test(source)) return containsText(text, source);
     const pattern = this.#compiled.get(source) ?? this.#compile(source);
     if (pattern instanceof Failure) return pattern;
     this.#budget.spendOnText(text.length * pattern.size);
@@ -33,10 +36,10 @@ export class Patterns {
 
   #compile(source: string): Pattern | Failure {
     if (source.length > LONGEST_PATTERN) return new Failure('a pattern has more than 1,000 characters.');
-    this.#budget.spend(1000);
+    this.#budget.spend(1000 + STEPS_PER_UNIT * workToCompile(source, false));
     const pattern = plainPattern(source) ?? byRe2(source);
     if (pattern instanceof Failure) return pattern;
-    this.#budget.spend(100 * pattern.size);
+    this.#budget.spend(80 * pattern.size);
     if (pattern.size > LARGEST_PROGRAM) return new Failure('a pattern repeats too much.');
     if (this.#compiled.size >= MOST_KEPT) this.#compiled.clear();
     this.#compiled.set(source, pattern);

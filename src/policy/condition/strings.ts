@@ -2,6 +2,7 @@
 // `replace` takes a negative limit for 0. The size of a result of `format` can't be told beforehand.
 import { CelScalar, celList, celMethod, listType } from '@bufbuild/cel';
 import { strings } from '@bufbuild/cel/ext';
+import { splitAtMost } from '../../core/text/search.ts';
 
 const NO_LIMIT = -1n;
 
@@ -18,12 +19,12 @@ export function stringFunctions() {
 
 /** An empty `old` is found before each character, and at the end. */
 function replace(this: string, old: string, replacement: string, limit = NO_LIMIT): string {
-  const parts = old === '' ? ['', ...this, ''] : this.split(old);
+  const parts = old === '' ? ['', ...this, ''] : splitAtMost(this, old);
   return (limit < 0n ? parts : atMost(Number(limit) + 1, parts, old)).join(replacement);
 }
 
 function split(this: string, separator: string, limit = NO_LIMIT) {
-  const parts = separator === '' ? [...this] : this.split(separator);
+  const parts = separator === '' ? [...this] : splitAtMost(this, separator);
   return celList(limit < 0n ? parts : atMost(Number(limit), parts, separator));
 }
 

@@ -21,6 +21,8 @@ export class Failure {
 export const UNKNOWN = new Failure('a value is not known yet.');
 
 const PLACEHOLDER = '(known after apply';
+/** A condition can compute a key of 1 MiB, and each finding would quote it. */
+const LONGEST_SHOWN = 200;
 
 export interface Reading {
   readonly defaults: FieldDefaults;
@@ -38,6 +40,8 @@ export class Fields {
   readonly #reading: Reading;
   readonly #members = new Map<string, Value>();
   #serialized: string | undefined;
+  #isKnown: boolean | undefined;
+  #keys: readonly string[] | undefined;
 
   constructor(json: JsonObject, shape: FieldShape, reading: Reading) {
     this.json = json;
@@ -51,7 +55,8 @@ export class Fields {
   }
 
   get isKnown(): boolean {
-    return !this.#isPartial && !(this.#reading.hasUnknowns && this.#text.includes(PLACEHOLDER));
+    this.#isKnown ??= !this.#isPartial && !(this.#reading.hasUnknowns && this.#text.includes(PLACEHOLDER));
+    return this.#isKnown;
   }
 
   get #text(): string {
@@ -64,7 +69,8 @@ export class Fields {
   }
 
   keys(): readonly string[] {
-    return Object.keys(this.json).filter((key) => this.#own(key) !== undefined);
+    this.#keys ??= Object.keys(this.json).filter((key) => this.#own(key) !== undefined);
+    return this.#keys;
   }
 
   has(key: string): boolean | Failure {
@@ -98,12 +104,13 @@ export class Fields {
   #read(key: string): Value {
     const shape = this.#shape;
     const reading = this.#reading;
-    if (!shape.has(key)) return new Failure(`${shape.path || 'the kind'} has no field "${key}".`);
+    if (!shape.has(key))
+      return new Failure(`${shape.path || 'the kind'} has no field "${key.slice(0, LONGEST_SHOWN)}".`);
     const own = this.#own(key);
     const member = shape.at(key);
     if (own !== undefined) return fromJson(own, member, reading);
     if (shape.type !== 'object')
-      return new Failure(`${shape.path} has no key "${key}". Test for it with has() or "in".`);
+      return new Failure(`${shape.path} has no key "${key.slice(0, LONGEST_SHOWN)}". Test for it with has() or "in".`);
     if (this.#isPartial) return UNKNOWN;
     return fromJson(this.#defaultOf(member) ?? zeroOf(member), member, reading);
   }

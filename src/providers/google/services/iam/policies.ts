@@ -1,4 +1,5 @@
 import type { PolicyFunction } from '../../../../core/policies/catalogue.ts';
+import { containsText } from '../../../../core/text/search.ts';
 import type { ServicePolicies } from '../../definition/service-policies.ts';
 import { normalizeMember, PUBLIC_MEMBERS } from '../../iam/members.ts';
 
@@ -58,7 +59,7 @@ export const policies: ServicePolicies = {
     RoleNameMatches: anyOf((role, name) => role === name),
     RoleNameStartsWith: anyOf((role, start) => role.startsWith(start)),
     RoleNameEndsWith: anyOf((role, end) => role.endsWith(end)),
-    RoleNameContains: anyOf((role, part) => role.includes(part)),
+    RoleNameContains: anyOf(containsText),
     MemberSubjectMatches: ofMembers((member, name) => member === name),
     MemberSubjectStartsWith: ofMembers((member, start) => member.startsWith(start)),
     MemberSubjectEndsWith: ofMembers((member, end) => member.endsWith(end)),
