@@ -6,15 +6,17 @@ export class Decimal {
   // Private, so that no path of a template leads to them.
   readonly #spelling: string;
   readonly #json: string | number;
+  readonly #number: number;
 
   /** In YAML, `1.10` may be a version, so a step gets its text. */
   constructor(spelling: string, json: string | number = spelling) {
     this.#spelling = spelling;
     this.#json = json;
+    this.#number = Number(spelling) || 0;
   }
 
   get number(): number {
-    return Number(this.#spelling) || 0;
+    return this.#number;
   }
 
   toJSON(): string | number {

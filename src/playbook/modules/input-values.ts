@@ -6,10 +6,11 @@ import { type InputSource, secretByKey, type Variables } from '../render/variabl
 import { isFromSet } from '../render/workload.ts';
 import { secretOfUnknown, sourceOfResult } from '../secrets/late-secrets.ts';
 import { isTemplate } from '../template/compiler.ts';
+import { unlessFailing } from '../template/expression.ts';
 import type { Known } from '../template/known.ts';
 import { type Passed, PassedError } from '../template/passed.ts';
 import { Missing } from '../template/paths.ts';
-import { secretOf, sourcesIn, unlessFailing } from '../template/secrecy.ts';
+import { secretOf, sourcesIn } from '../template/secrecy.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { child, nodeAt, type TreeNode } from '../yaml/tree.ts';
 import { conform, type DeclaredInput, hasSecret, type InputCheck } from './inputs.ts';

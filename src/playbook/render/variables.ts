@@ -5,12 +5,12 @@ import { type AttributeUse, AttributeUses } from '../template/attributes.ts';
 import { Budget } from '../template/budget.ts';
 import type { TemplateCompiler } from '../template/compiler.ts';
 import { evaluateTemplate, type Scope } from '../template/evaluator.ts';
-import { TemplateError } from '../template/expression.ts';
+import { TemplateError, unlessFailing } from '../template/expression.ts';
 import { asWritten, type Known } from '../template/known.ts';
 import { bracedTextsIn, type Passed } from '../template/passed.ts';
 import { childOf, follow, formatPath, Missing, type Path } from '../template/paths.ts';
 import { NeedsResult } from '../template/pending.ts';
-import { secretOf, unlessFailing } from '../template/secrecy.ts';
+import { secretOf } from '../template/secrecy.ts';
 import { type JsonFile, JsonNode } from '../yaml/large-json.ts';
 import {
   childrenOf,

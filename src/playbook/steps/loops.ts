@@ -6,10 +6,10 @@ import { type LoopVariables, type RenderContext, Renderer } from '../render/rend
 import { checkStepKeys, LOOP_KEYS } from '../syntax/keys.ts';
 import { isOneLine } from '../syntax/scalars.ts';
 import type { WrittenStep } from '../syntax/workflow.ts';
-import { TemplateError } from '../template/expression.ts';
+import { TemplateError, unlessFailing } from '../template/expression.ts';
 import { asWritten, isKnownMap, type Known, withoutDecimals } from '../template/known.ts';
 import { isScalar } from '../template/operators.ts';
-import { holdsSecret, secretsIn, unlessFailing } from '../template/secrecy.ts';
+import { holdsSecret, secretsIn } from '../template/secrecy.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { readLiteral } from '../yaml/key-table.ts';
 import { asMap, literalValue } from '../yaml/shape.ts';

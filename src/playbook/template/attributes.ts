@@ -2,9 +2,11 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { positionOf, type SourceLocation } from '../yaml/tree.ts';
-import { isKnownMap, type Known } from './known.ts';
+import type { Budget } from './budget.ts';
+import { isKnownMap, type Known, type KnownMap } from './known.ts';
 import { type Arguments, attributeOf, attributePath } from './list-filters.ts';
-import { valueAt } from './paths.ts';
+import { childOf } from './paths.ts';
+import { memberCount, PER_VALUE } from './weight.ts';
 
 /** Enough items to suggest a name from. */
 const SAMPLE = 100;
@@ -17,14 +19,14 @@ export interface AttributeUse {
 }
 
 /** Null if the filter refuses a missing attribute itself, or was told to expect one. */
-export function attributeUse(filter: string, items: Known, args: Arguments): AttributeUse | null {
+export function attributeUse(filter: string, items: Known, args: Arguments, budget: Budget): AttributeUse | null {
   const [attribute, test] = [args.get('attribute'), args.get('test')];
   const takesMissing = ['selectattr', 'rejectattr', 'map'].includes(filter);
   if (!takesMissing || attribute === undefined || !Array.isArray(items) || items.length === 0) return null;
   if (test === 'defined' || test === 'undefined') return null;
   const name = String(attribute);
   if (items.some((item) => attributeOf(item, attribute) !== undefined)) return { attribute: name, warning: null };
-  const suggestion = suggestionFor(items.slice(0, SAMPLE), attribute);
+  const suggestion = suggestionFor(items.slice(0, SAMPLE), attribute, budget);
   // The default of `map` says that the attribute is optional.
   if (filter === 'map' && suggestion === null) return null;
   const hint = suggestion ?? `if it is optional, give it to one item, or ask selectattr('${name}', 'defined') first`;
@@ -32,11 +34,22 @@ export function attributeUse(filter: string, items: Known, args: Arguments): Att
   return { attribute: name, warning: diagnostic('ATTRIBUTE_UNKNOWN', detail, { hint }) };
 }
 
-function suggestionFor(items: readonly Known[], attribute: Known): string | null {
-  const path = attributePath(attribute);
-  const depth = path.findIndex((_, at) => items.every((item) => valueAt(item, path.slice(0, at + 1)) === undefined));
-  const owners = items.map((item) => valueAt(item, path.slice(0, depth))).filter(isKnownMap);
-  return didYouMean(String(path[depth]), new Set(owners.flatMap(Object.keys)));
+/** Suggests a key for the first part of the attribute that no item has. */
+function suggestionFor(items: readonly Known[], attribute: Known, budget: Budget): string | null {
+  let owners = items;
+  for (const key of attributePath(attribute)) {
+    const members = owners.map((owner) => childOf(owner, key)).filter((member) => member !== undefined);
+    if (members.length === 0) return similarKey(String(key), owners.filter(isKnownMap), budget);
+    owners = members;
+  }
+  return null;
+}
+
+function similarKey(name: string, maps: readonly KnownMap[], budget: Budget): string | null {
+  budget.read(PER_VALUE * maps.reduce((count, map) => count + memberCount(map), 0));
+  const keys = new Set(maps.flatMap(Object.keys));
+  budget.read(keys.size * Math.min(name.length, 100) ** 2);
+  return didYouMean(name, keys);
 }
 
 /** A loop runs one template on many lists. An attribute is unknown only if none of them has it. */

@@ -8,6 +8,7 @@ import { exceeded, invalid } from './expression.ts';
 import { withoutDecimals } from './known.ts';
 import type { Apply } from './list-filters.ts';
 import { exact, toText } from './operators.ts';
+import { shortestText, textLength } from './weight.ts';
 
 const HASH_DIGITS = 64;
 const MAX_DEPTH = 100;
@@ -39,7 +40,7 @@ export const slug: Apply = (value, args, budget) => {
 };
 
 export const b64encode: Apply = (value, _args, budget) =>
-  toText(Buffer.from(textArgument(value, 'b64encode')).toString('base64'), budget);
+  budget.text(textLength(value), () => Buffer.from(textArgument(value, 'b64encode')).toString('base64'));
 
 /** Takes both alphabets, and line breaks. Node would skip any other character without a word. */
 export const b64decode: Apply = (value, _args, budget) => {
@@ -84,5 +85,5 @@ const DECIMAL_TAG: ScalarTag = {
 export const toYaml: Apply = (value, _args, budget) => {
   budget.steps(budget.sizeOf(value));
   const options = { compat: 'yaml-1.1', aliasDuplicateObjects: false, lineWidth: 0, customTags: [DECIMAL_TAG] };
-  return toText(stringify(value, options), budget);
+  return budget.text(shortestText(value), () => stringify(value, options));
 };

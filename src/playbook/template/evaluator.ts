@@ -5,7 +5,7 @@ import { type AttributeUse, attributeUse } from './attributes.ts';
 import type { Budget } from './budget.ts';
 import { isRenderedMap } from './combine.ts';
 import { compileFile, type Template } from './compiler.ts';
-import { type Expression, invalid, partsOf, TemplateError } from './expression.ts';
+import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { filterNamed, ternaryBranches } from './filters.ts';
 import { asWritten, type Known } from './known.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
@@ -19,8 +19,9 @@ import {
   leavesSecretsClosed,
   markSecret,
   revealed,
-  unlessFailing,
+  secretsIn,
 } from './secrecy.ts';
+import { PER_VALUE, textLength } from './weight.ts';
 
 export type Operand = Rendered | Missing;
 
@@ -110,7 +111,7 @@ function evaluate(expression: Expression, scope: Scope): Operand {
     case 'map':
       return mapLiteral(expression.entries, scope);
     case 'unary':
-      return derive(`\`${expression.operator}\``, [known(evaluate(expression.operand, scope))], (value) =>
+      return derive(`\`${expression.operator}\``, [known(evaluate(expression.operand, scope))], scope.budget, (value) =>
         unary(expression.operator, value),
       );
     case 'binary':
@@ -166,7 +167,7 @@ function choose(operand: Operand, scope: Scope, branch: (holds: boolean) => Oper
   if (plain === undefined && scope.isTracing !== true) return condition;
   const chosen = branch(truthy(plain ?? null));
   if (chosen instanceof Missing || scope.isTracing === true) return chosen;
-  return derive('A condition', [known(chosen), condition], (value) => value);
+  return derive('A condition', [known(chosen), condition], scope.budget, (value) => value);
 }
 
 type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }>;
@@ -202,6 +203,7 @@ function rootOf(expression: Expression): Expression {
 
 function keyOf(expression: Expression, scope: Scope): Known {
   const key = asWritten(known(evaluate(expression, scope)));
+  scope.budget.read(textLength(key));
   if (!(key instanceof Secret)) return key;
   if (scope.isTracing === true) return key.reveal() ?? null;
   throw invalid(`The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`);
@@ -246,18 +248,23 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
   const apply = (a: Known, b: Known) => operatorNamed(operator)(a, b, scope.budget);
   const readsOnlyKeys = operator.endsWith('in') && isCollection(second) && !Array.isArray(second);
   if (readsOnlyKeys && typeof first === 'string') return apply(first, second);
-  return derive(`\`${operator}\``, [first, known(second)], apply);
+  return derive(`\`${operator}\``, [first, known(second)], scope.budget, apply);
 }
 
 /** Joins values into a text. References become parts of an unknown text. */
 function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
   if (values.some(holdsSecret))
-    return derive('Joining text', values.map(known), (...plain) => plain.map((part) => toText(part, budget)).join(''));
+    return derive('Joining text', values.map(known), budget, (...plain) =>
+      plain.map((part) => toText(part, budget)).join(''),
+    );
   const parts: (string | Reference)[] = [];
   for (const value of values as readonly Value[]) {
     if (!isUnknown(value)) addPart(parts, toText(known(value) as Known, budget));
     else if (value.parts === null) throw new NeedsResult();
-    else for (const part of value.parts) addPart(parts, part);
+    else {
+      budget.read(PER_VALUE * value.parts.length);
+      for (const part of value.parts) addPart(parts, part);
+    }
   }
   const [first, ...more] = parts;
   if (more.length === 0 && typeof first !== 'object') return first ?? '';
@@ -293,7 +300,12 @@ function render(expression: Of<'render'>, scope: Scope): Rendered {
   };
   const [text, variables] = [known(evaluate(expression.text, scope)), outlined(evaluate(expression.variables, scope))];
   if (!(text instanceof Secret || variables instanceof Secret)) return fill(text, variables, noteAttribute);
-  return derive('The filter render', [text, known(variables)], (plain, given) => revealed(fill(plain, given)) ?? null);
+  return derive(
+    'The filter render',
+    [text, known(variables)],
+    budget,
+    (plain, given) => revealed(fill(plain, given)) ?? null,
+  );
 }
 
 /** Whether a filter can pass pending members on unread. */
@@ -313,16 +325,17 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
   const args = argumentsOf(expression, parameters, scope);
   const operands = [value, ...args.values()];
   if (!keepsPending(expression)) operands.forEach(known);
+  for (const one of operands) scope.budget.read(PER_VALUE * secretsIn(one).length);
   if (PICKS_ITEM.includes(name) && Array.isArray(value) && value.length === 0)
     return new Missing(`${name} of an empty list`);
   if (!operands.some(holdsSecret) || leavesSecretsClosed(name, value, args)) {
     const [items, open] = [value as Known, args as ReadonlyMap<string, Known>];
     const result = apply(items, open, scope.budget);
-    const use = attributeUse(name, items, open);
+    const use = attributeUse(name, items, open, scope.budget);
     if (use !== null) scope.noteAttribute?.(use);
     return result;
   }
-  return derive(`The filter ${name}`, operands.map(known), (plain, ...rest) =>
+  return derive(`The filter ${name}`, operands.map(known), scope.budget, (plain, ...rest) =>
     apply(plain, new Map([...args.keys()].map((key, index) => [key, rest[index] ?? null])), scope.budget),
   );
 }
@@ -332,7 +345,7 @@ function asSecret(expression: Of<'filter'>, scope: Scope): Secret {
   if (name === 'secret') argumentsOf(expression, [], scope);
   const read = () => known(evaluate(operand, scope));
   const value = scope.needsSecrets === false ? unlessFailing(read) || undefined : read();
-  const secret = markSecret(value, operand);
+  const secret = markSecret(value, operand, scope.budget);
   if (value !== '' && value !== null) return secret;
   throw invalid(
     `The value from ${secret.sources.join(', ')} is a secret, and it is empty.`,

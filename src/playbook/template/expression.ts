@@ -53,6 +53,16 @@ export function exceeded(detail: string): TemplateError {
   return new TemplateError('TEMPLATE_LIMIT', detail);
 }
 
+/** For looking ahead: a template that fails is an error only where a step uses it. */
+export function unlessFailing<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof TemplateError) return undefined;
+    throw error;
+  }
+}
+
 /** Jinja's keywords and constants. */
 const WORDS = new Set(['true', 'false', 'none', 'True', 'False', 'None', 'not', 'and', 'or', 'in', 'is', 'if', 'else']);
 const PATH = /^\s*[A-Za-z_][A-Za-z0-9_]*(?:\.[A-Za-z_][A-Za-z0-9_]*)*\s*$/;

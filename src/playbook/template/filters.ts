@@ -1,6 +1,8 @@
+import { splitAtMost } from '../../core/text/search.ts';
 import { bindArguments, integerArgument, isPosition, mapOf, shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { combine } from './combine.ts';
+import { type Cost, FIXED, INDENTED, ITEMS, ITEMS_WITH_ARGUMENTS, MEMBERS, TEXTS, WHOLE } from './costs.ts';
 import { b64decode, b64encode, fromJson, hash, slug, toYaml } from './encoding-filters.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { format } from './format.ts';
@@ -13,16 +15,22 @@ import { isScalar, numberOf, SPACE, stripped, toText, truthy } from './operators
 import { dict, dictToItems, itemsToDict, product, zip } from './pair-filters.ts';
 import { regexReplace, regexSearch } from './regex-filters.ts';
 import { range, slice } from './sequences.ts';
+import { memberCount, shortestText, textLength } from './weight.ts';
 
 export interface Filter {
   /** docs/reference/values.md prints the example and its value. */
   readonly example: string;
   /** Parameter names in positional order. Null: any arguments, the positional ones named by their index. */
   readonly parameters: readonly string[] | null;
+  /** Charges its cost first. */
   readonly apply: Apply;
 }
 
-function filter(example: string, apply: Apply, parameters: Filter['parameters'] = []): Filter {
+function filter(cost: Cost, example: string, run: Apply, parameters: Filter['parameters'] = []): Filter {
+  const apply: Apply = (value, args, budget) => {
+    budget.read(cost(value, args));
+    return run(value, args, budget);
+  };
   return { example, apply, parameters };
 }
 
@@ -36,66 +44,80 @@ const WORDS = new RegExp(`[^${SPACE}]+`, 'g');
 /** Every filter except `default`, `secret` and `render`, which need more than JSON and so belong to the evaluator. */
 export const FILTERS: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
-    int: filter("'42' | int", toInteger, ['default']),
-    float: filter("'1.5' | float", toFloat, ['default']),
-    string: filter('42 | string', (value, _args, budget) => toText(value, budget)),
-    bool: filter("'yes' | bool", toBoolean),
-    ternary: filter("(2 > 1) | ternary('big', 'small')", ternary, ['true_val', 'false_val', 'none_val']),
-    tojson: filter('[1, 2] | tojson', toJson, ['indent']),
-    abs: filter('(-3) | abs', (value) => Math.abs(numberOf(value, 'abs'))),
-    round: filter("1.25 | round(1, 'ceil')", round, ['precision', 'method']),
-    lower: filter("'Web' | lower", (value, _, budget) => toText(textArgument(value, 'lower').toLowerCase(), budget)),
-    upper: filter("'Web' | upper", (value, _, budget) => toText(textArgument(value, 'upper').toUpperCase(), budget)),
-    trim: filter("' web ' | trim", trim, ['chars']),
-    replace: filter("'a.b' | replace('.', '-')", replace, ['old', 'new', 'count']),
-    regex_replace: filter(String.raw`'web-12' | regex_replace('-(\d+)$', '.\\1')`, regexReplace, REPLACEMENT),
-    regex_search: filter("'europe-west1-b' | regex_search('^[a-z]+')", regexSearch, null),
-    format: filter("'%s-%02d' | format('web', 7)", format, null),
-    split: filter("'folders/12' | split('/')", split, ['sep', 'maxsplit']),
-    join: filter("['web', 'dev'] | join('-')", lists.join, ['d', 'attribute']),
-    length: filter("['a', 'b'] | length", (value, _args, budget) => lengthOf(value, budget)),
-    first: filter("['a', 'b'] | first", lists.first),
-    last: filter("['a', 'b'] | last", lists.last),
-    min: filter('[2, 1] | min', lists.min, BY_KEY),
-    max: filter('[2, 1] | max', lists.max, BY_KEY),
-    sum: filter('[1, 2.5] | sum', sum, ['attribute', 'start']),
-    sort: filter("['b', 'a'] | sort", lists.sort, ['reverse', ...BY_KEY]),
-    unique: filter("['a', 'b', 'A'] | unique", lists.unique, BY_KEY),
-    union: filter("['a', 'b'] | union(['b', 'A'])", lists.union, ['other']),
-    difference: filter("['a', 'b', 'a'] | difference(['b'])", lists.difference, ['other']),
-    intersect: filter("['a', 'b', 'a'] | intersect(['a', 'c'])", lists.intersect, ['other']),
-    flatten: filter('[1, [2, [3]], none] | flatten', lists.flatten, ['levels']),
-    map: filter("[{'id': 'web'}] | map(attribute='id') | map('upper')", map, null),
-    select: filter("[1, 2, 3] | select('gt', 1)", lists.select, TEST),
-    reject: filter("['a', 'b'] | reject('in', ['a'])", lists.reject, TEST),
-    selectattr: filter("[{'n': 1}, {'n': 2}] | selectattr('n', 'equalto', 2)", lists.select, ['attribute', ...TEST]),
-    rejectattr: filter("[{'n': 1}, {'m': 2}] | rejectattr('n', 'defined')", lists.reject, ['attribute', ...TEST]),
-    list: filter("{'a': 1, 'b': 2} | list", lists.toList),
-    items: filter("{'a': 1} | items", (value) => Object.entries(mapOf(value, 'items'))),
-    dict: filter("[['a', 1]] | dict", dict, null),
-    dict2items: filter("{'a': 1} | dict2items", dictToItems, MEMBER_NAMES),
-    items2dict: filter("[{'key': 'a', 'value': 1}] | items2dict", itemsToDict, MEMBER_NAMES),
-    zip: filter("['a', 'b'] | zip([1, 2])", zip, null),
-    product: filter("['a', 'b'] | product([1, 2])", product, null),
-    combine: filter("{'a': 1, 'b': 1} | combine({'b': 2})", combine, ['other', 'recursive']),
-    hash: filter("'web' | hash(8)", hash, ['length']),
-    slug: filter("'Feature/Login' | slug(20)", slug, ['length']),
-    b64encode: filter("'web' | b64encode", b64encode),
-    b64decode: filter("'d2Vi' | b64decode", b64decode),
-    fromjson: filter("'[1, 2]' | fromjson", fromJson),
-    toyaml: filter("{'a': 1} | toyaml", toYaml),
-    cidrsubnet: filter("'10.0.0.0/16' | cidrsubnet(8, 2)", cidrSubnet, ['newbits', 'netnum']),
-    cidrhost: filter("'10.0.2.0/24' | cidrhost(5)", cidrHost, ['hostnum']),
+    int: filter(TEXTS, "'42' | int", toInteger, ['default']),
+    float: filter(TEXTS, "'1.5' | float", toFloat, ['default']),
+    string: filter(TEXTS, '42 | string', (value, _args, budget) => toText(value, budget)),
+    bool: filter(TEXTS, "'yes' | bool", toBoolean),
+    ternary: filter(FIXED, "(2 > 1) | ternary('big', 'small')", ternary, ['true_val', 'false_val', 'none_val']),
+    tojson: filter(INDENTED, '[1, 2] | tojson', toJson, ['indent']),
+    abs: filter(FIXED, '(-3) | abs', (value) => Math.abs(numberOf(value, 'abs'))),
+    round: filter(FIXED, "1.25 | round(1, 'ceil')", round, ['precision', 'method']),
+    lower: filter(
+      TEXTS,
+      "'Web' | lower",
+      recased('lower', (text) => text.toLowerCase()),
+    ),
+    upper: filter(
+      TEXTS,
+      "'Web' | upper",
+      recased('upper', (text) => text.toUpperCase()),
+    ),
+    trim: filter(TEXTS, "' web ' | trim", trim, ['chars']),
+    replace: filter(TEXTS, "'a.b' | replace('.', '-')", replace, ['old', 'new', 'count']),
+    regex_replace: filter(TEXTS, String.raw`'web-12' | regex_replace('-(\d+)$', '.\\1')`, regexReplace, REPLACEMENT),
+    regex_search: filter(TEXTS, "'europe-west1-b' | regex_search('^[a-z]+')", regexSearch, null),
+    format: filter(TEXTS, "'%s-%02d' | format('web', 7)", format, null),
+    split: filter(TEXTS, "'folders/12' | split('/')", split, ['sep', 'maxsplit']),
+    join: filter(ITEMS, "['web', 'dev'] | join('-')", lists.join, ['d', 'attribute']),
+    length: filter(TEXTS, "['a', 'b'] | length", (value, _args, budget) => lengthOf(value, budget)),
+    first: filter(FIXED, "['a', 'b'] | first", lists.first),
+    last: filter(FIXED, "['a', 'b'] | last", lists.last),
+    min: filter(ITEMS, '[2, 1] | min', lists.min, BY_KEY),
+    max: filter(ITEMS, '[2, 1] | max', lists.max, BY_KEY),
+    sum: filter(ITEMS, '[1, 2.5] | sum', sum, ['attribute', 'start']),
+    sort: filter(ITEMS, "['b', 'a'] | sort", lists.sort, ['reverse', ...BY_KEY]),
+    unique: filter(ITEMS, "['a', 'b', 'A'] | unique", lists.unique, BY_KEY),
+    union: filter(MEMBERS, "['a', 'b'] | union(['b', 'A'])", lists.union, ['other']),
+    difference: filter(MEMBERS, "['a', 'b', 'a'] | difference(['b'])", lists.difference, ['other']),
+    intersect: filter(MEMBERS, "['a', 'b', 'a'] | intersect(['a', 'c'])", lists.intersect, ['other']),
+    flatten: filter(MEMBERS, '[1, [2, [3]], none] | flatten', lists.flatten, ['levels']),
+    map: filter(ITEMS_WITH_ARGUMENTS, "[{'id': 'web'}] | map(attribute='id') | map('upper')", map, null),
+    select: filter(ITEMS, "[1, 2, 3] | select('gt', 1)", lists.select, TEST),
+    reject: filter(ITEMS, "['a', 'b'] | reject('in', ['a'])", lists.reject, TEST),
+    selectattr: filter(ITEMS, "[{'n': 1}, {'n': 2}] | selectattr('n', 'equalto', 2)", lists.select, [
+      'attribute',
+      ...TEST,
+    ]),
+    rejectattr: filter(ITEMS, "[{'n': 1}, {'m': 2}] | rejectattr('n', 'defined')", lists.reject, [
+      'attribute',
+      ...TEST,
+    ]),
+    list: filter(MEMBERS, "{'a': 1, 'b': 2} | list", lists.toList),
+    items: filter(MEMBERS, "{'a': 1} | items", (value) => Object.entries(mapOf(value, 'items'))),
+    dict: filter(MEMBERS, "[['a', 1]] | dict", dict, null),
+    dict2items: filter(MEMBERS, "{'a': 1} | dict2items", dictToItems, MEMBER_NAMES),
+    items2dict: filter(MEMBERS, "[{'key': 'a', 'value': 1}] | items2dict", itemsToDict, MEMBER_NAMES),
+    zip: filter(FIXED, "['a', 'b'] | zip([1, 2])", zip, null),
+    product: filter(MEMBERS, "['a', 'b'] | product([1, 2])", product, null),
+    combine: filter(MEMBERS, "{'a': 1, 'b': 1} | combine({'b': 2})", combine, ['other', 'recursive']),
+    hash: filter(WHOLE, "'web' | hash(8)", hash, ['length']),
+    slug: filter(TEXTS, "'Feature/Login' | slug(20)", slug, ['length']),
+    b64encode: filter(TEXTS, "'web' | b64encode", b64encode),
+    b64decode: filter(TEXTS, "'d2Vi' | b64decode", b64decode),
+    fromjson: filter(TEXTS, "'[1, 2]' | fromjson", fromJson),
+    toyaml: filter(INDENTED, "{'a': 1} | toyaml", toYaml),
+    cidrsubnet: filter(TEXTS, "'10.0.0.0/16' | cidrsubnet(8, 2)", cidrSubnet, ['newbits', 'netnum']),
+    cidrhost: filter(TEXTS, "'10.0.2.0/24' | cidrhost(5)", cidrHost, ['hostnum']),
   }),
 );
 
 /** Syntax that the parser turns into a filter. */
-const SYNTAX: ReadonlyMap<string, Omit<Filter, 'example'>> = new Map([
-  ['range()', { apply: range, parameters: [] }],
-  ['[:]', { apply: slice, parameters: ['start', 'stop', 'step'] }],
+const SYNTAX: ReadonlyMap<string, Filter> = new Map([
+  ['range()', filter(MEMBERS, 'range(3)', range)],
+  ['[:]', filter(TEXTS, "'web'[1:]", slice, ['start', 'stop', 'step'])],
 ]);
 
-export function filterNamed(name: string): Omit<Filter, 'example'> {
+export function filterNamed(name: string): Filter {
   const found = FILTERS.get(name) ?? SYNTAX.get(name);
   if (found === undefined) throw invalid(`There is no filter "${name}" that can be used here.`);
   return found;
@@ -162,8 +184,11 @@ function lengthOf(given: Known, budget: Budget): number {
     for (const _ of value) count += 1;
     return count;
   }
-  if (Array.isArray(value)) return value.length;
-  return Object.keys(mapOf(value, 'length')).length;
+  return memberCount(Array.isArray(value) ? value : mapOf(value, 'length'));
+}
+
+function recased(name: string, change: (text: string) => string): Apply {
+  return (value, _args, budget) => budget.text(textLength(value), () => change(textArgument(value, name)));
 }
 
 function trim(value: Known, args: Arguments, budget: Budget): Known {
@@ -180,15 +205,10 @@ function replace(value: Known, args: Arguments, budget: Budget): Known {
   const old = textArgument(args.get('old'), 'replace');
   const by = textArgument(args.get('new'), 'replace');
   if (old === '') throw invalid('replace needs a text to look for.');
-  const pieces = splitAtMost(text, old, integerArgument(args.get('count'), Number.POSITIVE_INFINITY, 'replace'));
-  budget.output(text.length + (pieces.length - 1) * by.length);
+  budget.output(text.length);
+  const pieces = splitAtMost(text, old, integerArgument(args.get('count'), -1, 'replace'));
+  budget.output((pieces.length - 1) * by.length);
   return pieces.join(by);
-}
-
-function splitAtMost(text: string, separator: string, count: number): readonly string[] {
-  const pieces = text.split(separator);
-  if (pieces.length - 1 <= count || count < 0) return pieces;
-  return [...pieces.slice(0, count), pieces.slice(count).join(separator)];
 }
 
 function split(value: Known, args: Arguments, budget: Budget): Known {
@@ -215,5 +235,5 @@ function wordsOf(text: string, count: number): readonly string[] {
 function toJson(value: Known, args: Arguments, budget: Budget): Known {
   const indent = integerArgument(args.get('indent') ?? undefined, 0, 'tojson');
   if (indent < 0 || indent > 10) throw invalid('tojson indents by at most 10.');
-  return toText(jsonText(value, ' '.repeat(indent)), budget);
+  return budget.text(shortestText(value), () => jsonText(value, ' '.repeat(indent)));
 }

@@ -1,8 +1,10 @@
+import { shown } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { invalid, TemplateError } from './expression.ts';
 import { asNumber, asWritten, isKnownMap, type Known } from './known.ts';
 import { compare, identityOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { itemOf, type Path } from './paths.ts';
+import { textLength } from './weight.ts';
 
 /** A filter's arguments by parameter name. */
 export type Arguments = ReadonlyMap<string, Known>;
@@ -26,13 +28,15 @@ export function flatten(value: Known, args: Arguments, budget: Budget): Known {
   const levels = asNumber(args.get('levels')) ?? Number.MAX_SAFE_INTEGER;
   if (typeof levels !== 'number' || !Number.isInteger(levels) || levels < 0)
     throw invalid('flatten needs a whole number of levels.');
-  const flat = (list: readonly Known[], left: number): readonly Known[] => {
+  const items: Known[] = [];
+  const add = (list: readonly Known[], left: number): void => {
     budget.steps(list.length);
-    return list
-      .filter((item) => item !== null)
-      .flatMap((item) => (Array.isArray(item) && left > 0 ? flat(item, left - 1) : [item]));
+    for (const item of list)
+      if (Array.isArray(item) && left > 0) add(item, left - 1);
+      else if (item !== null) items.push(item);
   };
-  return flat(listOf(value, 'flatten'), levels);
+  add(listOf(value, 'flatten'), levels);
+  return items;
 }
 
 export function union(value: Known, args: Arguments, budget: Budget): Known {
@@ -81,8 +85,9 @@ export function attributeOrItem(item: Known, args: Arguments): Known {
   return value;
 }
 
-function keyOf(item: Known, args: Arguments): Known {
+function keyOf(item: Known, args: Arguments, budget: Budget): Known {
   const value = attributeOrItem(item, args);
+  budget.read(textLength(value));
   return typeof value === 'string' && !truthy(args.get('case_sensitive') ?? false) ? value.toLowerCase() : value;
 }
 
@@ -93,18 +98,18 @@ export function sort(value: Known, args: Arguments, budget: Budget): Known {
   if (typeof reverse !== 'boolean' && reverse !== 0 && reverse !== 1)
     throw invalid('reverse of sort is true or false.');
   budget.steps(list.length * (1 + Math.ceil(Math.log2(list.length + 1))));
-  const keyed = list.map((item) => ({ item, key: keyOf(item, args) }));
-  return keyed.sort((a, b) => compare(a.key, b.key) * (reverse ? -1 : 1)).map(({ item }) => item);
+  const keyed = list.map((item) => ({ item, key: keyOf(item, args, budget) }));
+  return keyed.sort((a, b) => compare(a.key, b.key, budget) * (reverse ? -1 : 1)).map(({ item }) => item);
 }
 
 export function unique(value: Known, args: Arguments, budget: Budget): Known {
-  return [...firstOfEach(listOf(value, 'unique'), budget, (item) => keyOf(item, args)).values()];
+  return [...firstOfEach(listOf(value, 'unique'), budget, (item) => keyOf(item, args, budget)).values()];
 }
 
 function firstOfEach(list: readonly Known[], budget: Budget, key = (item: Known) => item): ReadonlyMap<string, Known> {
   const byIdentity = new Map<string, Known>();
   for (const item of list) {
-    const identity = identityOf(key(item));
+    const identity = identityOf(key(item), budget);
     budget.steps(1 + identity.length / 16);
     if (!byIdentity.has(identity)) byIdentity.set(identity, item);
   }
@@ -115,7 +120,10 @@ function extreme(value: Known, args: Arguments, budget: Budget, filter: string, 
   const list = listOf(value, filter);
   budget.steps(list.length);
   const start = element(list, 0, filter);
-  return list.reduce((best, item) => (compare(keyOf(item, args), keyOf(best, args)) * sign > 0 ? item : best), start);
+  return list.reduce(
+    (best, item) => (compare(keyOf(item, args, budget), keyOf(best, args, budget), budget) * sign > 0 ? item : best),
+    start,
+  );
 }
 
 export function join(value: Known, args: Arguments, budget: Budget): Known {
@@ -155,7 +163,7 @@ function itemTest(args: Arguments, budget: Budget): (item: Known | undefined) =>
   if (name === 'undefined') return (item) => item === undefined;
   if (name === 'none') return (item) => item === null;
   const [operator] = COMPARISONS.find((names) => names.some((known) => known === name)) ?? [];
-  if (!operator) throw invalid(`There is no test ${JSON.stringify(name)}.`, `tests: ${ITEM_TESTS.join(', ')}`);
+  if (!operator) throw invalid(`There is no test ${shown(name)}.`, `tests: ${ITEM_TESTS.join(', ')}`);
   if (argument === undefined) throw invalid(`The test ${name} needs a value to compare with.`);
   // A missing attribute equals nothing, not even none.
   const isEquality = ['==', '!='].includes(operator) || (operator === 'in' && Array.isArray(argument));

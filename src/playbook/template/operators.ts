@@ -1,7 +1,9 @@
 import { isCollection } from '../../core/secrets/secret.ts';
+import { containsText } from '../../core/text/search.ts';
 import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';
 import { asNumber, asWritten, isKnownMap, jsonText, type Known, type KnownMap } from './known.ts';
+import { memberCount, shortestText, textLength, wholeOf } from './weight.ts';
 
 /** A value's type as messages name it. */
 export function typeName(value: Known): string {
@@ -19,8 +21,7 @@ export function isScalar(value: Known): boolean {
 
 /** As in Jinja: none, false, 0 and everything empty is false. */
 export function truthy(value: Known): boolean {
-  if (Array.isArray(value)) return value.length > 0;
-  return isKnownMap(value) ? Object.keys(value).length > 0 : Boolean(asNumber(value));
+  return isCollection(value) ? memberCount(value) > 0 : Boolean(asNumber(value));
 }
 
 const FALSE_TEXT = /^(?:false|no|off|none|null|0|)$/i;
@@ -33,7 +34,11 @@ export function conditionHolds(value: Known): boolean {
 /** Refuses none, which would silently give a name such as "web-null". */
 export function toText(value: Known, budget: Budget): string {
   if (value === null) throw invalid("None can't be part of a text.", 'use `| default(..., true)`');
-  const text = isCollection(value) ? jsonText(value) : String(value);
+  if (isCollection(value)) {
+    budget.read(wholeOf(value));
+    return budget.text(shortestText(value), () => jsonText(value));
+  }
+  const text = String(value);
   budget.output(text.length);
   return text;
 }
@@ -57,11 +62,16 @@ export function stripped(text: string, isDropped: (character: string) => boolean
 }
 
 /** The same text for equal values. As in Python, `1`, `1.0` and `true` are equal. */
-export function identityOf(value: Known): string {
-  if (Array.isArray(value)) return `[${value.map(identityOf)}]`;
+export function identityOf(value: Known, budget: Budget): string {
+  budget.read(wholeOf(value));
+  return spelledOut(value);
+}
+
+function spelledOut(value: Known): string {
+  if (Array.isArray(value)) return `[${value.map(spelledOut)}]`;
   if (!isKnownMap(value)) return JSON.stringify(comparable(value));
   const keys = Object.keys(value).sort();
-  return `{${keys.map((key) => `${JSON.stringify(key)}:${identityOf(value[key] ?? null)}`)}}`;
+  return `{${keys.map((key) => `${JSON.stringify(key)}:${spelledOut(value[key] ?? null)}`)}}`;
 }
 
 function comparable(value: Known): Known {
@@ -70,24 +80,26 @@ function comparable(value: Known): Known {
 
 function equal(a: Known, b: Known, budget: Budget): boolean {
   if (isCollection(a) && isCollection(b)) {
-    const [left, right] = [identityOf(a), identityOf(b)];
+    const [left, right] = [identityOf(a, budget), identityOf(b, budget)];
     budget.steps(left.length + right.length);
     return left === right;
   }
+  budget.read(Math.min(textLength(a), textLength(b)));
   // Jinja says false, but whoever compares `version: 1.10` with '1.10' expects true.
   if (typeof a !== typeof b && typeof asWritten(a) === 'string' && asWritten(a) === asWritten(b))
     throw invalid(`The number ${a} is compared with the text "${b}".`, 'quote it where it is set, or use `| string`');
   return comparable(a) === comparable(b);
 }
 
-const SURROGATE = /[\ud800-\udfff]/;
+export const SURROGATE = /[\ud800-\udfff]/;
 
 /** Orders two numbers or two texts. */
-export function compare(left: Known, right: Known): number {
+export function compare(left: Known, right: Known, budget: Budget): number {
   const [a, b] = [asNumber(left), asNumber(right)];
   if (typeof a === 'number' && typeof b === 'number') return Math.sign(a - b);
   if (typeof a !== 'string' || typeof b !== 'string')
     throw invalid(`${typeName(a)} and ${typeName(b)} can't be ordered.`);
+  budget.read(a.length + b.length);
   // `<` would put an emoji before U+FF5E. UTF-8 has the order of the code points.
   if (SURROGATE.test(a) || SURROGATE.test(b)) return Buffer.compare(Buffer.from(a), Buffer.from(b));
   return Number(a > b) - Number(a < b);
@@ -101,8 +113,9 @@ function contains(item: Known, container: Known, budget: Budget): boolean {
   const [part, text] = [asWritten(item), asWritten(container)];
   if (typeof text === 'string' && typeof part === 'string') {
     budget.steps(1 + text.length / 64);
-    return text.includes(part);
+    return containsText(text, part);
   }
+  budget.read(textLength(item));
   if (isKnownMap(container) && !Array.isArray(item) && !isKnownMap(item)) return hasKey(container, part);
   throw invalid(`\`in\` looks into lists, maps and texts, not for ${typeName(item)} in ${typeName(container)}.`);
 }
@@ -118,14 +131,17 @@ type Operator = (left: Known, right: Known, budget: Budget) => Known;
 
 const sum = arithmetic('+', (a, b) => a + b);
 
-/** The operators that need both operands known. The evaluator has `and`, `or`, `~`, and `+` on lists. */
-const OPERATORS: Readonly<Record<string, Operator>> = {
+/**
+ * The operators that need both operands known. The evaluator has `and`, `or`, `~`, and `+` on lists.
+ * Each one that takes more than numbers charges its own work, because filters call it for every item.
+ */
+export const OPERATORS: Readonly<Record<string, Operator>> = {
   '==': equal,
   '!=': (a, b, budget) => !equal(a, b, budget),
-  '<': (a, b) => compare(a, b) < 0,
-  '<=': (a, b) => compare(a, b) <= 0,
-  '>': (a, b) => compare(a, b) > 0,
-  '>=': (a, b) => compare(a, b) >= 0,
+  '<': (a, b, budget) => compare(a, b, budget) < 0,
+  '<=': (a, b, budget) => compare(a, b, budget) <= 0,
+  '>': (a, b, budget) => compare(a, b, budget) > 0,
+  '>=': (a, b, budget) => compare(a, b, budget) >= 0,
   in: contains,
   'not in': (a, b, budget) => !contains(a, b, budget),
   '+': plus,
@@ -146,7 +162,7 @@ export function operatorNamed(name: string): Operator {
 function plus(a: Known, b: Known, budget: Budget): Known {
   const joins =
     [a, b].some((one) => typeof one === 'string') && [a, b].every((one) => typeof asWritten(one) === 'string');
-  return joins ? toText(`${a}${b}`, budget) : sum(a, b, budget);
+  return joins ? budget.text(textLength(a) + textLength(b), () => `${a}${b}`) : sum(a, b, budget);
 }
 
 /** As in Python, the result has the sign of the divisor. */

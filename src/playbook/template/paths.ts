@@ -3,9 +3,9 @@ import { didYouMean } from '../../core/text/nearest.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import { invalid } from './expression.ts';
 import { isKnownMap, type Known } from './known.ts';
-import { typeName } from './operators.ts';
+import { SURROGATE, typeName } from './operators.ts';
 import { isPending, NeedsResult } from './pending.ts';
-import { derive, revealed } from './secrecy.ts';
+import { revealed, secretOf } from './secrecy.ts';
 
 /** A key of a map or a position in a list. */
 export type Segment = string | number;
@@ -52,7 +52,7 @@ function followSecret(secret: Secret, path: Path): Rendered | Missing {
     if (typeof plain === 'string' && typeof path[0] === 'number') throw invalid(`The ${lack}.`, 'use a slice');
     return new Missing(`the ${lack}`);
   }
-  return derive('A key', [secret], (value) => valueAt(value, path) ?? null);
+  return secretOf(plain === undefined ? plain : valueAt(plain, path), ...secret.sources);
 }
 
 function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {
@@ -80,7 +80,8 @@ const MAX_POSITION = 1000;
 function characterAt(text: string, position: number): string | undefined {
   if (Math.abs(position) > MAX_POSITION)
     throw invalid(`A position in a text is at most ${MAX_POSITION}.`, 'use a slice');
-  return [...(position < 0 ? text.slice(2 * position) : text.slice(0, 2 * position + 2))].at(position);
+  const near = position < 0 ? text.slice(2 * position) : text.slice(0, 2 * position + 2);
+  return (SURROGATE.test(near) ? [...near] : near).at(position);
 }
 
 /** For a key that a template chose. Jinja finds nothing at `list['0']`, and a default would hide that. */

@@ -1,7 +1,7 @@
 // Values that wait for the result of a step.
 import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, type Reference, type Unknown, type Value } from '../../core/values/value.ts';
-import { unlessFailing } from './secrecy.ts';
+import { unlessFailing } from './expression.ts';
 
 /** Thrown when a filter, operator or condition needs a result that is not known yet. */
 export class NeedsResult extends Error {}

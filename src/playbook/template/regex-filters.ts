@@ -1,5 +1,6 @@
 // Ansible's regex_search and regex_replace, on an engine that takes linear time.
 import { type Matcher, MatcherInput, RE2JS, RE2JSException } from 're2js';
+import { workToCompile } from '../../core/text/regex-work.ts';
 import { integerArgument, positionalArguments, shown, textArgument } from './arguments.ts';
 import type { Budget } from './budget.ts';
 import { exceeded, invalid } from './expression.ts';
@@ -7,6 +8,7 @@ import { asNumber, type Known } from './known.ts';
 import type { Apply, Arguments } from './list-filters.ts';
 import { toText, truthy } from './operators.ts';
 import { checkText, type Pattern, readPattern } from './regex-syntax.ts';
+import { PER_VALUE } from './weight.ts';
 
 const MAX_PATTERN = 1000;
 /** One step of the budget pays for so many characters, each tried with one instruction of a pattern. */
@@ -72,13 +74,21 @@ function replacementOf(written: string, search: Search): readonly (string | numb
   });
 }
 
-/** By flags. `map` runs one pattern on many texts. */
-const LAST_COMPILED = new Map<number, { readonly source: string; readonly compiled: RE2JS }>();
+/** By flags and source. Each playbook has its own, so that its cost does not depend on an earlier one. */
+const COMPILED = new WeakMap<Budget, Map<string, RE2JS>>();
+const MOST_KEPT = 20;
+/** Reading this many characters takes as long as a unit of `workToCompile`. */
+const READS_PER_UNIT = 200;
 
-function compile(source: string, flags: number): RE2JS {
-  const last = LAST_COMPILED.get(flags);
-  const compiled = last?.source === source ? last.compiled : RE2JS.compile(source, flags);
-  LAST_COMPILED.set(flags, { source, compiled });
+function compile(source: string, flags: number, budget: Budget): RE2JS {
+  const kept = COMPILED.get(budget) ?? new Map<string, RE2JS>();
+  const key = `${flags} ${source}`;
+  const known = kept.get(key);
+  if (known !== undefined) return known;
+  budget.read(READS_PER_UNIT * workToCompile(source, (flags & RE2JS.CASE_INSENSITIVE) !== 0));
+  const compiled = RE2JS.compile(source, flags);
+  if (kept.size >= MOST_KEPT) kept.clear();
+  COMPILED.set(budget, kept.set(key, compiled));
   return compiled;
 }
 
@@ -97,6 +107,8 @@ class Search {
     if (pattern.length > MAX_PATTERN) throw exceeded(`A pattern is longer than ${MAX_PATTERN} characters.`);
     const isMultiline = truthy(args.get('multiline') ?? false) || /^\(\?[is]*m[is]*\)/.test(pattern);
     const ignoresCase = truthy(args.get('ignorecase') ?? false);
+    // Each `[` that is not closed makes the reader look at the rest of the pattern.
+    budget.read(pattern.length * (PER_VALUE + pattern.length / 8));
     this.#pattern = readPattern(pattern);
     this.#text = text;
     this.#flags = (isMultiline ? RE2JS.MULTILINE : 0) | (ignoresCase ? RE2JS.CASE_INSENSITIVE : 0);
@@ -137,7 +149,7 @@ class Search {
 
   #compile(flags: number): Matcher {
     try {
-      const compiled = compile(this.#pattern.source, flags);
+      const compiled = compile(this.#pattern.source, flags, this.#budget);
       const size = compiled.programSize();
       this.#budget.steps(size);
       const text = new MeteredText(this.#text, (reads) => this.#budget.steps((reads * size) / READS_PER_STEP));

@@ -1,9 +1,11 @@
 // Whatever a template computes from a secret is a secret.
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import { isCollection, mapLeaves, memberAt, type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
-import type { Value } from '../../core/values/value.ts';
-import { type Expression, partsOf, TemplateError } from './expression.ts';
-import { holdsDecimal, type Known, withoutDecimals } from './known.ts';
+import type { Json, Value } from '../../core/values/value.ts';
+import type { Budget } from './budget.ts';
+import { type Expression, partsOf, TemplateError, unlessFailing } from './expression.ts';
+import { type Known, withoutDecimals } from './known.ts';
+import { wholeOf } from './weight.ts';
 
 const NONE: readonly Secret[] = [];
 const SECRETS_IN = new WeakMap<object, readonly Secret[]>();
@@ -23,16 +25,6 @@ export function holdsSecret(value: Rendered | undefined): boolean {
   return secretsIn(value).length > 0;
 }
 
-/** For looking ahead: a template that fails is an error only where a step uses it. */
-export function unlessFailing<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof TemplateError) return undefined;
-    throw error;
-  }
-}
-
 export function sourcesIn(value: Rendered): readonly string[] {
   return [...new Set(secretsIn(value).flatMap(({ sources }) => sources))];
 }
@@ -44,9 +36,15 @@ export function redacted(value: Rendered): Value {
 /** A transport gets a secret's JSON. A template gets its decimals back. */
 const WITH_DECIMALS = new WeakMap<Secret, Known>();
 
+/** Each pass of a loop may read the same part of a large secret. */
+const AS_JSON = new WeakMap<object, Json>();
+
 export function secretOf(value: Known | undefined, ...sources: readonly string[]): Secret {
-  const secret = Secret.of(value === undefined ? value : withoutDecimals(value), ...sources);
-  if (value !== undefined && holdsDecimal(value)) WITH_DECIMALS.set(secret, value);
+  if (typeof value !== 'object' || value === null) return Secret.of(value, ...sources);
+  const json = AS_JSON.get(value) ?? withoutDecimals(value);
+  AS_JSON.set(value, json);
+  const secret = Secret.of(json, ...sources);
+  if (json !== value) WITH_DECIMALS.set(secret, value);
   return secret;
 }
 
@@ -62,9 +60,11 @@ export function revealed(value: Rendered): Known | undefined {
 export function derive(
   what: string,
   operands: readonly Rendered[],
+  budget: Budget,
   compute: (...plain: Known[]) => Known,
 ): Known | Secret {
   if (!operands.some(holdsSecret)) return compute(...(operands as Known[]));
+  budget.read(wholeOf(operands));
   const sources = sourcesIn(operands);
   const plain = revealed(operands);
   try {
@@ -99,14 +99,15 @@ export function leavesSecretsClosed(filter: string, value: Rendered, args: Reado
     return [...args.values()].every((item) => !(item instanceof Secret || secretsIn(item).some(isOpaque)));
   if (filter !== 'dict' && [...args.values()].some(holdsSecret)) return false;
   if (MOVES_ELEMENTS.includes(filter)) return true;
-  if (!args.has('attribute') || !Array.isArray(value)) return false;
+  if (!args.has('attribute') || isCollection(args.get('attribute')) || !Array.isArray(value)) return false;
   const attribute = String(args.get('attribute')).split('.');
   const isPublic = (item: Rendered) => !holdsSecret(memberAt(item, attribute));
   return filter === 'map' || (READS_ATTRIBUTE.includes(filter) && value.every(isPublic));
 }
 
 /** The filter `secret`. */
-export function markSecret(value: Rendered | undefined, operand: Expression): Secret {
+export function markSecret(value: Rendered | undefined, operand: Expression, budget: Budget): Secret {
+  budget.read(wholeOf(value));
   return secretOf(
     value === undefined ? value : revealed(value),
     ...(value instanceof Secret ? value.sources : sourcesOf(operand)),
