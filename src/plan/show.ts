@@ -8,6 +8,7 @@ import type { Step } from '../core/steps/step.ts';
 import { displayObject, isKnown, type JsonObject } from '../core/values/value.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
+import { ownEntry } from './facts/step-facts.ts';
 import type { PlannedStep } from './step-run.ts';
 import { onlyWaits } from './waiting.ts';
 
@@ -58,6 +59,7 @@ export function showStep(run: PlannedStep): PlanStep {
     kind: item.spec.resourceType,
     dangers: [],
     onlyWaits: false,
+    isOwned: run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null,
   };
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   shown.onlyWaits = onlyWaits(shown, run.dependencies);

@@ -13,6 +13,14 @@ export const PLANS = {
     'The old resource is deleted first',
     "The old and the new resource can't exist together, so there is a short time without either.",
   ),
+  EDIT_NOT_SENT: warn(
+    'An edit has no effect on the resource',
+    'The step differs from the last applied one, and the plan sends nothing for that difference. The input is used only at creation, is an option without a request, or left the playbook. An apply records the edit, which ends the warning.',
+  ),
+  PROTECTION_UNCHANGED: warn(
+    'The protection stays as last applied',
+    'The log keeps the last applied `protect`. Removing the line changes nothing, and neither does a step that is held. It is a note where `protect: false` equals the default, or where the setting may come from another stack.',
+  ),
   UNDECIDED: note(
     'Planned without reading the cloud',
     'The run is offline or the step has no usable auth, so its change is unknown.',

@@ -205,6 +205,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   CONTENTS_GO: 'Save what you still need before you confirm, or set `protect: true` on the step.',
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept it with `infra adopt --baseline`.',
   GRANTS_LOST: 'Declare the grants that must come back.',
+  EDIT_NOT_SENT: 'Follow the hint to get the value into the cloud, undo the edit, or apply to record it.',
+  PROTECTION_UNCHANGED: 'Write `protect: true` or `protect: false` in the step, and apply it.',
   DELETES_FIRST: 'Apply at a time when the gap does no harm, or create the new resource under another name.',
   UNDECIDED: 'Give the step a working `auth`, and plan without `--offline`.',
   PREFLIGHT_REFUSED: 'Ask for the roles, or enable the APIs, that the plan lists. Then plan again.',

@@ -109,6 +109,8 @@ export interface PlanCatalogue extends DangerCatalogue {
   withGuardOff?(declaration: Declaration): ValueObject | null;
   /** Undefined for a type whose container can't be stopped. */
   stoppedBy?(resourceType: string): StoppedBy | undefined;
+  /** The fields that a step may declare in place of this one. */
+  alternativesTo?(resourceType: string, field: string): readonly string[];
   /** The JSON key `backend`: rest or yc. */
   readonly backend: string;
   /** The keys of a resource that no update changes. Left out: `name` and `id`. */

@@ -1,6 +1,7 @@
 import type { Hint } from '../advice.ts';
 import type { FindUndeclared } from '../changes/baseline.ts';
 import type { Change } from '../changes/change.ts';
+import type { InputEdit, Unsent } from '../changes/edits.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { Keys, Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
@@ -145,6 +146,8 @@ export type Observation =
       readonly change?: Change;
       /** Left out by a kind whose steps declare all its settable fields. */
       readonly undeclared?: FindUndeclared | undefined;
+      /** Null for an edit that has its effect. Left out: the rules in `Declaration.fields` say all. */
+      readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
       /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */

@@ -31,6 +31,7 @@ import { decideStep } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { findByNonce, noteOpenIntent, traceOperation } from './open-intents.ts';
 import { secretNotes } from './secret-notes.ts';
+import { unsentEdits } from './unsent-edits.ts';
 
 /** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
 export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
@@ -48,6 +49,7 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
     run.block(...diagnosticsOf(error));
   }
   if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
+  for (const found of unsentEdits(run)) run.note(found);
   run.observedAt = context.ports.clock.now();
   run.requests = requestsOf(run, context.prepared.options);
   run.facts = factsWithoutWrite(run);

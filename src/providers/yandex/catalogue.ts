@@ -23,13 +23,13 @@ import {
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import { type InputReading, readInput } from '../kit/inputs.ts';
-import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind } from './actions.ts';
+import { ACTIONS, actionName, actionNamed, BASIC_KINDS, findKind, kindOf } from './actions.ts';
 import { isChild, wordsOf } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { emptyingWords } from './emptying.ts';
 import { grantsOf } from './grants.ts';
 import { isReservedLabel } from './inputs/labels.ts';
-import { checkValues, peerIds, sendsUserData } from './kind.ts';
+import { alternativesTo, checkValues, peerIds, sendsUserData } from './kind.ts';
 import { link } from './link/link.ts';
 import type { Words } from './model.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels, SPEC_LABEL } from './ownership.ts';
@@ -53,6 +53,7 @@ export const yandexCatalogue: ProviderCatalogue = {
   backend: 'yc',
   marks: ['labels'],
   leftByRuns: ['older'],
+  alternativesTo: (resourceType, field) => alternativesTo(kindOf(resourceType), field),
   withoutMarks: (desired) => ({
     labels: Object.fromEntries(
       Object.entries(objectOf(objectOf(desired)['labels'])).filter(([key]) => !isReservedLabel(key)),

@@ -233,6 +233,12 @@ export function checkChoices(
   return [...new Map(problems.map((one) => [one.detail, one])).values()];
 }
 
+/** The groups of `oneOf` that have the field, and the other spelling of one id or a list of ids. */
+export function alternativesTo({ fields, oneOf = [] }: KindDefinition, key: string): readonly string[] {
+  const lists = fields.flatMap((field) => (field.isListOf === undefined ? [] : [[fieldKey(field), field.isListOf]]));
+  return [...oneOf, ...lists].filter((keys) => keys.includes(key)).flat();
+}
+
 /** Checks valid inputs against each other. */
 export function checkValues({ together = [], check }: KindDefinition, values: ValueObject): readonly InputProblem[] {
   const unpaired = together

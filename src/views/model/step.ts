@@ -57,8 +57,8 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
 function statusOf(step: PlanStep): Status {
   if (step.held !== null || step.change === 'skipped' || step.change === 'unknown') return 'skipped';
   if (step.change === 'blocked') return 'failed';
-  if (doubtAbout(step) !== null) return 'skipped';
-  return isPending(step) ? 'changes' : 'ok';
+  if (isPending(step)) return 'changes';
+  return doubtAbout(step) === null ? 'ok' : 'skipped';
 }
 
 /** A destroy or prune leaves the resource to another stack that claims it. */
@@ -70,7 +70,12 @@ export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): bo
 export function doubtAbout({ change, reconcile, diagnostics }: PlanStep): string | null {
   if (change !== 'none' || reconcile === null) return null;
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
-  return diagnostics.some(({ code }) => code === 'FAILED_STATE') ? 'in a failed state' : null;
+  if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
+  return diagnostics.some(isAboutIdleEdit) ? 'edited without effect' : null;
+}
+
+function isAboutIdleEdit({ code, severity }: Diagnostic): boolean {
+  return severity !== 'note' && (code === 'EDIT_NOT_SENT' || code === 'PROTECTION_UNCHANGED');
 }
 
 /** The number of steps with each such doubt. */
@@ -96,7 +101,7 @@ function unchangedWords(step: PlanStep): string {
   const { present, record, reconcile } = step;
   if (reconcile === 'adopt' && record === null) return present === false ? 'not there' : 'already owned as it is';
   const isDelete = reconcile === null;
-  const recording = record === null ? '' : `, ${RECORDS[record]}`;
+  const recording = record === null ? '' : `, ${step.isOwned ? 'record the edited step' : RECORDS[record]}`;
   if (staysForOthers(step)) return `stays for another stack${recording}`;
   if (goesWithContainer(step)) return `deleted with its container${recording}`;
   return `${isDelete || present === false ? 'already gone' : (doubtAbout(step) ?? 'already as declared')}${recording}`;

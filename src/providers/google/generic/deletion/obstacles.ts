@@ -4,9 +4,10 @@ import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnos
 import { isKnown, isUnknown, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
-import type { Resource } from '../model/resource.ts';
+import { REVISION, type Resource } from '../model/resource.ts';
 import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from '../write/edit.ts';
 import { methodFor, routedParts } from '../write/routes.ts';
+import { updateWrites } from '../write/update-requests.ts';
 
 // Says which of a merge's changes Google can make in place.
 
@@ -33,14 +34,13 @@ function fieldsAlong(object: Field, [key, ...rest]: readonly string[]): Field[] 
 
 /** The reasons why no update can be sent. `fixed` lists the changed fields that only a replacement changes. */
 export function findObstacles(resource: Resource, decided: Decided) {
-  const { merged, isRevised } = decided;
-  const { fields, schema, desired } = resource;
+  const { merged } = decided;
+  const { desired } = resource;
   // A value that is not known yet may turn out to be the live one. The write checks again.
   const changes = ofKind(merged.findings, 'changed').filter((change) => isKnownAt(desired, keysToKnow(change)));
-  const unrevisable = isRevised && revisedFields(resource).length === 0 ? writeOnlyFields(fields, schema) : [];
   const fixed = new Set([
     ...changes.flatMap((change) => fixedPath(resource, change) ?? []),
-    ...unrevisable.map(({ path }) => path),
+    ...unrevisable(resource, decided),
   ]);
   const unrouted = changes
     .filter((change) => fixedPath(resource, change) === null && methodFor(resource, pathOfChange(change)) === null)
@@ -55,6 +55,15 @@ export function findObstacles(resource: Resource, decided: Decided) {
     ...ofKind(merged.findings, 'doubtful').map(isDoubtful),
   ];
   return { fixed: [...fixed].filter((path) => !(path in elsewhere)), blockers };
+}
+
+/** The write-only fields that a new revision asks for and no request sends, else the revision itself. */
+function unrevisable(resource: Resource, decided: Decided): readonly string[] {
+  if (!decided.isRevised) return [];
+  const sendsNothing = !isChanged(decided.merged) && updateWrites(resource, editToShow(resource, decided)).length === 0;
+  if (!sendsNothing && revisedFields(resource).length > 0) return [];
+  const paths = writeOnlyFields(resource.fields, resource.schema).map(({ path }) => path);
+  return paths.length === 0 && sendsNothing && REVISION in resource.desired ? [REVISION] : paths;
 }
 
 /** The field that Google can't change; null if nothing says so. */
@@ -82,6 +91,8 @@ function isKnownAt(value: Value | undefined, [key, ...rest]: readonly string[]):
 }
 
 function isFixed(path: string): Diagnostic {
+  if (path === REVISION)
+    return diagnostic('UNSUPPORTED', 'A new revision has nothing to send, because Google has no update for this kind.');
   return diagnostic('UNSUPPORTED', `${path} can't be changed in place, and infra never replaces a resource by itself.`);
 }
 

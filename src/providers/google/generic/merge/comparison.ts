@@ -26,7 +26,7 @@ import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
-import { failureOf } from '../read/failed-state.ts';
+import { failureOf, repairFields } from '../read/failed-state.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
 import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
@@ -35,6 +35,7 @@ import type { Decided } from '../write/edit.ts';
 import { type Finding, isChanged, type Merged, type MergeInput, ofKind } from './field-node.ts';
 import { merge } from './merge.ts';
 import { undeclaredFields } from './settings.ts';
+import { hasIdleRevision, whyUnsent } from './unsent.ts';
 
 /** The log's side of a merge, and the lessons of the write under way. */
 export interface MergeHistory {
@@ -82,7 +83,7 @@ export async function compareLive(
     const input = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
     return { input, merged: merge(input), former: mergeFormerFields(resource, input) };
   });
-  const besides = keysBesideFields(resource, input, mergeHistory);
+  const besides = keysBesideFields(resource, { input, merged }, mergeHistory);
   const declaredOrCleared = Object.keys({ ...resource.fields, ...objectOf(merged.normalized) });
   const liveSide = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
   const actual = liveSide('seen');
@@ -115,7 +116,12 @@ export async function compareLive(
     blockers,
     ...failureOf(resource, live.body),
   });
-  return { ...seen, change, undeclared: (desired) => undeclaredFields(input, desired) };
+  return {
+    ...seen,
+    change,
+    undeclared: (desired) => undeclaredFields(input, desired),
+    whyUnsent: (edit) => whyUnsent(resource, decided, change, edit),
+  };
 }
 
 /** Whether a listed resource has the declared values of the fields that find it. */
@@ -184,14 +190,19 @@ function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: Li
 
 /** The identity and the modifiers. Google has no modifiers, so their live values are the last applied ones. */
 function keysBesideFields(
-  { desired, fields }: Resource,
-  { applied, isWritten }: MergeInput,
+  resource: Resource,
+  { input, merged }: Omit<Decided, 'isRevised'>,
   mergeHistory: MergeHistory,
 ) {
+  const { desired, fields } = resource;
+  const { applied, isWritten, live } = input;
+  // A revision alone makes no update that would have no request.
+  const isIdle = () => hasIdleRevision(resource) && !isChanged(merged) && repairFields(resource, live).length === 0;
+  const comparesRevision = REVISION in desired && applied !== undefined && !isWritten && !isIdle();
   return {
     ...omit(displayObject(desired), Object.keys(fields)),
     ...omit(applied ?? {}, Object.keys(desired)),
-    ...(REVISION in desired && applied !== undefined && !isWritten && { [REVISION]: applied[REVISION] ?? null }),
+    ...(comparesRevision && { [REVISION]: applied[REVISION] ?? null }),
     ...(mergeHistory.sources !== undefined && !isWritten && { [SOURCES]: mergeHistory.sources }),
   };
 }

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/advice.ts';
+import type { InputEdit, Unsent } from '../../../../core/changes/edits.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
@@ -227,8 +228,15 @@ function chooseVersion(own: Version | undefined, newest: Version | undefined, ta
 function inUse({ id, state, resource }: Version, { desired }: Target, warnings: Diagnostic[] = []): Observation {
   const notes = 'data' in desired ? [diagnostic('WRITE_ONLY', 'data: write-only, not compared')] : [];
   const etag = textAt(resource, 'etag') || null;
-  return found(resource, { id, state, etag, actual: displayObject(desired), warnings: [...warnings, ...notes] });
+  const whyUnsent = ({ field }: InputEdit) => (/^(generate|data)\b/.test(field) ? NEXT_VERSION : null);
+  const actual = displayObject(desired);
+  return found(resource, { id, state, etag, actual, warnings: [...warnings, ...notes], whyUnsent });
 }
+
+const NEXT_VERSION: Unsent = {
+  reason: 'A version keeps its payload, so the edit holds only for the next version.',
+  remedy: 'To add one now, change "revision".',
+};
 
 /**
  * Null unless the step asks for a new version. The intent then records the newest version so far, by which a resumed
@@ -239,7 +247,9 @@ function rotation({ id, state }: Version, applied: Json | undefined, { desired }
   const declared = displayObject(desired);
   const changed = ['revision', SOURCES].filter((key) => key in declared && !jsonEquals(declared[key], applied[key]));
   const before = Object.fromEntries(changed.map((key) => [key, applied[key] ?? null]));
-  return changed.length === 0 ? null : found({}, { id, state, actual: { ...declared, ...before } });
+  return changed.length === 0
+    ? null
+    : found({}, { id, state, actual: { ...declared, ...before }, whyUnsent: () => null });
 }
 
 function allDisabled({ desired }: Target): Diagnostic {

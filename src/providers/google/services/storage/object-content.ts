@@ -2,6 +2,7 @@
 
 import type { Change } from '../../../../core/changes/change.ts';
 import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
+import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type {
@@ -32,7 +33,7 @@ import type { Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed, stale } from '../../writes/results.ts';
 import { takingContent } from './object-input.ts';
-import { checksumOf, uploadRequest, withBytes } from './upload.ts';
+import { checksumOf, isUploadOption, uploadRequest, withBytes } from './upload.ts';
 
 /** A difference in one of these keys of `desired` takes an upload. */
 const UPLOADED = ['content', SOURCES, REVISION];
@@ -100,7 +101,10 @@ async function observe(
   const { desired, recorded } = target;
   const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
   const seen = await generic.observe({ ...ofFields(target), recorded: applied }, reads);
-  if (seen.kind !== 'present' || !('content' in desired)) return seen;
+  if (seen.kind !== 'present') return seen;
+  const ofField = (edit: InputEdit) => seen.whyUnsent?.(edit) ?? null;
+  if (!('content' in desired))
+    return { ...seen, whyUnsent: (edit) => (edit.keys[0] === 'content' ? LEFT_AS_IT_IS : ofField(edit)) };
   const { [REVISION]: revision = null } = isJsonObject(recorded) ? recorded : displayObject(desired);
   const uploaded = { content: liveContent(seen, target, plain), ...(REVISION in desired && { [REVISION]: revision }) };
   const observation: ComparedResource = {
@@ -108,10 +112,12 @@ async function observe(
     actual: { ...seen.actual, ...uploaded },
     change: withUpload(seen, target, uploaded),
     comparedSecrets: [...(seen.comparedSecrets ?? []), ...(plain === undefined ? [] : ['content'])],
+    whyUnsent: (edit) => (UPLOADED.includes(edit.keys[0] ?? '') ? null : ofField(edit)),
   };
   if (!needsUpload({ desired, observation })) return observation;
+  const whyUnsent = (edit: InputEdit) => (isUploadOption(edit) ? null : (observation.whyUnsent?.(edit) ?? null));
   // The id ends in the generation, so other steps have to wait for the new one.
-  return { ...observation, resource: omit(objectOf(observation.resource), ['id']) };
+  return { ...observation, resource: omit(objectOf(observation.resource), ['id']), whyUnsent };
 }
 
 /** Adds the content and its revision to the change of the object's fields. */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { extname } from 'node:path';
+import type { InputEdit } from '../../../../core/changes/edits.ts';
 import { type JsonObject, objectOf, omit, scalarText, sha256Hex, textAt } from '../../../../core/values/value.ts';
 import { writtenAs } from '../../generic/input/parse.ts';
 import { encodeName } from '../../tables/names.ts';
@@ -38,6 +39,10 @@ const CARRIED = [
   'storageClass',
 ];
 const UPLOAD_OPTIONS = ['contentEncoding', 'kmsKeyName', 'predefinedAcl', 'userProject'];
+
+export function isUploadOption({ keys: [top, option = ''] }: InputEdit): boolean {
+  return top === '@options' && UPLOAD_OPTIONS.includes(option);
+}
 
 /** In the spelling of Google's answers. */
 export function checksumOf(bytes: Buffer): JsonObject {

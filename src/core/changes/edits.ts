@@ -1,0 +1,87 @@
+import {
+  display,
+  isJsonObject,
+  isMap,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  memberOf,
+  objectOf,
+  type Value,
+} from '../values/value.ts';
+import { isAtOrBelow } from './baseline.ts';
+
+/** One value of a step that differs from the last applied one. A side without a value is null. */
+export interface InputEdit {
+  /** With the positions of list elements in the step. */
+  readonly keys: readonly string[];
+  /** Without them, so it stands for every element: `template.containers.image`. */
+  readonly field: string;
+  readonly before: Json;
+  readonly after: Json;
+}
+
+/** Why a plan sends nothing for an edit. Neither text has a value in it. */
+export interface Unsent {
+  /** A sentence that holds for one path or for several. */
+  readonly reason: string;
+  /** How to get the edit into the cloud. Left out: by a replacement. */
+  readonly remedy?: string;
+}
+
+export const USED_AT_CREATION: Unsent = { reason: 'The new value is used only when the resource is created.' };
+
+export const LEFT_AS_IT_IS: Unsent = {
+  reason: 'The line left the playbook, and the resource keeps the value that it has.',
+  remedy: 'To change that value, declare the new one.',
+};
+
+/** Descends into maps, and into the elements that both lists have. A value that is not known yet is no edit. */
+export function editsBetween(
+  before: Json,
+  after: Value,
+  { keys, field }: Pick<InputEdit, 'keys' | 'field'> = { keys: [], field: '' },
+): readonly InputEdit[] {
+  if (isUnknown(after)) return [];
+  const members = Object.keys({ ...(isMap(after) ? after : {}), ...objectOf(before) });
+  if (members.length > 0 && (isMap(after) || after === null) && (isJsonObject(before) || before === null))
+    return members.flatMap((key) =>
+      editsBetween(
+        memberOf(before, key) ?? null,
+        isMap(after) && Object.hasOwn(after, key) ? (after[key] ?? null) : null,
+        {
+          keys: [...keys, key],
+          field: field === '' ? key : `${field}.${key}`,
+        },
+      ),
+    );
+  const shown = display(after);
+  if (jsonEquals(before, shown)) return [];
+  const whole = { keys, field, before, after: shown };
+  if (!Array.isArray(before) || !Array.isArray(after)) return [whole];
+  const elements: readonly Value[] = after;
+  const formers = formerElements(before, elements.map(display));
+  const inside = elements.flatMap((element, index) => {
+    const former = formers[index];
+    return former === undefined ? [] : editsBetween(former, element, { keys: [...keys, String(index)], field });
+  });
+  const hasSameElements = before.length === elements.length && !formers.includes(undefined);
+  return hasSameElements ? inside : [whole, ...inside];
+}
+
+/** For each element, the last applied one of its name or value, else the next nameless one that is left. */
+function formerElements(before: readonly Json[], after: readonly Json[]): readonly (Json | undefined)[] {
+  const nameOf = (element: Json) => memberOf(element, 'name') ?? memberOf(element, 'key');
+  const identityOf = (element: Json) => JSON.stringify(nameOf(element) ?? element);
+  const known = new Map(before.map((element) => [identityOf(element), element]));
+  const staying = new Set(after.map(identityOf));
+  const left = before.filter((element) => nameOf(element) === undefined && !staying.has(identityOf(element)));
+  return after.map((element) => known.get(identityOf(element)) ?? left.shift());
+}
+
+/** Whether one of `paths` is the edit's field, holds it or lies inside it. Their list keys don't count. */
+export function touches({ field }: InputEdit, paths: readonly { readonly path: string }[]): boolean {
+  return paths
+    .map(({ path }) => path.replace(/\[.*?\]/g, ''))
+    .some((path) => isAtOrBelow(field, path) || isAtOrBelow(path, field));
+}

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { KEY } from '../../providers/yandex/support/steps.ts';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import type { YcCloud } from '../../support/e2e/yandex.ts';
+import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
+
+const machine = (input: object = {}) => [
+  NET,
+  SUB,
+  ensure('boot', 'compute.disk', DISK),
+  ensure('vm', 'compute.instance', { ...MACHINE, ...input }),
+];
+
+async function namedPaths(cloud: YcCloud): Promise<readonly string[]> {
+  const diagnostics = (await cloud.plan()).plan.steps.flatMap((step) => step.diagnostics);
+  return diagnostics.filter(({ code }) => code === 'EDIT_NOT_SENT').map(({ detail }) => detail.replace(/: .*/, ''));
+}
+
+it.each([
+  ['ssh_public_key', machine(), machine({ ssh_public_key: KEY.replace(/eHh4$/, 'eXl5') })],
+  ['hostname', machine({ hostname: 'web' }), machine()],
+  ['description', [ensure('key', 'kms.key', { description: 'orders' })], [ensure('key', 'kms.key', {})]],
+])('names an edit of %s that no command sends, until an apply records it', async (path, before, after) => {
+  const cloud = await converged(before);
+  declare(cloud, after);
+  expect(await namedPaths(cloud)).toEqual([path]);
+  expectExit(await cloud.converge(), 0);
+  expect(await namedPaths(cloud)).toEqual([]);
+});
+
+it('does not name a field whose alternative takes its place', async () => {
+  const zone = (input: object) => [
+    NET,
+    ensure('zone', 'dns.zone', { zone: 'acme.example.', visibility: 'private', ...input }),
+  ];
+  const cloud = await converged(zone({ network_dependency: 'net' }));
+  declare(cloud, zone({ network_ids: [Object.keys(cloud.fake.state().resources.network)[0]] }));
+  expect(await namedPaths(cloud)).toEqual([]);
+});
