@@ -585,6 +585,8 @@ export interface Fact {
   forgotten?: boolean;
   shared?: boolean;
   ephemeral?: boolean;
+  remade?: boolean;
+  creation_mark?: string;
   renamed_to?: string;
   renamed_from?: string;
   depends_on?: Array<string>;

@@ -1,6 +1,7 @@
 import type { Owned } from '../core/log/fold.ts';
+import { isOtherMark, markInside } from '../core/steps/creation-mark.ts';
 import type { Observation } from '../core/steps/resource.ts';
-import { namesakeOf, Ownership, type ResourceKey } from './identity.ts';
+import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './identity.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';
 import { type Deletion, type Reason, retainedFrom } from './retention.ts';
@@ -36,15 +37,15 @@ export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): P
   const ours = candidates.flatMap((one) => (one.isForeign || one.isLeft || one.whyUndeletable ? [] : one.owned));
   const reads = ours
     .filter((owned) => retained.has(keyOf(owned)))
-    .map(async (owned) => (isGone(owned, await read(owned)) ? [keyOf(owned)] : []));
-  const missing = new Set((await Promise.all(reads)).flat());
-  if (missing.size === 0) return { retained, gone: missing };
+    .map(async (owned) => ({ owned, seen: await read(owned) }));
+  const missing = new Map((await Promise.all(reads)).filter(isGone).map((one) => [keyOf(one.owned), one]));
+  if (missing.size === 0) return { retained, gone: new Set() };
 
   // A cloud may refuse to answer for the contents of a resource that is gone.
   const wentAlong = (owned: Owned) =>
     ownership.hasTrait(owned, 'endsWithContainer') &&
-    containment.ancestorsOf(keyOf(owned)).some((outer) => missing.has(outer));
-  const gone = new Set([...missing, ...ours.filter(wentAlong).map(keyOf)]);
+    containment.ancestorsOf(keyOf(owned)).some((outer) => wentWith(missing.get(outer), owned));
+  const gone = new Set([...missing.keys(), ...ours.filter(wentAlong).map(keyOf)]);
   const owned = new Map([...ownership.model.owned].filter(([, one]) => !gone.has(keyOf(one))));
   const rest = {
     ownership: new Ownership(ownership.catalogues, { ...ownership.model, owned }),
@@ -53,8 +54,20 @@ export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): P
   return { retained: retainedFrom({ ...deletion, ...rest }), gone };
 }
 
+interface Read {
+  readonly owned: Owned;
+  readonly seen: Observation | null;
+}
+
+/** An apply may have made the contents again inside a namesake of the container. */
+function wentWith(container: Read | undefined, contents: Owned): boolean {
+  if (container?.seen?.kind !== 'present' || !hasOtherMark(container.owned, container.seen))
+    return container !== undefined;
+  return isOtherMark(contents.creationMark, markInside(container.seen.creationMark));
+}
+
 /** A resource that can't be created again, such as a disabled secret version, is still there in some form. */
-function isGone(owned: Owned, seen: Observation | null): boolean {
+function isGone({ owned, seen }: Read): boolean {
   if (seen?.kind === 'absent') return seen.uncreatable === undefined;
   return seen?.kind === 'present' && (seen.softDeleted === true || namesakeOf(owned, seen) !== null);
 }

@@ -9,6 +9,7 @@ import {
   urnsByResourceId,
 } from '../core/log/fold.ts';
 import type { Catalogues, OwnershipCatalogue } from '../core/steps/catalogue.ts';
+import { isOtherMark } from '../core/steps/creation-mark.ts';
 import type {
   DataState,
   Declaration,
@@ -203,6 +204,12 @@ export class Ownership {
     return this.catalogues.get(provider)?.containersOf(resourceType, this.canonicalUrn(urn), lastDesired) ?? [];
   }
 
+  /** The cloud ids of the containers whose creation mark can stand for the resource's. A grant must stay revocable. */
+  markingContainersOf(resource: Placed): readonly string[] {
+    const isContents = this.hasTrait(resource, 'endsWithContainer') && !this.hasTrait(resource, 'isGrant');
+    return isContents ? this.containersOf(resource) : [];
+  }
+
   /** Every entry for a resource that was just read or written. Its live id outranks the ids in the log. */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
@@ -218,7 +225,7 @@ export class Ownership {
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
   }
 
-  /** An ephemeral stack created it, still is ephemeral, and is the only one to claim it. */
+  /** An ephemeral stack created it, still is ephemeral, and no other stack has claimed it since. */
   isDisposable(urn: string): boolean {
     const claims = this.model.isEphemeral === undefined ? [] : this.ownedAs(urn).flatMap(claimsOn);
     const stack = claims[0]?.stack;
@@ -311,11 +318,18 @@ export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration,
   return isRenamable(declaration) && isKnown(desired) ? catalogue.urnOf({ ...declaration, urn: null }, desired) : null;
 }
 
-/** A namesake is a live resource that has the name of an owned one, but another id: the owned one is gone. */
+/** A namesake is a live resource that has the name of an owned one, but another id or creation mark: the owned one is gone. */
 export function namesakeOf(owned: Owned | undefined, seen: Observation | null): PresentObservation | null {
+  return seen?.kind === 'present' && (hasOtherId(owned, seen) || hasOtherMark(owned, seen)) ? seen : null;
+}
+
+export function hasOtherId(owned: Owned | undefined, seen: Observation | null): boolean {
   const known = owned?.resourceId ?? null;
-  if (known === null || seen?.kind !== 'present' || seen.byName !== true) return null;
-  return seen.id === null || seen.id === known ? null : seen;
+  return known !== null && seen?.kind === 'present' && seen.byName === true && seen.id !== null && seen.id !== known;
+}
+
+export function hasOtherMark(owned: Owned | undefined, seen: Observation | null): boolean {
+  return seen?.kind === 'present' && isOtherMark(owned?.creationMark, seen.creationMark);
 }
 
 /** Whether the read found only somebody else's resource under the wanted name. */

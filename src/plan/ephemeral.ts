@@ -5,13 +5,10 @@ import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
 import { namesakeOf, type Ownership } from '../ownership/identity.ts';
 import { contentsOf } from './deletion/deletion-guards.ts';
+import { isInEphemeralStack } from './facts/creation.ts';
 import { otherClaims, ownEntry } from './facts/step-facts.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
-
-function isInEphemeralStack({ ownership, stack }: StepRun): boolean {
-  return ownership.model.isEphemeral?.(stack) === true;
-}
 
 function hasDisposableResource({ ownership, urn }: StepRun): boolean {
   return urn !== null && ownership.isDisposable(urn);

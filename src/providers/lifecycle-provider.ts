@@ -11,6 +11,7 @@ import type {
 } from '../core/documents/inventory.ts';
 import type { Translator } from '../core/documents/translation.ts';
 import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
+import type { CreationMark } from '../core/steps/creation-mark.ts';
 import type {
   ChangeContext,
   ComparedObservation,
@@ -157,8 +158,15 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly allowSelfLockout: boolean;
 }
 
+/** What is known of the resource that a create has left. */
+export interface Creation {
+  readonly creationMark?: CreationMark | undefined;
+  /** No answer says that the create made it: the answer was lost, or an older resource was restored. */
+  readonly isUnproven?: boolean | undefined;
+}
+
 /** The progress of a write that stopped between its requests. */
-export interface PartialWrite {
+export interface PartialWrite extends Creation {
   /** Says which requests succeeded. */
   readonly partly?: Diagnostic;
   /** The managed fields after those requests. */
@@ -170,7 +178,7 @@ export interface PartialWrite {
 }
 
 export type WriteResult =
-  | {
+  | ({
       readonly kind: 'done';
       readonly id: string | null;
       readonly resource: Json;
@@ -179,7 +187,7 @@ export type WriteResult =
       readonly memory?: FieldMemory | undefined;
       /** The resource after the write, for the fact's baseline. */
       readonly undeclared?: FindUndeclared | undefined;
-    }
+    } & Creation)
   /** Already as desired: nothing was sent. */
   | {
       readonly kind: 'noop';
@@ -231,6 +239,7 @@ export type OperationFinding =
       readonly kind: 'found';
       readonly id: string;
       readonly resource: Json;
+      readonly creationMark?: CreationMark | undefined;
       /** It can't carry a nonce, so somebody else may have made it, with other values in the fields that no read shows. */
       readonly unproven?: { readonly unreadFields: readonly string[] };
     }

@@ -2,7 +2,7 @@ import { isAtOrBelow } from '../core/changes/baseline.ts';
 import type { UnmanagedField } from '../core/changes/change.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Differing, differencesOf } from '../core/changes/differences.ts';
-import type { Code, Diagnostic } from '../core/diagnostics.ts';
+import { type Code, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
@@ -17,7 +17,7 @@ import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { ownedGrants } from '../ownership/grants.ts';
-import { isNameTaken, isRenamable, namesakeOf, Ownership } from '../ownership/identity.ts';
+import { hasOtherId, hasOtherMark, isNameTaken, isRenamable, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
   openReader,
@@ -178,7 +178,7 @@ function ownedSubject(
     const opened = await openReader(request, stack, declaration);
     const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
     const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
-    const isReplaced = namesakeOf(owned, seen) !== null || (isNameTaken(seen) && resourceId !== null);
+    const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;
   };
   const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
@@ -233,8 +233,16 @@ const REMARKS: ReadonlySet<string> = new Set<Code>([
   'METADATA_UNCHECKED',
 ]);
 
-function remarksOn({ urn, step }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
+/** Only a note, because some tools make their tables anew every night. */
+const MADE_AGAIN = diagnostic(
+  'NAMESAKE',
+  'It was deleted and made again since this stack created or adopted it, so destroy and --prune leave it alone.',
+  { severity: 'note' },
+);
+
+function remarksOn({ urn, step, owned }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
   const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];
+  if (hasOtherMark(owned ?? undefined, seen)) remarks.push(MADE_AGAIN);
   return remarks.map((remark) => ({ ...remark, urn, address: step }));
 }
 

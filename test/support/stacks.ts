@@ -1,4 +1,6 @@
 import { expect } from 'vitest';
+import type { ProviderFact } from '../../src/core/log/facts.ts';
+import { encodeRow } from '../../src/eventlog/rows/encode.ts';
 import { type Cloud, ORG, openCloudInside } from './e2e/cloud.ts';
 import { yamlText } from './e2e/playbooks.ts';
 
@@ -9,6 +11,7 @@ stacks:
   "pr-*": { workload: [envs/dev.yaml], ephemeral: true }
 `;
 
+const LOG = '.infra/eventlog.jsonl';
 const APIS = ['compute', 'pubsub', 'secretmanager', 'servicenetworking', 'sqladmin', 'storage'];
 
 export const topic = (name: string, keys: object = {}) => ({
@@ -72,6 +75,28 @@ export class Stacks {
     const { code, output } = await this.run(`${line} --confirm ${plan.digest}`);
     expect(code, output).toBe(expected);
     return output;
+  }
+
+  /** Leaves the log as a run would that is killed while its first create is under way. */
+  cutAfterCreateIntent(): void {
+    const rows = this.cloud.readText(LOG).split('\n');
+    const intent = rows.findIndex((row) => row.includes('"operation":"create"'));
+    this.cloud.writeText(LOG, `${rows.slice(0, intent + 1).join('\n')}\n`);
+  }
+
+  /** Gives the log the facts of another release, and seals it again. */
+  rewriteFacts(change: (fact: ProviderFact) => ProviderFact): void {
+    let prev: string | undefined;
+    const lines = this.cloud.readText(LOG).trimEnd().split('\n');
+    const sealed = lines.map((text) => {
+      const old = JSON.parse(text);
+      const body = old.provider_fact ? { ...old, provider_fact: change(old.provider_fact) } : old;
+      const place = { sequence: old.global_sequence, prev: prev ?? old.prev, recordedAt: old.recorded_at };
+      const { line, row } = encodeRow(old, body, place);
+      prev = row.hash;
+      return line;
+    });
+    this.cloud.writeText(LOG, sealed.join(''));
   }
 
   async upload(bucketName: string, ...names: readonly string[]): Promise<void> {

@@ -67,7 +67,7 @@ export const LOG = {
   ),
   NAMESAKE: warn(
     'Another resource has the name',
-    'The owned resource is gone, and another one now has its name. infra treats the new one as found, not created.',
+    'The owned resource is gone, and another one now has its name. infra does not count the new one as made by the stack until you adopt it.',
   ),
   FOREIGN_KEYS: note(
     'The log has fields that this version does not know',

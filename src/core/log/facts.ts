@@ -1,3 +1,4 @@
+import type { CreationMark } from '../steps/creation-mark.ts';
 import type { Json } from '../values/value.ts';
 
 export const UNSCOPED = '<unscoped>';
@@ -41,8 +42,12 @@ export interface ProviderFact {
    * says that a destroy or prune left the resource to them, so its making still counts. Releases up to 0.3.0 wrote none.
    */
   readonly shared?: boolean;
-  /** The stack created the resource while it was ephemeral. Each later fact of that stack repeats it. */
+  /** The stack created the resource while it was ephemeral. Its later facts repeat that while the resource is disposable. */
   readonly ephemeral?: boolean;
+  /** The `shared` fact of a create: the other stacks' claims are older than the resource, so none of them made it. */
+  readonly remade?: boolean;
+  /** Recorded by a create or an adoption, and repeated by each later fact. Releases up to 0.4.0 wrote none. */
+  readonly creation_mark?: CreationMark;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
   /** The URNs of resources to delete only after this one. They enter no digest. */

@@ -1,4 +1,5 @@
 import { compareText } from '../graph.ts';
+import type { CreationMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import { type ExecutionId, type FieldMemory, type Origin, type ProviderFact, UNSCOPED } from './facts.ts';
 
@@ -24,8 +25,10 @@ export interface Owned {
   readonly memory?: FieldMemory | undefined;
   /** The newest fact is an adoption. */
   readonly isAdoption?: true | undefined;
-  /** The stack created it while it was ephemeral. */
+  /** The stack created it while it was ephemeral, and no other stack has had a part in it since. */
   readonly isEphemeral?: true | undefined;
+  /** All claims have the one of the newest fact. */
+  readonly creationMark?: CreationMark | undefined;
   readonly sharing?: Sharing | undefined;
   /** The `protect` of this claim. It is kept only while there is `sharing`. */
   readonly protect?: boolean | undefined;
@@ -87,12 +90,22 @@ export function withoutClaim(owned: Owned, { stack, origin = 'found', shared = f
   const ending = claimsOn(owned).filter((claim) => claim.stack === stack);
   const rest = claimsOn(owned).filter((claim) => claim.stack !== stack);
   if (!shared) return entryWith(rest, { former, wasMade, isStated });
-  const heirs = rest.map((claim) => ({ ...claim, protect: jointProtection([claim, ...ending]) }));
+  const heirs = rest.map((claim) => ({
+    ...claim,
+    protect: jointProtection([claim, ...ending]),
+    isEphemeral: undefined,
+  }));
   return entryWith(heirs, {
     former: [...new Set([...former, stack])],
     wasMade: wasMade || origin !== 'found',
     isStated: true,
   });
+}
+
+/** The claims on a resource that is gone, once a stack has made another in its place. Their stacks merely find that one. */
+export function withoutMakers(owned: Owned): Owned {
+  const claims = claimsOn(owned).map((claim): Owned => ({ ...claim, origin: 'found', isEphemeral: undefined }));
+  return entryWith(claims, { ...(owned.sharing ?? UNSHARED), wasMade: false, isStated: true }) ?? owned;
 }
 
 /**
@@ -103,9 +116,10 @@ export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean):
   const [before, after] = [earlier.sharing ?? UNSHARED, later.sharing ?? UNSHARED];
   const isNewer = ({ stack }: Owned) => claimsOn(later).some((claim) => claim.stack === stack);
   const deniesMakers = statesOrigin && !after.isStated;
+  const newest = { resourceId: later.resourceId, creationMark: later.creationMark, isEphemeral: undefined };
   const standing = claimsOn(earlier)
     .filter((claim) => !isNewer(claim))
-    .map((claim): Owned => ({ ...claim, resourceId: later.resourceId, origin: deniesMakers ? 'found' : claim.origin }));
+    .map((claim): Owned => ({ ...claim, ...newest, origin: deniesMakers ? 'found' : claim.origin }));
   const former = [...new Set([...before.former, ...after.former])].filter((stack) => stack !== later.stack);
   const wasMade = after.wasMade || (before.wasMade && !deniesMakers);
   return entryWith([...standing, ...claimsOn(later)], { former, wasMade, isStated: after.isStated }) ?? later;
@@ -203,7 +217,8 @@ function assertOwnership(model: MutableModel, fact: ProviderFact): void {
 
 function sharedEntry(model: OwnershipModel, fact: ProviderFact): Owned {
   const owner = model.owned.get(fact.urn);
-  const before = owner && withOwnProtection(owner, model);
+  const known = owner && withOwnProtection(owner, model);
+  const before = known && fact.remade === true ? withoutMakers(known) : known;
   const own = claimsOn(before).find(({ stack }) => stack === fact.stack);
   const claim = fact.shared === true ? sharedClaimOf(fact, own, before) : claimOf(fact, before);
   const protect =
@@ -217,7 +232,9 @@ function sharedClaimOf(fact: ProviderFact, own: Owned | undefined, owner: Owned 
   const claim = claimOf(fact, own);
   const origin = own !== undefined && fact.origin === 'found' ? originOf(own) : claim.origin;
   const resourceId = fact.resource_id ?? owner?.resourceId ?? null;
-  return { ...claim, origin, resourceId, sharing: { ...UNSHARED, isStated: true } };
+  // Release 0.4.0 repeated `ephemeral` even after another stack's claim.
+  const isEphemeral = fact.remade === true || own?.isEphemeral ? claim.isEphemeral : undefined;
+  return { ...claim, origin, resourceId, isEphemeral, sharing: { ...UNSHARED, isStated: true } };
 }
 
 function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
@@ -239,6 +256,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
     isEphemeral: fact.ephemeral || undefined,
+    creationMark: fact.creation_mark,
   };
 }
 

@@ -5,6 +5,7 @@ import type { InputEdit, Unsent } from '../changes/edits.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { Keys, Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
+import type { CreationMark } from './creation-mark.ts';
 import type { Occupant } from './occupants.ts';
 import type { ResultSources } from './result-shape.ts';
 import type { StepKind } from './step.ts';
@@ -156,6 +157,8 @@ export type Observation =
       readonly failure?: { readonly reason: string; readonly isRepairable: boolean };
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
+      /** Of a resource that holds data, and whose id is only its name. */
+      readonly creationMark?: CreationMark | undefined;
       /** Taken from a list, which may lag. A write needs a read of the resource itself. */
       readonly isListed?: boolean;
       /** The last applied value, if it still says all that the step says. It then stays the recorded value. */

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 12;
+export const CHECKPOINT_FORMAT = 13;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -71,6 +71,7 @@ function packOwned(owned: Owned) {
     owned.protect ?? null,
     owned.isAdoption ?? null,
     owned.isEphemeral ?? null,
+    owned.creationMark ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -95,6 +96,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     protect: fields[14] ?? undefined,
     isAdoption: fields[15] ?? undefined,
     isEphemeral: fields[16] ?? undefined,
+    creationMark: fields[17] ?? undefined,
   };
 }
 

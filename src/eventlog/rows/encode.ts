@@ -22,9 +22,11 @@ const FACT_KEYS = [
   'forgotten',
   'shared',
   'ephemeral',
+  'remade',
   'renamed_to',
   'renamed_from',
   'desired',
+  'creation_mark',
   'depends_on',
   'memory',
 ] as const satisfies readonly (keyof ProviderFact)[];

@@ -99,8 +99,17 @@ function requiredWord<Word extends string>(row: LosslessObject, key: string, wor
 }
 
 const FACT_TEXTS = ['urn', 'provider', 'service', 'resource_type', 'stack', 'verb', 'outcome'];
-const OPTIONAL_TEXTS = ['resource_id', 'step', 'playbook', 'digest', 'credential', 'renamed_to', 'renamed_from'];
-export const OPTIONAL_FLAGS = ['protect', 'forgotten', 'shared', 'ephemeral'];
+const OPTIONAL_TEXTS = [
+  'resource_id',
+  'step',
+  'playbook',
+  'digest',
+  'credential',
+  'renamed_to',
+  'renamed_from',
+  'creation_mark',
+];
+export const OPTIONAL_FLAGS = ['protect', 'forgotten', 'shared', 'ephemeral', 'remade'];
 const VERBS = new Set<unknown>(['ensure', 'delete', 'adopt'] satisfies FactVerb[]);
 const OUTCOMES = new Set<unknown>([
   'planned',

@@ -51,6 +51,8 @@ export const FACT_KEYS = {
   forgotten: z.optional(z.boolean()),
   shared: z.optional(z.boolean()),
   ephemeral: z.optional(z.boolean()),
+  remade: z.optional(z.boolean()),
+  creation_mark: z.optional(text),
   renamed_to: z.optional(text),
   renamed_from: z.optional(text),
   depends_on: z.optional(texts),

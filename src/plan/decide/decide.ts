@@ -5,7 +5,7 @@ import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../.
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
-import { namesakeOf } from '../../ownership/identity.ts';
+import { hasOtherMark } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { guardDeletion } from '../deletion/deletion-guards.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
@@ -13,6 +13,7 @@ import { editedDesired, isAdopted, newestEntry, otherClaims, ownEntry, owningSta
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
 import type { ObservedStep, StepRun } from '../step-run.ts';
+import { namesakeWarning } from './namesakes.ts';
 import {
   blockOnOtherOperation,
   type IntentEvidence,
@@ -150,7 +151,7 @@ function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: 
 function decideEnsure(run: StepRun, seen: ComparedObservation): void {
   compareWithLive(run, seen);
   presumeUnchanged(run, seen);
-  const namesake = namesakeWarning(run, 'which this step manages from now on');
+  const namesake = namesakeWarning(run);
   if (namesake !== null) run.note(namesake);
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
   if (other !== undefined) run.note(twoOwnersWarning(other.stack));
@@ -163,8 +164,8 @@ function leaveSuccessor(run: StepRun): void {
 }
 
 function decideDelete({ verb, options }: Prepared, run: StepRun, seen: ComparedObservation): void {
-  // Under exec, the step's own digest names the live id, so whoever confirms it has seen the namesake.
-  const namesake = verb === 'exec' ? null : namesakeWarning(run, 'which is left alone');
+  // Under exec, the step's own digest names the live id, so whoever confirms it has seen a namesake with another id.
+  const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${infra('forget', run.urn ?? SOME_URN)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
@@ -278,12 +279,4 @@ function softDeleted(code: Code, { purgeTime }: ComparedResource, consequence: s
   const when = purgeTime === null ? 'within about 30 days' : `on ${purgeTime}`;
   const hint = "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
   return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });
-}
-
-function namesakeWarning({ owned, observation }: ObservedStep, consequence: string): Diagnostic | null {
-  const namesake = namesakeOf(owned, observation);
-  // A folder whose rename is blocked does not have the name.
-  if (namesake === null || namesake.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
-  const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${namesake.id}, ${consequence}.`;
-  return diagnostic('NAMESAKE', detail, { severity: 'warning' });
 }

@@ -29,6 +29,7 @@ import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 import { decideStep } from './decide.ts';
 import { readAsDeclared } from './live-steps.ts';
+import { noteNamesake, withContainersMark } from './namesakes.ts';
 import { findByNonce, noteOpenIntent, traceOperation } from './open-intents.ts';
 import { secretNotes } from './secret-notes.ts';
 import { unsentEdits } from './unsent-edits.ts';
@@ -96,7 +97,7 @@ async function observe(context: PlanContext, run: StepRun, { opened, dependencie
   const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
   const trace = await traceOperation(open, opened.provider);
   const target = { ...named, desired: run.desired, ...trace };
-  const seen = await session.observe(target);
+  const seen = await withContainersMark(context, run, await session.observe(target));
   if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return run.decide('unknown', seen.why);
   const finding = await findByNonce(open, opened.provider, target);
   run.observation = seen;
@@ -134,7 +135,10 @@ async function followVerdict(context: PlanContext, run: StepRun, { opened, depen
     decideStep(context, run, { seen, finding: null });
   } else {
     run.decide(verdict?.kind === 'kept' ? 'delete' : 'none');
-    if (verdict?.kind === 'gone') run.present = false;
+    if (verdict?.kind === 'gone') {
+      run.present = false;
+      await noteNamesake(context, run);
+    }
     if (verdict?.kind === 'shared') run.note(staysForOthers(verdict.text));
     noteOpenIntent(run);
     if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });

@@ -16,6 +16,7 @@ import type {
 } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
 import { withFreshBaseline } from '../facts/baselines.ts';
+import { asCreated, asNotCreated } from '../facts/creation.ts';
 import { type Author, withDroppedLabels, withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 
@@ -124,14 +125,26 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
   const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.seen);
   // The intent of an update carries the baseline from before it.
   const made = open.intent.operation === 'create' && evidence.seen.kind === 'present' ? evidence.seen : null;
-  const fulfilled = withFreshBaseline(spelled, made?.undeclared);
+  const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;
+  const creation = { creationMark, isUnproven: !wasAnswered(logged) };
+  const written = open.intent.operation === 'create' ? asCreated(spelled, creation) : spelled;
+  const fulfilled = withFreshBaseline(written, made?.undeclared);
   const unproven = answer.kind === 'found' ? answer.unproven : undefined;
   const fact: ProviderFact =
     unproven === undefined
       ? fulfilled
-      : { ...fulfilled, origin: 'found', desired: omit(objectOf(fulfilled.desired), unproven.unreadFields) };
+      : {
+          ...asNotCreated(fulfilled),
+          origin: 'found',
+          desired: omit(objectOf(fulfilled.desired), unproven.unreadFields),
+        };
   const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
+}
+
+/** Only an answer can have put the request's success or its operation into the log. */
+function wasAnswered({ recorded, operationName, namedOperation }: OpenIntent): boolean {
+  return recorded === 'outcome' || (operationName ?? namedOperation) !== null;
 }
 
 /** The interrupted run never saw how the cloud spells the texts that it sent. */

@@ -14,12 +14,20 @@ import {
   jsonEquals,
   objectOf,
 } from '../../core/values/value.ts';
-import { namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
+import { hasOtherId, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import { withCarriedBaseline, withFreshBaseline } from './baselines.ts';
+import {
+  asCreated,
+  asNotCreated,
+  creationOf,
+  isCreate,
+  isInEphemeralStack,
+  wasMadeWhileEphemeral,
+} from './creation.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
 // Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
@@ -47,8 +55,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     ...(resourceId === null ? {} : { resource_id: resourceId }),
     ...(origin === null ? {} : { origin }),
     ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
-    ...(run.kind !== 'delete' && isShared(run) ? { shared: true } : {}),
-    ...(run.kind !== 'delete' && isMadeWhileEphemeral(run) ? { ephemeral: true } : {}),
+    ...(run.kind === 'delete' ? {} : claimOf(run)),
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
@@ -57,16 +64,15 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
   };
 }
 
-/** A restored resource is older than the stack's run, and so is one that it finds under a name that it once used. */
-function isMadeWhileEphemeral(run: DecidedStep): boolean {
-  if (CHANGE_TRAITS[run.change].write === 'create') return run.ownership.model.isEphemeral?.(run.stack) === true;
-  const own = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
-  return own.flatMap(claimsOn).some(({ stack, isEphemeral }) => stack === run.stack && isEphemeral === true);
+function claimOf(run: DecidedStep): Partial<ProviderFact> {
+  const entries = entriesOfStep(run);
+  const shared = isShared(run, entries);
+  return { ...(shared && { shared }), ...creationOf(run, entries, shared) };
 }
 
 /** Whether another stack still has, or had, a part in this very resource once the step's take-over is done. */
-function isShared(run: DecidedStep): boolean {
-  const entries = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+function isShared(run: DecidedStep, all: readonly Owned[]): boolean {
+  const entries = all.filter((entry) => !hasOtherId(entry, run.observation));
   const staying = (entry: Owned) => claimsOn(entry).filter((claim) => !run.takenClaims.includes(claim));
   return entries.some((entry) =>
     staying(entry).some(({ stack }) => stack !== run.stack || entry.sharing !== undefined),
@@ -107,9 +113,9 @@ export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | n
   return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
 }
 
-/** The log's entry of this very resource, whichever stack applied it last. */
+/** The log's entry that drift compares the resource with, whichever stack applied it last. */
 export function newestEntry(run: DecidedStep): Owned | null {
-  const entries = entriesOfStep(run).filter((entry) => namesakeOf(entry, run.observation) === null);
+  const entries = entriesOfStep(run).filter((entry) => !hasOtherId(entry, run.observation));
   return entries.find(({ urn }) => urn === run.urn) ?? entries[0] ?? null;
 }
 
@@ -128,15 +134,15 @@ export function factsOfWrite(run: DecidedStep, result: WriteResult): readonly Pr
 function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
   if (result.kind === 'stale') return [];
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
+  const hasCreated = isCreate(run) && result.kind !== 'noop';
+  const completed = (fact: ProviderFact) =>
+    carrying(run, { ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, result.undeclared);
   // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
   if (result.kind !== 'done' && result.kind !== 'noop')
     return result.reached === undefined
       ? []
-      : withRename(
-          run,
-          carrying(run, { ...partialFact(run, result.id), desired: result.reached, ...learned }, result.undeclared),
-        );
-  const fact = carrying(run, { ...writtenFact(run, result.id ?? run.liveId), ...learned }, result.undeclared);
+      : withRename(run, completed({ ...partialFact(run, result.id), desired: result.reached }));
+  const fact = completed(writtenFact(run, result.id ?? run.liveId));
   if (result.kind === 'done') return withRename(run, fact);
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
   // An update that turns out needless leaves the resource as much the stack's own as it was.
@@ -144,8 +150,8 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
-  const { ephemeral: _ephemeral, ...unmade } = fact;
-  return withRename(run, { ...(earlier?.isEphemeral ? fact : unmade), outcome: 'noop', origin });
+  const stays = earlier?.isEphemeral && fact.ephemeral && { ephemeral: true };
+  return withRename(run, { ...asNotCreated(fact, entriesOfStep(run)), ...stays, outcome: 'noop', origin });
 }
 
 /** The write did not succeed, so the resource may still use its former dependencies. */
@@ -157,7 +163,7 @@ function partialFact(run: DecidedStep, id: string | null | undefined): ProviderF
 
 /** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
 export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
-  const { item, ownership } = run;
+  const { item } = run;
   if (run.urn === null || run.held !== null || item.held !== null) return [];
   if (run.change === 'adopt') return adoption(run);
   if (run.change === 'blocked') return protectionOfFailed(run);
@@ -170,8 +176,13 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
   });
-  const isNews = run.takenClaims.length > 0 || altersFold(ownership.model, fact) || formerEntries(run, fact).length > 0;
-  return isNews ? [...takeOverFacts(run), ...withRename(run, carrying(run, fact))] : [];
+  const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
+  if (!isNews(run, fact) && !endsDisposability) return [];
+  return [...takeOverFacts(run), ...withRename(run, carrying(run, fact))];
+}
+
+function isNews(run: DecidedStep, fact: ProviderFact): boolean {
+  return run.takenClaims.length > 0 || altersFold(run.ownership.model, fact) || formerEntries(run, fact).length > 0;
 }
 
 export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): RecordKind | null {
@@ -179,6 +190,8 @@ export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): Recor
   if (fact === null) return null;
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
+  // A fact that only ends the resource's disposability enters no digest.
+  if (run.change === 'none' && !isNews(run, fact)) return null;
   const { protect: _protect, ...rest } = fact;
   const isTaking = run.change === 'adopt' || run.takenClaims.length > 0;
   return isTaking || altersFold(run.ownership.model, rest) ? 'own' : 'protect';

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { CreationMark } from '../../core/steps/creation-mark.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 
 export type Labels = Readonly<Record<string, string>>;
@@ -13,6 +14,8 @@ export interface LiveRule {
 export interface Live {
   readonly kind: string;
   readonly id: string;
+  /** Of a kind whose id is only its name. */
+  readonly creationMark?: CreationMark | undefined;
   readonly folderId: string;
   readonly name: string;
   readonly status: string;

@@ -66,7 +66,8 @@ export class Search {
     const ofRun = found.filter((live) => live.labels[NONCE_LABEL] === nonce);
     const ours = this.#ours(ofRun);
     const [live] = ours;
-    if (live !== undefined && ours.length === 1) return { kind: 'found', id: live.id, resource: resourceOf(live) };
+    if (live !== undefined && ours.length === 1)
+      return { kind: 'found', id: live.id, resource: resourceOf(live), creationMark: live.creationMark };
     const isMislabelled = (item: Live) => lacksLabels(item, this.#owner) || item.name === this.#wanted.desired['name'];
     const suspects = ours.length > 1 ? ours : ofRun.filter(isMislabelled);
     if (suspects.length === 0) return { kind: 'not_found' };

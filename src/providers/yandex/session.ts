@@ -89,6 +89,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
       : search.renameBlockers(live)
     ).catch(diagnosticsOf),
     byName: lacksLabels(live, owner),
+    creationMark: live.creationMark,
   };
   return forDelete || !Object.hasOwn(FAILED_STATUSES, live.status) ? seen : withFailure(seen, live.status);
 }

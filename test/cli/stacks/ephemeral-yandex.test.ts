@@ -74,3 +74,17 @@ test('an empty bucket goes also where yc fails to empty it', async () => {
   expectExit(await destroy(cloud), 0);
   expect(stored(cloud, 'storage bucket')).toEqual([]);
 });
+
+test('a bucket that somebody made again is not emptied, even after an apply has labelled it', async () => {
+  const cloud = await withFilledBucket();
+  cloud.fake.change(({ services }) => {
+    for (const { row } of Object.values(services['storage bucket'] ?? {}))
+      Object.assign(row, { created_at: '2031-01-01T00:00:00.000001Z', tags: [] });
+  });
+  await applied(cloud);
+  cloud.fake.clearCommands();
+  const destroyed = await destroy(cloud);
+  expect(destroyed.planned).toContain('NAMESAKE');
+  expectExit(destroyed, 0);
+  expect(cloud.writes).toEqual([]);
+});

@@ -202,9 +202,7 @@ describe('a destroy from the log', () => {
     const stacks = await openStacks();
     stacks.write([topic('events')]);
     await stacks.confirm('apply --stack pr-1');
-    const rows = stacks.cloud.readText('.infra/eventlog.jsonl').split('\n');
-    const intent = rows.findIndex((row) => row.includes('"operation":"create"'));
-    stacks.cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, intent + 1).join('\n')}\n`);
+    stacks.cutAfterCreateIntent();
     expect(await stacks.confirm('destroy --stack pr-1')).toContain('1 deleted');
   });
 

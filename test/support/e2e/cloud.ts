@@ -193,10 +193,11 @@ export class Cloud {
   }
 
   /** Changes the cloud as someone else would, leaving no trace in the request log. */
-  async outOfBand(method: string, path: string, body?: unknown): Promise<unknown> {
+  async outOfBand(method: string, path: string, body?: unknown, service?: string): Promise<unknown> {
+    const host = service && { 'x-forwarded-host': `${service}.googleapis.com` };
     const response = await fetch(`${this.emulator.url}${path}`, {
       method,
-      headers: { authorization: 'Bearer someone-else', 'content-type': 'application/json' },
+      headers: { authorization: 'Bearer someone-else', 'content-type': 'application/json', ...host },
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
     const text = await response.text();

@@ -170,6 +170,8 @@ export async function describeChild(
     etag: null,
     state: null,
     purgeTime: null,
+    // Its id has its parent's, so the same key in a later parent is a namesake.
+    byName: keyOf !== undefined,
     resource,
     undeclared: isSettable
       ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }, own.watched)

@@ -1,11 +1,12 @@
 import * as z from 'zod/mini';
+import { creationMark } from '../../../core/steps/creation-mark.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
 import { defineKind, reference } from '../kind.ts';
-import { bool, GIB, id, int, listOf, word } from '../yc/answers.ts';
+import { bool, GIB, id, int, listOf, timestamp, word } from '../yc/answers.ts';
 import { kmsKey } from './kms-key.ts';
 
 const bucketNameRule = matches(
@@ -33,6 +34,7 @@ const row = z.pipe(
   z.looseObject({
     name: z.string().check(z.regex(/^[a-z0-9][-.a-z0-9]{2,62}$/)),
     folder_id: id,
+    created_at: z.optional(timestamp),
     tags: listOf(z.object({ key: tag, value: z._default(tag, '') })),
     default_storage_class: z._default(word, ''),
     max_size: z._default(int, 0),
@@ -110,6 +112,7 @@ export const storageBucket = defineKind({
   live: (found) => {
     const keyId = found.encryption?.rules[0]?.kms_master_key_id ?? '';
     return {
+      creationMark: found.created_at && creationMark('created_at', found.created_at),
       uses: [keyId],
       fields: {
         default_storage_class: found.default_storage_class,

@@ -36,7 +36,14 @@ export async function create(write: Write, place: UserDataPlace): Promise<WriteR
 
 function done({ definition, operation }: Write, live: Live, warnings: readonly Diagnostic[]): WriteResult {
   const undeclared = undeclaredOf({ ...live, metadata: definition.hasMetadata && sentMetadata(operation.desired) });
-  return { kind: 'done', id: live.id, resource: resourceOf(live), warnings, undeclared };
+  return {
+    kind: 'done',
+    id: live.id,
+    resource: resourceOf(live),
+    warnings,
+    undeclared,
+    creationMark: live.creationMark,
+  };
 }
 
 async function createOnce(write: Write, userDataPath: string | null): Promise<Live> {

@@ -21,6 +21,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { found } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
+import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { canClear, changeability, findObstacles } from '../deletion/obstacles.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
@@ -109,6 +110,7 @@ export async function compareLive(
   const seen = found(before, {
     id: live.name,
     byName: resource.name === '',
+    creationMark: creationMarkIn(live.body, resource.rules),
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],

@@ -1,0 +1,65 @@
+// A namesake has the name of an owned resource that is gone.
+import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { markInside } from '../../core/steps/creation-mark.ts';
+import type { ComparedObservation, Observation } from '../../core/steps/resource.ts';
+import { hasOtherId, hasOtherMark } from '../../ownership/identity.ts';
+import { readOwned } from '../../ownership/live-guards.ts';
+import type { PlanContext } from '../context.ts';
+import { markingContainers } from '../facts/creation.ts';
+import { owningStacks } from '../facts/step-facts.ts';
+import type { DecidedStep, StepRun } from '../step-run.ts';
+
+const CONSEQUENCES = {
+  ensure: { byId: 'this step manages from now on', byMark: 'this step keeps as declared, but never deletes' },
+  delete: { byId: 'is left alone', byMark: 'is left alone' },
+} as const;
+
+/** Null unless the step has read a namesake. */
+export function namesakeWarning(run: DecidedStep, seen: Observation | null = run.observation): Diagnostic | null {
+  const { owned } = run;
+  if (seen?.kind !== 'present') return null;
+  const { byId, byMark } = CONSEQUENCES[run.kind === 'delete' ? 'delete' : 'ensure'];
+  if (hasOtherMark(owned, seen)) {
+    const detail = `the resource in the log (${owned?.creationMark}) is gone; its name now belongs to another (${seen.creationMark}), which ${byMark}.`;
+    return diagnostic('NAMESAKE', detail, { severity: 'warning', hint: wayToAdopt(run) });
+  }
+  // A folder whose rename is blocked does not have the name.
+  if (!hasOtherId(owned, seen) || seen.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
+  const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${seen.id}, which ${byId}.`;
+  return diagnostic('NAMESAKE', detail, { severity: 'warning' });
+}
+
+/** A pruned resource has no step, and `adopt` needs one. */
+function wayToAdopt(run: DecidedStep): Hint {
+  const takeOver = owningStacks(run).flatMap((stack) => (stack === run.stack ? [] : ['--take-over', stack]));
+  const { isPruned } = run.item;
+  const command = infra('adopt', '--target', isPruned ? (run.urn ?? SOME_URN) : run.address, ...takeOver.slice(0, 2));
+  return advice`To make the new one yours${isPruned ? ', have a step for it and' : ','} adopt it: ${command}`;
+}
+
+/** For a resource that the verb has found to be gone. The session has the read already. */
+export async function noteNamesake({ open, sessionOf }: PlanContext, run: StepRun): Promise<void> {
+  const { owned, ownership, item } = run;
+  if (owned?.creationMark === undefined) return;
+  const warning = namesakeWarning(run, await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
+  if (warning !== null) run.note(warning);
+}
+
+/** A delete compares the mark, and an adoption records it. Contents that have none get their live container's. */
+export async function withContainersMark(
+  { open, sessionOf }: PlanContext,
+  run: StepRun,
+  seen: ComparedObservation,
+): Promise<ComparedObservation> {
+  const { ownership, item } = run;
+  const needsMark = run.kind === 'delete' ? run.owned?.creationMark !== undefined : item.reconcile === 'adopt';
+  if (!needsMark || seen.kind !== 'present' || seen.creationMark !== undefined) return seen;
+  const owned = markingContainers(run)
+    .flatMap((id) => ownership.withId(id))
+    .find((container) => ownership.hasTrait(container, 'holdsData'));
+  const container = owned && (await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
+  if (container?.kind === 'present') return { ...seen, creationMark: markInside(container.creationMark) };
+  // Without that read, nothing shows that the delete would hit the owned resource.
+  return container?.kind === 'unreadable' && run.kind === 'delete' ? container : seen;
+}
