@@ -1,7 +1,6 @@
-import { managedFields } from '../core/changes/diff.ts';
-import { type Diagnostic, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { isKnown, type JsonObject, jsonEquals, type ValueObject } from '../core/values/value.ts';
+import { isKnown, type ValueObject } from '../core/values/value.ts';
 import { compareWithLive } from '../plan/decide/decide.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/decide/open-intents.ts';
 import { clearObstacles } from '../plan/deletion/obstacles.ts';
@@ -9,6 +8,7 @@ import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { forbiddenWrite } from '../plan/policies.ts';
 import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
+import { departureFrom } from '../providers/kit/as-planned.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
@@ -100,44 +100,19 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   return now;
 }
 
-/** An update needs the same diff as in the plan. A delete needs the same resource, down to its etag and its contents. */
+/** Beyond the writers' own check, a delete needs the same state and etag. */
 function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepRun): string | null {
   if (now.change !== run.change)
     return now.change === 'blocked' ? 'it is blocked' : `the change would be ${now.change}`;
   const [before, after] = [run.live, now.live];
   if (before === null || after === null) return null;
+  const departure = departureFrom({ change: run.write, observation: before }, after, { deletedUrns });
+  if (departure !== null || run.change !== 'delete') return departure?.words ?? null;
   // Deleting a cluster's pools or an instance's databases moves its etag.
   const weMovedTheEtag = run.item.spec.generic !== undefined && run.dependencies.some((one) => one.endedAs('deleted'));
-  const compared = weMovedTheEtag ? (['id', 'state'] as const) : (['id', 'state', 'etag'] as const);
-  const metadata = compared.filter((key) => before[key] !== after[key]);
-  const changed =
-    run.change === 'delete'
-      ? [...changedKeys(before.change.normalized, after.change.normalized), ...metadata]
-      : changedInDiff(run, now);
-  if (changed.length > 0) return `${changed.join(', ')} changed`;
-  if (run.change !== 'delete') return null;
-  const reviewed = new Set(before.blockers.map(({ code, detail }) => `${code} ${detail}`));
-  const isNew = ({ code, detail, urn }: Diagnostic) =>
-    !reviewed.has(`${code} ${detail}`) && !deletedUrns.has(urn ?? '');
-  const added = new Set(after.blockers.filter(isNew).map(({ code }) => code));
-  return added.size === 0 ? null : `it affects more than the plan said (${[...added].join(', ')})`;
-}
-
-/** Compares the live side only, since the desired side may have become known. */
-function changedInDiff(run: StepRun, now: StepRun): readonly string[] {
-  // Marks are derived from the other fields, so the plan could not compare them while a field was unknown.
-  const derived = isKnown(run.desired) ? [] : (run.item.catalogue.marks ?? []);
-  const liveSide = ({ diff, live, item }: StepRun) => {
-    const differing = Object.fromEntries(Object.entries(diff).map(([field, { desired }]) => [field, desired]));
-    return managedFields(differing, live?.change.normalized ?? {}, item.declaration.fields);
-  };
-  return changedKeys(liveSide(run), liveSide(now)).filter((field) => !derived.includes(field));
-}
-
-function changedKeys(before: JsonObject, after: JsonObject): readonly string[] {
-  return Object.keys({ ...before, ...after }).filter(
-    (key) => key in before !== key in after || !jsonEquals(before[key], after[key]),
-  );
+  const compared = weMovedTheEtag ? (['state'] as const) : (['state', 'etag'] as const);
+  const changed = compared.filter((key) => before[key] !== after[key]);
+  return changed.length === 0 ? null : `${changed.join(', ')} changed`;
 }
 
 /** The change has happened since the plan: by someone else, or by the request of an interrupted run. */

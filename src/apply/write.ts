@@ -200,6 +200,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),
     isAbsentByList: isAbsentByList(run),
     isBulkCreate: execution.bulkCreates.has(run.address),
+    deletedId: run.deletedId,
     allowSelfLockout: options.allowSelfLockout,
     allowUsedServices: options.allowUsedServices,
   };

@@ -155,6 +155,8 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly isAbsentByList?: boolean;
   /** It is one of many creates, and no step waits for it. Its answer may then stand for the read after it. */
   readonly isBulkCreate?: boolean;
+  /** As in `Target`, for a writer that reads again. */
+  readonly deletedId?: string | undefined;
   readonly allowSelfLockout: boolean;
 }
 

@@ -24,13 +24,17 @@ import type { Target } from '../lifecycle-provider.ts';
 
 type Declared = Pick<Target, 'declaration' | 'desired'>;
 
+/** A kind's read with its change. A kind that compares only by its field rules leaves the change to this function. */
+export function withChange(seen: Observation, step: Declared): ComparedObservation {
+  return seen.kind === 'present' ? { ...seen, change: seen.change ?? changeOfFields(step, seen.actual) } : seen;
+}
+
 /** A kind's read as a session answers it: with the change, and with the change's dangers. */
-export function compared(seen: Observation, step: Declared, catalogue: DangerCatalogue): ComparedObservation {
-  if (seen.kind !== 'present') return seen;
-  const change = seen.change ?? changeOfFields(step, seen.actual);
-  if (change.kind === 'none') return { ...seen, change };
-  const dangers = dangersBetween(catalogue, step.declaration.action.resourceType, comparableSides(change));
-  return { ...seen, change: { ...change, dangers } };
+export function compared(read: Observation, step: Declared, catalogue: DangerCatalogue): ComparedObservation {
+  const seen = withChange(read, step);
+  if (seen.kind !== 'present' || seen.change.kind === 'none') return seen;
+  const dangers = dangersBetween(catalogue, step.declaration.action.resourceType, comparableSides(seen.change));
+  return { ...seen, change: { ...seen.change, dangers } };
 }
 
 /** For a kind whose declaration has a rule for each top-level field. */

@@ -133,6 +133,7 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     ...traits,
     fields,
     isBasic,
+    answersWithResource: isBasic,
     command: traits.command ?? [traits.service, shortName(traits).replaceAll('_', '-')],
     order: traits.order ?? derivedOrder(traits),
     dependencies: fields.flatMap(({ input, needs }) =>

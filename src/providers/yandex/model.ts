@@ -244,6 +244,8 @@ export interface KindSpec<Row> extends KindTraits {
 export interface KindDefinition extends KindTraits {
   /** One of the six kinds that an inventory and an import list unless they are asked for others. */
   readonly isBasic: boolean;
+  /** Each write is known to answer with the resource. For any other kind, a read confirms each command. */
+  readonly answersWithResource: boolean;
   /** Set for a kind without labels, which lives inside another resource. */
   readonly child?: ChildTraits;
   readonly command: Words;

@@ -4,6 +4,7 @@ import type { Discovery, ProviderResource, ResourceReference } from '../../core/
 import { isKnown, textAt } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
+import { Turns } from '../kit/turns.ts';
 import type {
   InventoryProvider,
   LifecycleProvider,
@@ -34,7 +35,7 @@ import { create } from './writes/create.ts';
 import { remove } from './writes/remove.ts';
 import { revealSecret } from './writes/secrets.ts';
 import { update } from './writes/update.ts';
-import { type Sleep, Turns } from './writes/waiting.ts';
+import type { Sleep } from './writes/waiting.ts';
 import { Write } from './writes/write.ts';
 import { failureOf, YcError } from './yc/errors.ts';
 import { readOperation } from './yc/operations.ts';

@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { Observation } from '../../../core/steps/resource.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { normalizeMember, sameMember } from './members.ts';
 
@@ -108,6 +109,8 @@ export interface PolicyEdit {
   readonly field: string;
   readonly apply: (policy: JsonObject) => JsonObject;
   readonly isDone: (policy: JsonObject) => boolean;
+  /** Reads an entry that has values. A grant has none: it is either done, or as the plan saw it. */
+  readonly observe?: (policy: JsonObject) => Observation;
   /** The step's result: its own entry, never the whole policy. */
   readonly result: JsonObject;
   readonly grant?: Grant;

@@ -1,5 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { staleBecause } from '../../kit/as-planned.ts';
+import { withChange } from '../../kit/change.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -12,9 +14,10 @@ import {
   policyDowngraded,
 } from '../iam/policy.ts';
 import { policyIn, policyWrite, readPolicy } from '../iam/requests.ts';
-import type { ApiFailure } from '../transport/client.ts';
+import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
-import { done, failed, noop, type Results, uncertain } from '../writes/results.ts';
+import { whyNotToSend } from '../writes/rereading.ts';
+import { done, failed, noop, notSent, type Results, uncertain } from '../writes/results.ts';
 import { type Batch, backOff, patientReads, sendOnce } from '../writes/writing.ts';
 
 /** Attempts at a policy that others keep changing. */
@@ -61,6 +64,7 @@ async function writeEntries(progress: Progress): Promise<void> {
     const danger = unsafeToWrite(policy, resource);
     if (danger !== null) return fail(progress, danger);
     closeSatisfied(progress, policy);
+    closeStale(progress, policy);
     keepUnreplaced(progress);
     refuseLockouts(progress, policy);
     if (openEntries(progress).length > 0) await writeRound(progress, policy);
@@ -80,6 +84,13 @@ function closeSatisfied(progress: Progress, policy: JsonObject): void {
   for (const { operation, removes, result } of openEntries(progress).filter((entry) => entry.isDone(policy))) {
     const resource = removes ? null : result;
     progress.results.set(operation, progress.sent ? done({ resource }) : noop({ resource }));
+  }
+}
+
+function closeStale(progress: Progress, policy: JsonObject): void {
+  for (const { operation, observe } of openEntries(progress)) {
+    const whyNot = observe && whyNotToSend(operation, withChange(observe(policy), operation));
+    if (whyNot) giveUp(progress, whyNot, [operation]);
   }
 }
 
@@ -114,7 +125,9 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   const entries = openEntries(progress);
   const fields = entries.map(({ field }) => field);
   const request = policyWrite(resource, edited(policy, entries), fields);
-  const sent = await sendOnce(writing, batchOf(entries), request);
+  // A policy that was never set has no etag that would protect a first grant of somebody else.
+  const renew = textAt(policy, 'etag') === '' ? () => whileUnset(progress, request) : undefined;
+  const sent = await sendOnce(writing, batchOf(entries), request, { renew });
   // After a wait, the next round reads the policy again.
   if (sent.kind === 'refused' && (await writing.patience.outlasts(sent.failure, request))) return;
   if (sent.kind === 'refused') return afterRefusal(progress, policy, sent.failure);
@@ -126,6 +139,12 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   closeSatisfied(progress, policyIn(sent.body ?? {}, resource));
   if (openEntries(progress).length > 0)
     await afterConflict(progress, `The policy of ${resource} was written, and the answer does not show the change.`);
+}
+
+async function whileUnset({ resource, writing }: Progress, request: ApiRequest): Promise<ApiRequest | Diagnostic> {
+  const now = await readPolicy(resource, patientReads(writing));
+  if (now.kind === 'failed') return now.why;
+  return textAt(now.value, 'etag') === '' ? request : staleBecause({ words: 'it has a policy by now' });
 }
 
 /** Backs off before the next round, or gives up after the last one. */
@@ -189,8 +208,8 @@ function fail(progress: Progress, why: Diagnostic, entries = openEntries(progres
 }
 
 /** Ends the open entries. After a lost write they are uncertain, not failed. */
-function giveUp(progress: Progress, why: Diagnostic): void {
+function giveUp(progress: Progress, why: Diagnostic, batch = batchOf(openEntries(progress))): void {
   const { lost, results } = progress;
-  for (const { operation } of openEntries(progress))
-    results.set(operation, lost === null ? failed(operation, why) : uncertain(operation, lost));
+  for (const operation of batch)
+    results.set(operation, lost === null ? notSent(operation, why) : uncertain(operation, lost));
 }

@@ -3,6 +3,7 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
 import { isJsonObject, textAt } from '../../../core/values/value.ts';
 import { ALL_CAPABILITIES } from '../../kit/reading.ts';
+import { Turns } from '../../kit/turns.ts';
 import type {
   LifecycleProvider,
   ProviderIdentity,
@@ -96,18 +97,6 @@ async function checkStatus(client: GoogleClient, identity: ProviderIdentity): Pr
   };
 }
 
-/** Runs writes with the same batch key one after the other. */
-class Turns {
-  private readonly last = new Map<string, Promise<unknown>>();
-
-  take<T>(key: string, work: () => Promise<T>): Promise<T> {
-    const before = this.last.get(key) ?? Promise.resolve();
-    const mine = before.then(work, work);
-    this.last.set(key, mine);
-    return mine;
-  }
-}
-
 /** The part of `Writing` that all steps of a run share. */
 type Run = Omit<Writing, 'patience'>;
 
@@ -125,7 +114,9 @@ async function write(operations: readonly WriteOperation[], run: Run, turns: Tur
     const { declaration, desired } = operation;
     append(batches, kindOf(declaration).batchKey?.(desired) ?? declaration.address, operation);
   }
-  const written = await Promise.all([...batches].map(([key, batch]) => turns.take(key, () => writeBatch(batch, run))));
+  const written = await Promise.all(
+    [...batches].map(([key, batch]) => turns.take(key, {}, () => writeBatch(batch, run))),
+  );
   const results = new Map(written.flatMap((batch) => [...batch]));
   return operations.map((operation) =>
     withUndeclared(

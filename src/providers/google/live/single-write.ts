@@ -1,8 +1,9 @@
-import { diffFields, managedFields } from '../../../core/changes/diff.ts';
-import { diagnostic } from '../../../core/diagnostics.ts';
-import type { Observation } from '../../../core/steps/resource.ts';
-import { display, isJsonObject, type JsonObject, jsonEquals, omit, textAt } from '../../../core/values/value.ts';
-import { changeOfFields, diffToWrite } from '../../kit/change.ts';
+import { managedFields } from '../../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import type { ComparedObservation } from '../../../core/steps/resource.ts';
+import { display, isJsonObject, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
+import { staleBecause } from '../../kit/as-planned.ts';
+import { withChange } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
@@ -10,7 +11,8 @@ import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { Sent, Unfinished } from '../transport/operations.ts';
 import { isCollision } from '../transport/retry.ts';
-import { done, failed, noop, partlyDone, stale, uncertain, unfinished } from '../writes/results.ts';
+import { whyNotToSend } from '../writes/rereading.ts';
+import { done, failed, noop, notSent, partlyDone, stale, uncertain, unfinished } from '../writes/results.ts';
 import { backOff, freshReads, repeatabilityOf, resume, SHORT_LOOKS_MS, send, sleep } from '../writes/writing.ts';
 
 /** Attempts at a create whose answers get lost. */
@@ -26,11 +28,13 @@ export class SingleWrite {
   readonly #succeeded: ApiRequest[] = [];
   /** Google's answer to the last of those. */
   #answer: JsonObject | null = null;
+  #etag: string | null;
   #collisions = 0;
 
   constructor(operation: WriteOperation, writing: Writing) {
     this.#operation = operation;
     this.#writing = writing;
+    this.#etag = operation.observation?.etag ?? null;
   }
 
   async apply(): Promise<WriteResult> {
@@ -50,7 +54,8 @@ export class SingleWrite {
     if (!name) return null;
     const sent = await resume(this.#writing, [this.#operation], 'crm', name);
     if (sent.kind === 'pending' || sent.kind === 'refused') return this.#conclude(null, sent);
-    return this.#doneIfShown(await this.#read(sent.kind === 'ok' ? SHORT_LOOKS_MS : [0]));
+    const seen = await this.#read(sent.kind === 'ok' ? SHORT_LOOKS_MS : [0]);
+    return this.#doneIfShown(seen) ?? this.#goOnFrom(seen);
   }
 
   /** Sends the kind's requests, an undelete first. Null if Google carried them all out. */
@@ -58,7 +63,10 @@ export class SingleWrite {
     const { declaration, change, observation } = this.#operation;
     const rank = ({ path }: ApiRequest) => Number(!path.endsWith(':undelete'));
     const requests = kindOf(declaration).requests(this.#operation);
-    for (const request of requests.toSorted((a, b) => rank(a) - rank(b))) {
+    for (const [index, request] of requests.toSorted((a, b) => rank(a) - rank(b)).entries()) {
+      // The operation of the previous request took time, and a move has no etag.
+      const whyNot = index === 0 ? null : this.#whyNotToSend(await this.#read());
+      if (whyNot !== null) return notSent(this.#operation, whyNot);
       const sent = await this.#send(this.#withEtag(request));
       if (sent.kind === 'lost' && change === 'create') return this.#createAgain(request, sent);
       const mayResend = repeatabilityOf(request) !== 'once';
@@ -72,15 +80,18 @@ export class SingleWrite {
   /** A PATCH carries the latest etag: from the read, or from the answer to the previous request. */
   #withEtag(request: ApiRequest): ApiRequest {
     if (request.method !== 'PATCH' || !isJsonObject(request.body)) return request;
-    const etag = this.#succeeded.length === 0 ? this.#operation.observation?.etag : textAt(this.#answer ?? {}, 'etag');
-    return etag ? { ...request, body: { ...request.body, etag } } : request;
+    return this.#etag ? { ...request, body: { ...request.body, etag: this.#etag } } : request;
   }
 
   async #send(request: ApiRequest): Promise<Sent> {
-    const sent = await send(this.#writing, [this.#operation], request);
+    // Google itself refuses a second create of a project or folder.
+    const isGuarded = this.#operation.change === 'create' && repeatabilityOf(request) === 'once';
+    const renew = isGuarded ? undefined : async () => this.#whyNotToSend(await this.#read()) ?? request;
+    const sent = await send(this.#writing, [this.#operation], request, { renew });
     if (sent.kind === 'ok') {
       this.#succeeded.push(request);
       this.#answer = sent.body;
+      this.#etag = textAt(sent.body ?? {}, 'etag');
     }
     return sent;
   }
@@ -90,17 +101,32 @@ export class SingleWrite {
     const operation = this.#operation;
     await backOff(this.#writing, this.#collisions);
     const seen = await this.#read();
-    const observation = seen.kind === 'present' ? { ...seen, change: changeOfFields(operation, seen.actual) } : null;
     if (isAsDesired(operation, seen))
-      return this.#succeeded.length === 0 ? noop(observation ?? operation.observation) : this.#doneIfShown(seen);
-    if (seen.kind === 'unreadable' || (seen.kind === 'not_visible' && operation.observation !== null))
-      return failed(operation, seen.why);
-    if (changedSincePlan(operation, seen)) return stale(operation, failure.diagnostic.detail);
+      return this.#succeeded.length === 0
+        ? noop(seen.kind === 'present' ? seen : operation.observation)
+        : this.#doneIfShown(seen);
+    if (seen.kind === 'unreadable') return failed(operation, seen.why);
+    const ended = this.#goOnFrom(seen);
+    if (ended !== null) return ended;
     this.#collisions += 1;
-    if (!mayResend || this.#collisions >= MAX_COLLISIONS || this.#writing.hooks.signal.aborted)
-      return failed(operation, failure.diagnostic);
-    this.#operation = { ...operation, observation };
+    const isOver = !mayResend || this.#collisions >= MAX_COLLISIONS || this.#writing.hooks.signal.aborted;
+    return isOver ? failed(operation, failure.diagnostic) : null;
+  }
+
+  /** Null if the read is within the plan. The next requests then take their etag and other people's labels from it. */
+  #goOnFrom(seen: ComparedObservation): WriteResult | null {
+    const whyNot = this.#whyNotToSend(seen);
+    if (whyNot !== null) return notSent(this.#operation, whyNot);
+    if (seen.kind === 'present') [this.#operation, this.#etag] = [{ ...this.#operation, observation: seen }, seen.etag];
     return null;
+  }
+
+  /** A request whose work is done already does no harm. A delete also needs the etag that was reviewed. */
+  #whyNotToSend(seen: ComparedObservation): Diagnostic | null {
+    const { change, observation } = this.#operation;
+    if (isAsDesired(this.#operation, seen)) return null;
+    const isEdited = change === 'delete' && seen.kind === 'present' && seen.etag !== observation?.etag;
+    return whyNotToSend(this.#operation, seen) ?? (isEdited ? staleBecause({ words: 'its etag changed' }) : null);
   }
 
   /**
@@ -164,48 +190,40 @@ export class SingleWrite {
   }
 
   /** Reads the resource after each delay, until it is as desired. */
-  async #read(delays: readonly number[] = [0]): Promise<Observation> {
+  async #read(delays: readonly number[] = [0]): Promise<ComparedObservation> {
     const { declaration, desired, observation, poll } = this.#operation;
     const resourceId = observation?.id ?? null;
     const target = { declaration, desired, resourceId, pending: new Set<string>(), forDelete: false };
-    let seen: Observation = { kind: 'absent' };
+    let seen: ComparedObservation = { kind: 'absent' };
     for (const delay of looksWithin(delays, poll)) {
       await sleep(this.#writing, delay);
-      seen = await kindOf(declaration).observe(target, freshReads(this.#writing));
+      seen = withChange(await kindOf(declaration).observe(target, freshReads(this.#writing)), target);
       if (isAsDesired(this.#operation, seen)) break;
     }
     return seen;
   }
 
-  #doneIfShown(seen: Observation): WriteResult | null {
+  #doneIfShown(seen: ComparedObservation): WriteResult | null {
     if (!isAsDesired(this.#operation, seen)) return null;
     if (seen.kind !== 'present') return done({ id: this.#operation.observation?.id ?? null });
     return { kind: 'done', id: seen.id, resource: seen.resource, warnings: seen.warnings };
   }
 }
 
-function isAsDesired({ change, desired, declaration }: WriteOperation, seen: Observation): boolean {
+function isAsDesired({ change }: WriteOperation, seen: ComparedObservation): boolean {
   const isThere = seen.kind === 'present' && seen.state !== 'DELETE_REQUESTED';
   if (change === 'delete') return seen.kind === 'absent' || (seen.kind === 'present' && !isThere);
-  return isThere && Object.keys(diffFields(desired, seen.actual, declaration.fields)).length === 0;
-}
-
-function changedSincePlan(operation: WriteOperation, seen: Observation): boolean {
-  const { change, desired, declaration, observation } = operation;
-  if (observation === null) return seen.kind === 'present';
-  if (seen.kind !== 'present' || observation.id !== seen.id || observation.state !== seen.state) return true;
-  if (change === 'delete') return observation.etag !== seen.etag || !jsonEquals(observation.actual, seen.actual);
-  // The remaining diff must be part of the confirmed one, with the same old values.
-  const confirmed = diffToWrite(operation);
-  const left = Object.entries(diffFields(desired, seen.actual, declaration.fields));
-  return left.some(([key, { actual }]) => confirmed[key] === undefined || !jsonEquals(confirmed[key].actual, actual));
+  return isThere && seen.change.kind === 'none';
 }
 
 /** The fields after the partial write, or null if unknown. A field that someone else changed keeps its old value. */
-function reachedFields({ desired, declaration, observation }: WriteOperation, seen: Observation): JsonObject | null {
+function reachedFields(
+  { desired, declaration, observation }: WriteOperation,
+  seen: ComparedObservation,
+): JsonObject | null {
   if (seen.kind !== 'present' || observation === null || seen.id !== observation.id) return null;
   const then = managedFields(desired, observation.actual, declaration.fields);
-  const left = diffFields(desired, seen.actual, declaration.fields);
+  const left = seen.change.diff;
   return Object.fromEntries(
     Object.entries(desired).map(([field, wanted]) => [field, field in left ? (then[field] ?? null) : display(wanted)]),
   );

@@ -29,7 +29,11 @@ export interface ApiCall {
   readonly signal?: AbortSignal | undefined;
   /** Milliseconds for the call with all its retries; default 120,000. */
   readonly budgetMs?: number | undefined;
+  readonly renew?: Renew | undefined;
 }
+
+/** Asked after each wait before a write is sent again: the request by a new read, or why it must not be sent any more. */
+export type Renew = () => Promise<ApiRequest | Diagnostic>;
 
 /** A request that a kind asks for. The provider sends it and the plan shows it. */
 export interface ApiRequest extends Pick<ApiCall, 'ifMatch'> {

@@ -78,7 +78,8 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { ...sent, tookMs: timing.now() - started };
   }
 
-  async function sendWithRetries(call: ApiCall, url: URL): Promise<ApiResult> {
+  async function sendWithRetries(first: ApiCall, firstUrl: URL): Promise<ApiResult> {
+    let [call, url] = [first, firstUrl];
     const lane = laneOf(isFolderQuota(call) ? 'crm folders' : call.service);
     const retries = new Retries(call, timing.random);
     // Sending and backing off use the budget up; waiting for a turn doesn't.
@@ -98,6 +99,13 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
       await timing.sleep(delayMs, call.signal);
       budgetMs -= delayMs;
+      if (delayMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
+      const request = await call.renew();
+      if ('code' in request) return retries.result({ kind: 'withheld', why: request });
+      call = { ...first, ...request };
+      const renewedUrl = callUrl(call, options.endpoints, credential.reach);
+      if (!(renewedUrl instanceof URL)) return retries.result({ kind: 'withheld', why: renewedUrl });
+      url = renewedUrl;
     }
     return retries.result({ kind: 'unsent', trouble: INTERRUPTED });
   }

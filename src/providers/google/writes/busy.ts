@@ -71,7 +71,7 @@ function stillBusy({ diagnostic }: ApiFailure): Sent {
   return { kind: 'unsent', why: { ...diagnostic, hint, retryable: true } };
 }
 
-/** `send`, repeated while Google is busy. For requests that don't depend on an earlier read. */
+/** `send`, repeated while Google is busy. */
 export async function sendWhenFree(
   writing: Writing,
   operation: WriteOperation,
@@ -79,8 +79,11 @@ export async function sendWhenFree(
   how: SendOptions = {},
 ): Promise<Sent> {
   const busy = new BusyWait(writing, operation);
-  for (;;) {
-    const sent = await busy.after(await send(writing, [operation], request, how));
+  for (let next = request; ; ) {
+    const sent = await busy.after(await send(writing, [operation], next, how));
     if (sent !== null) return sent;
+    const renewed = (await how.renew?.()) ?? next;
+    if ('code' in renewed) return { kind: 'unsent', why: renewed };
+    next = renewed;
   }
 }

@@ -1,7 +1,7 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
-import type { Observation } from '../../../core/steps/resource.ts';
+import type { ComparedResource, Observation } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
-import { changeOfFields } from '../../kit/change.ts';
+import { withChange } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition, Writing } from '../definition/define-resource.ts';
@@ -11,6 +11,7 @@ import type { ApiRequest } from '../transport/client.ts';
 import type { OperationReader, Sent } from '../transport/operations.ts';
 import { sendWhenFree } from './busy.ts';
 import { operationReader } from './operation-reader.ts';
+import { readAgain, whyNotToSend } from './rereading.ts';
 import { done, partlyDone, uncertain, unfinished } from './results.ts';
 import { freshReads, patientReads, resume, SHORT_LOOKS_MS, sleep } from './writing.ts';
 
@@ -18,6 +19,14 @@ import { freshReads, patientReads, resume, SHORT_LOOKS_MS, sleep } from './writi
 interface Operations {
   readonly prefix: string;
   readonly scope?: string;
+}
+
+interface Sending {
+  /** Reads the resource after a wait. */
+  readonly observe: ResourceDefinition['observe'];
+  readonly operations?: Operations;
+  /** For a request that carries live values along. */
+  readonly rebuild?: (now: ComparedResource) => ApiRequest;
 }
 
 function readerOf({ prefix, scope = '' }: Operations): OperationReader {
@@ -42,12 +51,17 @@ export class CheckedWrite {
   }
 
   /** Waits for an earlier run's operation instead, if there is one. */
-  async send(request: ApiRequest, operations?: Operations): Promise<Sent> {
+  async send(request: ApiRequest, { observe, operations, rebuild }: Sending): Promise<Sent> {
+    const operation = this.#operation;
     const read = operations === undefined ? answeredAtOnce : readerOf(operations);
-    const { pendingOperation } = this.#operation;
-    if (pendingOperation)
-      return await resume(this.#writing, [this.#operation], request.service, pendingOperation, read);
-    return await sendWhenFree(this.#writing, this.#operation, request, { repeatability: 'once', read });
+    const { pendingOperation } = operation;
+    if (pendingOperation) return await resume(this.#writing, [operation], request.service, pendingOperation, read);
+    const renew = async () => {
+      const reads = operation.observation === null ? freshReads(this.#writing) : this.reads();
+      const now = await readAgain(operation, observe, reads);
+      return whyNotToSend(operation, now) ?? (now.kind === 'present' && rebuild ? rebuild(now) : request);
+    };
+    return await sendWhenFree(this.#writing, operation, request, { repeatability: 'once', read, renew });
   }
 
   /** A request that succeeded or got no answer is done once a read shows its effect. */
@@ -73,10 +87,9 @@ export class CheckedWrite {
     return uncertain(operation, sent.kind === 'lost' ? sent.why : unseen);
   }
 
-  #isAsDesired(seen: Observation): boolean {
-    const { change, desired, declaration } = this.#operation;
-    if (change === 'delete') return seen.kind === 'absent';
-    if (seen.kind !== 'present') return false;
-    return (seen.change ?? changeOfFields({ declaration, desired }, seen.actual)).kind === 'none';
+  #isAsDesired(read: Observation): boolean {
+    const seen = withChange(read, this.#operation);
+    if (this.#operation.change === 'delete') return seen.kind === 'absent';
+    return seen.kind === 'present' && seen.change.kind === 'none';
   }
 }

@@ -2,6 +2,7 @@ import { hintOf } from '../../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
+import { staleBecause } from '../../kit/as-planned.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../transport/client.ts';
@@ -22,10 +23,13 @@ export function failed(operation: WriteOperation, why: Diagnostic): WriteResult 
   return { kind: 'failed', why: about(operation.declaration, why) };
 }
 
-export function stale(operation: WriteOperation, evidence: string): WriteResult {
-  const detail = `The resource was changed by someone else since it was read: ${evidence}`;
-  const why = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
-  return { kind: 'stale', why: about(operation.declaration, why) };
+export function stale(operation: WriteOperation, words: string): WriteResult {
+  return notSent(operation, staleBecause({ words: words.replace(/\.$/, '') }));
+}
+
+/** The result of a step whose next request was held back. */
+export function notSent(operation: WriteOperation, why: Diagnostic): WriteResult {
+  return { kind: why.code === 'STALE' ? 'stale' : 'failed', why: about(operation.declaration, why) };
 }
 
 export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResult {
@@ -38,7 +42,7 @@ export function uncertain(operation: WriteOperation, why: Diagnostic): WriteResu
 export function unfinished(operation: WriteOperation, sent: Unfinished): WriteResult {
   if (sent.kind === 'pending') return { ...sent, why: about(operation.declaration, sent.why) };
   if (sent.kind === 'lost') return uncertain(operation, sent.why);
-  return failed(operation, sent.kind === 'refused' ? sent.failure.diagnostic : sent.why);
+  return sent.kind === 'refused' ? failed(operation, sent.failure.diagnostic) : notSent(operation, sent.why);
 }
 
 /** Adds the requests that succeeded before a step stopped. The log gets a fact with the fields that were `reached`. */

@@ -15,14 +15,14 @@ export type Batch = readonly WriteOperation[];
 /** Waits before the reads that look for the effect of an update or of a lost write. */
 export const SHORT_LOOKS_MS = LOOKS_MS.slice(0, 3);
 
-export type SendOptions = Partial<Pick<ApiCall, 'repeatability'>> & Pick<Polling, 'read'>;
+export type SendOptions = Partial<Pick<ApiCall, 'repeatability' | 'renew'>> & Pick<Polling, 'read'>;
 
-/** `sendOnce`, repeated while a recent change explains the refusal. For requests that don't depend on an earlier read. */
+/** `sendOnce`, repeated while a recent change explains the refusal. A request that depends on a read needs `renew`. */
 export async function send(writing: Writing, batch: Batch, request: ApiRequest, how: SendOptions = {}): Promise<Sent> {
-  for (;;) {
-    const sent = await sendOnce(writing, batch, request, how);
-    if (sent.kind !== 'refused' || !(await writing.patience.outlasts(sent.failure, request))) return sent;
-  }
+  const sent = await sendOnce(writing, batch, request, how);
+  if (sent.kind !== 'refused' || !(await writing.patience.outlasts(sent.failure, request))) return sent;
+  const renewed = (await how.renew?.()) ?? request;
+  return 'code' in renewed ? { kind: 'unsent', why: renewed } : send(writing, batch, renewed, how);
 }
 
 /** Sends one request, and polls its operation within the steps' limits. */
@@ -41,6 +41,7 @@ export async function sendOnce(
     omitQuotaProject: fresh && quotaProject !== null && new RegExp(`^projects/${quotaProject}([/:]|$)`).test(path),
     budgetMs: budgets.length === 0 ? undefined : Math.min(...budgets),
     signal: hooks.signal,
+    renew: how.renew,
     ...request,
   });
   if (answer.kind === 'refused') return answer;

@@ -28,7 +28,10 @@ export type ChildTarget = Pick<
   Target,
   'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState' | 'peers'
 > &
-  Partial<Pick<Target, 'pending'>>;
+  Partial<Pick<Target, 'pending'>> & {
+    /** The values that were last sent, where the plan has worked them out already. */
+    readonly applied?: JsonObject | undefined;
+  };
 
 export interface Child {
   readonly parent: Parent;
@@ -141,7 +144,7 @@ export async function describeChild(
 ): Promise<PresentObservation> {
   const { parent, item, older } = found;
   const { keyOf, inspect } = definition.child;
-  const applied = appliedValues(definition, target, item);
+  const applied = target.applied ?? appliedValues(definition, target, item);
   const itemsOf = (kind: KindDefinition, id: string) => itemsIn(kind, id, reads);
   const pendingOf = ({ kind }: KindDefinition) =>
     (target.pending?.size ? (target.peers ?? []) : [])

@@ -1,7 +1,7 @@
-import { diffFields } from '../../../core/changes/diff.ts';
 import { failure, throwErrors } from '../../../core/diagnostics.ts';
-import type { PresentObservation } from '../../../core/steps/resource.ts';
+import type { ComparedResource } from '../../../core/steps/resource.ts';
 import { displayObject } from '../../../core/values/value.ts';
+import { changeOfFields } from '../../kit/change.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { ChildCommands, KindDefinition, Removal } from '../model.ts';
 import { checkDependencies } from '../writes/create.ts';
@@ -11,9 +11,9 @@ import { nullIfGone, openReads, type Reads, readOne } from '../yc/reads.ts';
 import { type ChildKind, wordsOf } from './child.ts';
 import { childCommands } from './commands.ts';
 import { declaredParent, markerOf, parseChildId } from './identity.ts';
-import { type Child, describeChild, findChild, itemsIn, removalOf } from './observe.ts';
+import { type Child, type ChildTarget, describeChild, findChild, itemsIn, removalOf } from './observe.ts';
 
-type Seen = { readonly child: Child; readonly observation: PresentObservation; readonly removal: Removal | undefined };
+type Seen = { readonly child: Child; readonly observation: ComparedResource; readonly removal: Removal | undefined };
 
 /** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
 export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
@@ -25,11 +25,12 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
 
   // The plan has compared the values that no read shows.
   const reads = openReads(write.yc);
-  const before = await read(write, definition, planned?.actual, reads);
+  const before = await read(write, definition, { applied: planned?.actual }, reads);
   // A slow child has one command, which the resumed operation has carried out.
   if (!write.isResumed) {
     const needless = withoutWrite(write, definition, before);
     if (needless !== null) return needless;
+    write.checkPlan(before?.observation ?? null);
     throwErrors(before?.removal?.blockers ?? []);
     const context = { declaration, desired, change, observation: before?.observation ?? null };
     const commands = childCommands(definition, context, write.operation.nonce, before?.removal);
@@ -38,13 +39,14 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   }
 
   const unreadable = 'yc reported success, but the result cannot be read now.';
-  const after = await write.confirm(read(write, definition, displayObject(desired)), unreadable);
+  const after = await write.confirm(read(write, definition, { recorded: displayObject(desired) }), unreadable);
   if (change === 'delete') {
     if (after !== null) throw write.uncertain('it can still be read.');
     return { kind: 'done', id, resource: null, warnings: before?.removal?.warnings ?? [] };
   }
   if (after === null) throw write.uncertain('a read does not show it yet.');
-  const unchanged = Object.keys(diffFields(desired, after.observation.actual, declaration.fields));
+  const wasSent = (field: string) => planned == null || field in planned.change.diff;
+  const unchanged = Object.keys(after.observation.change.diff).filter(wasSent);
   const remedies = unchanged.flatMap((key) => definition.child.ifKept?.[key] ?? []);
   if (unchanged.length > 0)
     throw write.uncertain([`a read does not show the declared ${unchanged.join(', ')}.`, ...remedies].join(' '));
@@ -55,25 +57,23 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
 async function read(
   { yc, operation }: Write,
   definition: ChildKind,
-  recorded: PresentObservation['actual'] | undefined,
+  known: Pick<ChildTarget, 'applied' | 'recorded'>,
   reads = openReads(yc),
 ): Promise<Seen | null> {
-  const { declaration, change, id } = operation;
+  const { declaration, desired, change, id } = operation;
+  const target = { declaration, desired, resourceId: id, ...known };
   // A delete must not go on to a child that only the declared values lead to.
-  const target = { declaration, desired: change === 'delete' ? {} : operation.desired, resourceId: id, recorded };
-  const child = await findChild(definition, target, reads);
+  const child = await findChild(definition, change === 'delete' ? { ...target, desired: {} } : target, reads);
   if (child === null) return null;
   const removal = change === 'delete' ? await removalOf(definition, child, reads) : undefined;
-  return { child, observation: await describeChild(definition, target, reads, child), removal };
+  const seen = await describeChild(definition, target, reads, child);
+  return { child, observation: { ...seen, change: changeOfFields(target, seen.actual) }, removal };
 }
 
-/** The result if the fresh read leaves nothing to send. Throws if it contradicts the plan. */
+/** The result if the fresh read leaves nothing to send. Throws for a child that somebody else has made. */
 function withoutWrite({ operation }: Write, { noun, child }: ChildKind, before: Seen | null): WriteResult | null {
   const { change, id, nonce, isRollback } = operation;
-  if (before === null) {
-    if (change === 'update') throw failure('STALE', `The ${noun} is gone by now; nothing was changed.`, 'Plan again.');
-    return change === 'delete' ? { kind: 'noop', id, resource: null } : null;
-  }
+  if (before === null) return change === 'delete' ? { kind: 'noop', id, resource: null } : null;
   if (isRollback && child.isMarked && markerOf(before.child.item)?.nonce !== nonce)
     throw failure(
       'NOT_OURS',

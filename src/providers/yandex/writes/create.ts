@@ -61,10 +61,11 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   if (write.isResumed) throw write.uncertain('its operation has ended, but a read does not show the resource.');
   const labels = { ...ownershipLabels(owner), [SPEC_LABEL]: specOf(desired), [NONCE_LABEL]: nonce };
   const words = createWords(definition, displayObject(desired), { labels, publicAddress, userDataPath });
-  const live = definition.isBasic
+  const live = definition.answersWithResource
     ? await write.sendForResource(words, 'a create')
     : await sendAndRead(write, words, find);
-  const isInZone = !definition.isBasic || desired['zone_id'] === undefined || live.zoneId === desired['zone_id'];
+  const isInZone =
+    !definition.answersWithResource || desired['zone_id'] === undefined || live.zoneId === desired['zone_id'];
   if (live.name === desired['name'] && isInZone && hasLabels(live.labels, labels)) return live;
   throw write.uncertain('the answer describes another resource (SCOPE_MISMATCH).');
 }

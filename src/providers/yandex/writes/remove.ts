@@ -5,6 +5,7 @@ import { emptyingWords } from '../emptying.ts';
 import type { Live } from '../live.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
 import { kindsAndIds } from '../search.ts';
+import { openSession } from '../session.ts';
 import { deleteWords } from '../yc/commands.ts';
 import { nullIfGone, openReads, readOne } from '../yc/reads.ts';
 import type { Write } from './write.ts';
@@ -30,6 +31,7 @@ export async function remove(write: Write): Promise<WriteResult> {
     throw failure('NOT_OURS', `${subject} was not made by that operation; nothing was deleted.`);
   if (live.deletionObstacle !== null) throw failure('CONFLICT', `${subject}: ${live.deletionObstacle.detail}`);
   if (isRollback) await checkUnused(write, live);
+  else if (write.hasWaited && !write.isResumed) await checkAfterWait(write);
   if (definition.scope === 'cloud') throwErrors(await folderContents(yc, live.id));
 
   // An empty bucket can go even if this fails, as it does with an older yc. The cloud refuses to delete any other.
@@ -38,6 +40,15 @@ export async function remove(write: Write): Promise<WriteResult> {
   const after = await write.confirm(read(), 'the read that should confirm the deletion failed.');
   if (after !== null) throw write.uncertain('it can still be read.');
   return { kind: 'done', id, resource: null, warnings: [] };
+}
+
+/** The operation that kept the resource busy may have changed it, or added to its contents. */
+async function checkAfterWait(write: Write): Promise<void> {
+  const { declaration, desired, id, observation } = write.operation;
+  const target = { declaration, desired, resourceId: id, recorded: observation?.actual, pending: new Set<string>() };
+  const now = await openSession(write.yc).observe({ ...target, forDelete: true });
+  if ('why' in now) throw new DiagnosticError([now.why]);
+  write.checkPlan(now.kind === 'present' ? now : null);
 }
 
 async function checkUnused({ yc, owner, operation }: Write, live: Live): Promise<void> {

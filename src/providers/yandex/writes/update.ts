@@ -1,5 +1,7 @@
+import type { Change } from '../../../core/changes/change.ts';
 import { failure } from '../../../core/diagnostics.ts';
-import { displayObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
+import type { ComparedResource } from '../../../core/steps/resource.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
@@ -11,34 +13,41 @@ import type { Write } from './write.ts';
 
 const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 
-/** Sends the commands in order, checks each answer, and confirms the result by a read. */
+/** Sends the planned commands in order, checks each answer against the plan, and confirms the result by a read. */
 export async function update(write: Write): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, desired, observation: planned } = write.operation;
-  // The id of a machine's address is taken from the plan: no answer shows it, and no update changes it.
-  const unshown = definition.isBasic ? planned?.actual : {};
-  // If the plan has found the hidden inputs unchanged, they still are once the other fields have moved.
-  const recorded = { ...displayObject(desired), labels: planned?.change.normalized['labels'] ?? {} };
-  const isPlanned = specOf(planned?.change.after ?? {}) === specOf(desired);
-  const changeOf = (live: Live) =>
-    compare({ ...live, fields: { ...unshown, ...live.fields } }, { declaration, desired, recorded, isPlanned }).change;
-  const restarts = planned?.restart !== undefined;
-  const commandsFrom = (live: Live) =>
-    updateWords(declaration, desired, { ...live, restarts, actual: changeOf(live).normalized });
-
-  if (id === null) throw failure('BLOCKED', 'The id of the resource is not known.');
+  if (id === null || planned == null) throw failure('BLOCKED', 'The id of the resource is not known.');
   const read = () => readWhole(yc, definition, id);
   const before = await (definition.isSlow ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))
     throw failure('NOT_OURS', `The ${definition.kind} ${id} has labels of another owner by now; nothing was changed.`);
+  const seen = (live: Live) => asPlanRead(write, planned, live);
+  write.checkPlan(seen(before));
+
+  // A machine that somebody has stopped since the plan stays stopped.
+  const restarts = planned.restart === 'interrupted' || (planned.restart === 'needed' && before.status === 'RUNNING');
+  const commandsFrom = (live: Live) => {
+    const actual = withPlannedFields(planned.change, seen(live).change);
+    return updateWords(declaration, desired, { ...live, restarts, actual });
+  };
   if (commandsFrom(before).length === 0 && !write.isResumed) return { kind: 'noop', id, resource: resourceOf(before) };
 
-  const answered = await sendAll(write, before, commandsFrom);
-  const after = definition.isBasic ? await write.confirm(read(), UNREADABLE) : answered;
-  const unchanged = Object.keys(changeOf(after).diff);
+  const answered = await sendAll(write, before, commandsFrom, async (live) => {
+    try {
+      // A subnet loses its route table before it gets another one.
+      write.checkPlan(seen(live), { hasMoved: ({ field, actual }) => actual === '' && field in planned.change.diff });
+    } catch (error) {
+      const start = restarts && live.status !== 'RUNNING' ? commandsFrom(live).find(isStart) : undefined;
+      if (start !== undefined) await sendOne(write, start, id);
+      throw error;
+    }
+  });
+  const after = definition.answersWithResource ? await write.confirm(read(), UNREADABLE) : answered;
+  const unchanged = Object.keys(seen(after).change.diff).filter((field) => isPlanned(planned.change, field));
   if (unchanged.length > 0) throw write.uncertain(`a read does not show the change of ${unchanged.join(', ')} yet.`);
   // No update changes the metadata.
-  const metadata = definition.hasMetadata && objectOf(planned?.undeclared?.({}).live['metadata']);
+  const metadata = definition.hasMetadata && objectOf(planned.undeclared?.({}).live['metadata']);
   return {
     kind: 'done',
     id,
@@ -46,6 +55,31 @@ export async function update(write: Write): Promise<WriteResult> {
     warnings: [],
     undeclared: undeclaredOf({ ...after, metadata }),
   };
+}
+
+/** Compares a new read with the step, as the plan compared its own. */
+function asPlanRead({ definition, operation }: Write, planned: ComparedResource, live: Live): ComparedResource {
+  const { declaration, desired } = operation;
+  // The id of a machine's address is taken from the plan: no answer shows it, and no update changes it.
+  const addresses = definition.dependencies.filter(({ kind, field }) => kind.isUsedByIp && field in planned.actual);
+  const unshown = Object.fromEntries(addresses.map(({ field }) => [field, planned.actual[field] ?? null]));
+  // The values that the plan has shown are no secrets. If it found the hidden inputs unchanged, they still are.
+  const labels = planned.change.normalized['labels'] ?? {};
+  const recorded = { ...displayObject(desired), ...omit(planned.actual, definition.hidden), labels };
+  const target = { declaration, desired, recorded, isPlanned: specOf(planned.change.after) === specOf(desired) };
+  const { restart: _planned, ...resource } = planned;
+  return { ...resource, ...compare({ ...live, fields: { ...unshown, ...live.fields } }, target) };
+}
+
+/** `infra-spec` is derived from the other fields, so the plan could not compare it while one of them was unknown. */
+function isPlanned({ diff }: Change, field: string): boolean {
+  return field in diff || field === 'labels';
+}
+
+/** The live fields, with the declared value for each that is outside the planned diff, so that no command sends it. */
+function withPlannedFields(planned: Change, now: Change): JsonObject {
+  const others = Object.entries(now.diff).filter(([field]) => !isPlanned(planned, field));
+  return { ...now.normalized, ...Object.fromEntries(others.map(([field, { desired }]) => [field, desired])) };
 }
 
 /** Sets the fields of a new resource that `create` has no flags for, such as a container's revision. */
@@ -57,11 +91,23 @@ export async function complete(write: Write, created: Live): Promise<Live> {
   return await sendAll(write, before, (live) => completionWords(operation.declaration, desired, live.id, live.fields));
 }
 
-/** An answer that does not confirm its command stops the update, before it writes `infra-spec`. */
-async function sendAll(write: Write, before: Live, commandsFrom: (live: Live) => readonly Words[]): Promise<Live> {
+/**
+ * An answer that does not confirm its command stops the update, before it writes `infra-spec`. So does `checkBetween`,
+ * by throwing.
+ */
+async function sendAll(
+  write: Write,
+  before: Live,
+  commandsFrom: (live: Live) => readonly Words[],
+  checkBetween?: (live: Live) => Promise<void>,
+): Promise<Live> {
   const commands = commandsFrom(before);
   let live = before;
-  for (const [index, sent] of commands.entries()) {
+  for (const [index, planned] of commands.entries()) {
+    if (index > 0) await checkBetween?.(live);
+    // Some kinds take all labels at once, so the last command carries other people's labels as they are now.
+    const isLastLabels = index === commands.length - 1 && setsLabels(planned);
+    const sent = isLastLabels ? (commandsFrom(live).findLast(setsLabels) ?? planned) : planned;
     live = await sendOne(write, sent, before.id);
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => jsonEquals(one, words));
@@ -71,9 +117,8 @@ async function sendAll(write: Write, before: Live, commandsFrom: (live: Live) =>
   return live;
 }
 
-/** Only for the basic kinds is it known that every command answers with the resource. */
 async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
-  if (write.definition.isBasic) {
+  if (write.definition.answersWithResource) {
     const answer = await write.sendForResource(words, 'an update');
     if (answer.id !== id) throw write.uncertain('the answer is about another resource (SCOPE_MISMATCH).');
     return answer;
@@ -82,9 +127,16 @@ async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
   return await write.confirm(readWhole(write.yc, write.definition, id), UNREADABLE);
 }
 
+function setsLabels(words: Words): boolean {
+  return words.includes('--labels') || words.includes('--tags');
+}
+
+function isStart(words: Words): boolean {
+  return words[words.indexOf('--id') - 1] === 'start';
+}
+
 /** Whether `words` repeats all or part of the sent command. Two commands for fields do so if they have one verb. */
 function repeats(words: Words, sent: Words): boolean {
-  const setsLabels = [...words, ...sent].some((word) => word === '--labels' || word === '--tags');
   const verbOf = (command: Words) =>
     command
       .slice(
@@ -92,5 +144,5 @@ function repeats(words: Words, sent: Words): boolean {
         command.findIndex((word) => word.startsWith('--')),
       )
       .join(' ');
-  return setsLabels ? words.join(' ') === sent.join(' ') : verbOf(words) === verbOf(sent);
+  return setsLabels(words) || setsLabels(sent) ? words.join(' ') === sent.join(' ') : verbOf(words) === verbOf(sent);
 }

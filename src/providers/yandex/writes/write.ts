@@ -1,7 +1,9 @@
 import { advice, type Hint, infra, onRealCloud, quoteArgument, SOME_URN, type Word } from '../../../core/advice.ts';
-import { causeOf, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
+import type { ComparedResource } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import type { CommandResult } from '../../command-runner.ts';
+import { departureFrom, type OwnEffects, staleBecause } from '../../kit/as-planned.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
@@ -36,6 +38,10 @@ const ROLLBACK_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, interva
 const MOST_UNREAD_POLLS = 10;
 /** The statuses in which a resource takes no further operation. */
 const BUSY: readonly string[] = ['CREATING', 'UPDATING', 'PROVISIONING', 'RECONCILING', 'STARTING'];
+
+const PARTLY_UPDATED = diagnostic('PARTLY_DONE', 'The first commands of the update succeeded.', {
+  hint: 'Plan again: the plan shows what is left.',
+});
 
 /** The wait has ended before the operation. */
 class StillRunning extends Error {
@@ -87,6 +93,7 @@ export class Write {
     } catch (error) {
       if (error instanceof StillRunning) return this.#pending(error.operation);
       const cause = causeOf(error);
+      if (cause.code === 'STALE' && this.operation.change === 'update') return this.#stale(cause);
       const isHalfDone = cause.code !== 'OUTCOME_UNKNOWN' && this.#mustStayOpen();
       const why = {
         ...about(this.operation.declaration, isHalfDone ? causeOf(this.uncertain(cause.detail)) : cause),
@@ -101,6 +108,12 @@ export class Write {
   #mustStayOpen(): boolean {
     const { change, observation } = this.operation;
     return this.isResumed || (this.#hasSent && (change === 'create' || observation?.restart !== undefined));
+  }
+
+  #stale(cause: Diagnostic): WriteResult {
+    const why = { ...about(this.operation.declaration, cause), retryable: false };
+    if (this.#hasSent || this.isResumed) return { kind: 'failed', why, partly: PARTLY_UPDATED };
+    return { kind: 'stale', why };
   }
 
   #pending(operation: string): WriteResult {
@@ -191,6 +204,18 @@ export class Write {
       if (!(await this.#pauses.next()))
         throw failure('STALE', `${state}, and takes one operation at a time.`, 'Apply again when that has ended.');
     }
+  }
+
+  /** Whether the resource was busy, or an operation was awaited. */
+  get hasWaited(): boolean {
+    return this.#pauses.attempts > 0;
+  }
+
+  /** Throws STALE unless a new read is still within the planned change. A rollback has no plan. */
+  checkPlan(now: ComparedResource | null, own?: OwnEffects): void {
+    const { change, observation = null, isRollback } = this.operation;
+    const departure = isRollback ? null : departureFrom({ change, observation }, now, own);
+    if (departure !== null) throw new DiagnosticError([staleBecause(departure)]);
   }
 
   /** Sends a command that answers with the resource. */

@@ -1,10 +1,13 @@
-import { diagnostic } from '../../../../core/diagnostics.ts';
+import type { Leaf } from '../../../../core/changes/change.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { failed, noop } from '../../writes/results.ts';
-import { compareLive, type MergeHistory } from '../merge/comparison.ts';
+import { compareLive, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
+import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
+import { setAfterCreate } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { differing, isPending, stillFailed } from './write-verdicts.ts';
 
@@ -45,6 +48,20 @@ export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, st
   const hasOtherLabels = Object.keys(objectOf(live['labels'])).some((key) => !(key in objectOf(fields['labels'])));
   const isOlder = Date.parse(textAt(live, 'createTime')) < startedAt - CLOCK_SKEW_MS;
   return isPending(seen) || hasOtherLabels || isOlder;
+}
+
+/** The fields that a create sends, and in which the resource differs by more than a spelling. */
+export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): string[] {
+  const { merged, mergeHistory } = mergeBehind(seen);
+  const respelled = spellingsOfUnanswered(merged.findings, { ...mergeHistory, unanswered: 'create' }, resource.fields);
+  const isSpelling = ({ actual }: Leaf) => respelled.some(({ answered }) => answered === actual);
+  const fields = seen.change.leaves.filter((leaf) => !isSpelling(leaf)).map(({ field }) => field);
+  return [...new Set(fields)].filter((field) => !setAfterCreate(resource).includes(field));
+}
+
+export function mayBeNamesake({ id }: ComparedResource, fields: readonly string[]): Diagnostic {
+  const detail = `The create got no answer, and ${id} exists with other values of ${fields.join(', ')}. Somebody else may have made it, so it was not changed.`;
+  return diagnostic('OUTCOME_UNKNOWN', detail, { hint: 'Plan again to see the update.' });
 }
 
 /** The create met a resource that its parent's list did not show. It may be older than the plan, and somebody else's. */

@@ -3,7 +3,7 @@ import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { sha256Hex } from '../../../../core/values/value.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
-import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
+import type { ApiFailure, ApiRequest, Renew } from '../../transport/client.ts';
 import type { OperationReader, Sent } from '../../transport/operations.ts';
 import { isCollision } from '../../transport/retry.ts';
 import { BusyWait } from '../../writes/busy.ts';
@@ -23,6 +23,7 @@ interface Rereads {
   isLeftBehind(): Promise<boolean>;
 }
 
+const takesId = ({ method }: Write) => method.options?.['requestId'] !== undefined;
 const answeredAtOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
 /** Sends the requests of one step and waits for their operations. */
@@ -48,17 +49,22 @@ export class Sender {
   async send(write: Write, first: Live, isCreate = false): Promise<Sent> {
     const busy = new BusyWait(this.#writing, this.#operation);
     let live = first;
+    const renew = async () => {
+      const now = await this.#rereads.afterWait(live);
+      if ('code' in now) return now;
+      live = now;
+      return this.#build(write, live, isCreate);
+    };
     for (let attempt = 0; ; attempt += 1) {
-      const answer = await this.#sendOnce(write, live, isCreate);
+      const answer = await this.#sendOnce(write, live, isCreate, renew);
       if (answer.kind !== 'refused') return answer;
       this.#refusals += 1;
       if (this.#noteFailure(answer.failure) && isCreate && (await this.#rereads.isLeftBehind())) return answer;
       const sent = await busy.after(answer);
       const mayPass = sent === null || (await this.#outlasts(answer.failure, write.build(live), isCreate, attempt));
       if (!mayPass) return sent;
-      const now = await this.#rereads.afterWait(live);
-      if ('code' in now) return { kind: 'unsent', why: now };
-      live = now;
+      const renewed = await renew();
+      if ('code' in renewed) return { kind: 'unsent', why: renewed };
     }
   }
 
@@ -81,18 +87,17 @@ export class Sender {
     return mayHaveChanged;
   }
 
-  async #sendOnce({ method, build }: Write, live: Live, isCreate: boolean): Promise<Sent> {
-    const planned = build(live);
-    if (JSON.stringify(planned).includes(REDACTED)) {
+  async #sendOnce(write: Write, live: Live, isCreate: boolean, renew: Renew): Promise<Sent> {
+    const request = this.#build(write, live, isCreate);
+    if (JSON.stringify(request).includes(REDACTED)) {
       const detail = `The step has ${REDACTED} in place of a secret.`;
       return { kind: 'unsent', why: diagnostic('INVALID_VALUE', detail, { hint: 'write "{{ env.NAME }}"' }) };
     }
-    const takesId = isCreate && method.options?.['requestId'] !== undefined;
-    const repeatability = !takesId && (isCreate || planned.method === 'POST') ? 'once' : 'decided';
-    const read = method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
-    const request = takesId ? { ...planned, query: { requestId: this.#requestId(), ...planned.query } } : planned;
-    const sent = await sendOnce(this.#writing, [this.#operation], request, { repeatability, read });
-    if (sent.kind === 'ok') this.done.push(planned);
+    const hasId = isCreate && takesId(write);
+    const repeatability = !hasId && (isCreate || request.method === 'POST') ? 'once' : 'decided';
+    const read = write.method.operation === true ? operationReader(this.#resource) : answeredAtOnce;
+    const sent = await sendOnce(this.#writing, [this.#operation], request, { repeatability, read, renew });
+    if (sent.kind === 'ok') this.done.push(request);
     return sent;
   }
 
@@ -104,6 +109,12 @@ export class Sender {
     const sent = await resume(this.#writing, [this.#operation], service, path, operationReader(this.#resource));
     if (sent.kind === 'refused') this.#noteFailure(sent.failure);
     return sent;
+  }
+
+  #build(write: Write, live: Live, isCreate: boolean): ApiRequest {
+    const request = write.build(live);
+    if (!isCreate || !takesId(write)) return request;
+    return { ...request, query: { requestId: this.#requestId(), ...request.query } };
   }
 
   /**

@@ -17,20 +17,26 @@ import { repairFields } from '../read/failed-state.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';
 import { isWithin, methodFor, type Route, routedParts } from './routes.ts';
 
+/** A write with the top-level fields that it changes. */
+type Update = Write & { readonly fields: readonly string[] };
+
 /** The writes that carry an edit out. */
-export function updateWrites(resource: Resource, edit: Edit): Write[] {
+export function updateWrites(resource: Resource, edit: Edit): Update[] {
   const parts = routedParts(resource, edit);
   const writesOf = (turn: Route['turn']) =>
     parts
       .filter((part) => part.turn === turn)
-      .flatMap(({ calls }) => calls ?? [])
-      .flatMap(({ method, content }) => ownWrite(resource, method, (live) => content(edit.after(live), live)) ?? []);
+      .flatMap(({ calls, paths }) => (calls ?? []).map((call) => ({ ...call, fields: topLevelKeys({ paths }) })))
+      .flatMap(({ method, content, fields }) => {
+        const write = ownWrite(resource, method, (live) => content(edit.after(live), live));
+        return write === null ? [] : { ...write, fields };
+      });
   const usual = edit.paths.filter((keys) => methodFor(resource, keys) === 'update');
   return [...writesOf('before'), ...usualWrites(resource, edit, usual), ...writesOf('after'), ...writesOf('last')];
 }
 
 /** The calls of the kind's update method. */
-function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Write[] {
+function usualWrites(resource: Resource, edit: Edit, paths: Edit['paths']): Update[] {
   const { rules, schema } = resource;
   const within = (fields: readonly string[]) => paths.filter((keys) => fields.some((field) => isWithin(keys, field)));
   const alone = rules.update.ownUpdates?.filter((fields) => within(fields.slice(0, 1)).length > 0) ?? [];
@@ -55,7 +61,7 @@ function patchingOnly(edit: Edit, fields: readonly string[]): Edit {
   return { ...edit, patch };
 }
 
-function removalWrite(resource: Resource, list: string, edit: Edit): Write | null {
+function removalWrite(resource: Resource, list: string, edit: Edit): Update | null {
   const idOf = (element: Json | undefined) => objectOf(element)[resource.rules.lists.keyed?.[list] ?? ''];
   const { added, edited, removed } = elementChanges(edit, list);
   const leaving = [...removed, ...edited.map(({ position }) => listOf(resource.fields[list])[position])].map(idOf);
@@ -65,12 +71,13 @@ function removalWrite(resource: Resource, list: string, edit: Edit): Write | nul
   return updateWrite(resource, { ...edit, paths: [[list]], patch, after });
 }
 
-function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[]): Write {
+function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[]): Update {
   const { collection, rules, schema } = resource;
   const method = collection.update ?? {};
   const { mask, wrapper, repeats = '', replaces = rules.update.replacesWhole } = method;
   const keys = topLevelKeys(edit);
-  if (rules.naming.part !== undefined) return partWrite(resource, 'update', ({ body }) => edit.after(body));
+  if (rules.naming.part !== undefined)
+    return { ...partWrite(resource, 'update', ({ body }) => edit.after(body)), fields: keys };
   const build = ({ name, body: live }: Live) => {
     const values = mask !== undefined || replaces ? edit.after(live) : edit.patch(live);
     // A masked field is replaced, so it carries the live values that the step does not manage.
@@ -87,7 +94,7 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
     const body = wrapper === undefined ? fields : { [wrapper]: fields };
     return standardRequest(resource, 'update', { path: pathOf(resource, name), name, body, slots });
   };
-  return { method, build };
+  return { method, build, fields: keys };
 }
 
 /** Most APIs take top-level fields in a mask. An object with a fixed member is refused whole, so its members are named. */

@@ -1,7 +1,7 @@
-import type { Change, Leaf } from '../../../../core/changes/change.ts';
+import type { Change } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { jsonEquals } from '../../../../core/values/value.ts';
+import { type Departure, type OwnEffects, staleBecause } from '../../../kit/as-planned.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
@@ -17,7 +17,6 @@ export function stoppedWrite(
   updated: readonly string[],
   change: Change | undefined,
 ): WriteResult {
-  if (sent.kind === 'unsent' && sent.why === STALE.why) return STALE;
   if (sent.kind !== 'refused') return unfinished(operation, sent);
   const { status, diagnostic: why } = sent.failure;
   if (status !== 400 || updated.length === 0 || why.hint !== null) return failed(operation, why);
@@ -43,29 +42,27 @@ export function isPending(seen: ComparedResource): boolean {
   return differing(seen).length > 0 || mergeBehind(seen).isRevised;
 }
 
-/** Whether each value that still differs has the live value that was reviewed. */
-export function isAsPlanned(then: ComparedResource, now: ComparedResource): boolean {
-  const wasReviewed = ({ field, path, actual }: Leaf) =>
-    jsonEquals(then.change.normalized[field], now.change.normalized[field]) ||
-    then.change.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
-  return now.change.leaves.every(wasReviewed);
+/** The effects of an update's first requests: they may have respelled a planned value, or removed it to add it again. */
+export function effectsOfRequests(planned: ComparedResource, written: readonly string[]): OwnEffects {
+  const isInside = (inner: string, outer: string) =>
+    inner.startsWith(outer) && /^([.[]|$)/.test(inner.slice(outer.length));
+  const wasPlanned = (path: string) =>
+    planned.change.leaves.some((leaf) => isInside(leaf.path, path) || isInside(path, leaf.path));
+  return { hasMoved: ({ field, path }) => written.includes(field) && wasPlanned(path) };
 }
 
 export function isConflict({ status }: ApiFailure): boolean {
   return status === 409 || status === 412;
 }
 
-export const STALE: WriteResult & { kind: 'stale' } = {
-  kind: 'stale',
-  why: diagnostic('STALE', 'Somebody changed the resource after the plan read it.', { hint: 'Plan again.' }),
-};
-
 export const UNCONFIRMED = diagnostic(
   'OUTCOME_UNKNOWN',
   'Google accepted the request, but a read does not confirm it.',
 );
 
-export function changedMeanwhile(fields: readonly string[]): Diagnostic {
+export function changedMeanwhile(departure: Departure): Diagnostic {
+  const { fields } = departure;
+  if (fields.length === 0) return staleBecause(departure);
   const detail = `${fields.join(', ')} changed during the update. The plan did not show that difference, so infra left it.`;
   return diagnostic('VALUE_NOT_KEPT', detail, { hint: 'Plan again to see the live value.' });
 }

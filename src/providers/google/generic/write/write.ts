@@ -2,38 +2,43 @@ import { backoff } from '../../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
+import { departureFrom, type OwnEffects, staleBecause } from '../../../kit/as-planned.ts';
 import { about } from '../../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
-import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
-import type { Reads } from '../../reads/reads.ts';
+import { LOOKS_MS } from '../../reads/observing.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { scrub } from '../../transport/vendor-text.ts';
-import { done, failed, noop, partlyDone, uncertain } from '../../writes/results.ts';
+import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
-import { freshReads, longestWaitSecs, patientReads, SHORT_LOOKS_MS, sleep } from '../../writes/writing.ts';
-import { compareLive, mergeBehind } from '../merge/comparison.ts';
-import { SpellingLearner } from '../merge/spelling-learner.ts';
+import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
+import { mergeBehind } from '../merge/comparison.ts';
 import { isFoundByFact } from '../model/collections.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
-import { canRestore, inOtherProject, type Lookup, lookUp, withProjectNumber } from '../read/observe.ts';
-import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
+import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
-import { alreadyThere, confirmByAnswer, hiddenByList, isSomebodyElses } from './create-verdicts.ts';
+import {
+  alreadyThere,
+  confirmByAnswer,
+  fieldsNotAsCreated,
+  hiddenByList,
+  isSomebodyElses,
+  mayBeNamesake,
+} from './create-verdicts.ts';
 import { editToSend } from './edit.ts';
+import { type Found, LiveReader, type Read } from './live-reader.ts';
 import { withRestart } from './restart.ts';
 import { Sender } from './sender.ts';
 import { updateWrites } from './update-requests.ts';
 import {
   changedMeanwhile,
   differing,
-  isAsPlanned,
+  effectsOfRequests,
   isConflict,
   isPending,
   mayBeLeft,
   notKept,
-  STALE,
   stillFailed,
   stoppedWrite,
   UNCONFIRMED,
@@ -42,9 +47,7 @@ import {
 /** Attempts at a write that meets other people's changes or gets no answer. */
 const MAX_TRIES = 4;
 
-type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
 type Refused = Unfinished & { readonly kind: 'refused' };
-type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
 
 export async function applyChange(
   resource: Resource,
@@ -65,43 +68,34 @@ class Writer {
   readonly #secrets: OpenSecrets;
   /** The resource with its secrets, to build requests from. */
   readonly #toSend: Resource;
-  readonly #spellings: SpellingLearner;
+  readonly #reader: LiveReader;
   readonly #startedAt = Date.now();
-  /** '' until Google has given a name. */
-  #name: string;
-  #lastSeen: ComparedResource | null;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
     this.#secrets = secrets;
     this.#resource = resource;
     this.#operation = operation;
     this.#writing = writing;
+    this.#reader = new LiveReader(resource, operation, writing, () => this.#sender.done.length > 0);
     this.#sender = new Sender(resource, operation, writing, {
-      afterWait: (live) => this.#readAfterWait(live),
-      isLeftBehind: async () => (await this.#read()).kind === 'found',
+      afterWait: (live) => this.#reader.afterWait(live),
+      isLeftBehind: async () => (await this.#reader.read()).kind === 'found',
     });
     this.#toSend = new Resource(resource.collection, secrets.fill(displayObject(resource.desired)));
-    this.#spellings = new SpellingLearner(
-      operation.observation === null
-        ? { secrets: new DeclaredSecrets(resource, operation) }
-        : mergeBehind(operation.observation).mergeHistory,
-    );
-    this.#name = operation.observation?.id ?? resource.name;
-    this.#lastSeen = operation.observation;
   }
 
   async apply(): Promise<WriteResult> {
     const result = await withRestart(this.#resource, this.#operation, {
       run: () => this.#run(),
-      send: (write) => this.#sender.send(write, { name: this.#name, body: {} }),
-      read: () => this.#read().then((now) => (now.kind === 'found' ? now.seen : null)),
+      send: (write) => this.#sender.send(write, { name: this.#reader.name, body: {} }),
+      read: () => this.#reader.read().then((now) => (now.kind === 'found' ? now.seen : null)),
     });
     if (result.kind === 'done' || result.kind === 'noop') return result;
     const { declaration, change, observation } = this.#operation;
     const { done: succeeded, hasFailedOperation } = this.#sender;
-    const left = hasFailedOperation && change !== 'delete' ? await this.#read() : null;
+    const left = hasFailedOperation && change !== 'delete' ? await this.#reader.read() : null;
     const stopped = { ...result, why: about(declaration, this.#scrub(result.why)) };
-    const seen = this.#lastSeen;
+    const seen = this.#reader.lastSeen;
     // The intent stays open, so that the next run's read settles who owns the resource.
     if (seen === null && left?.kind === 'failed') return uncertain(this.#operation, mayBeLeft(stopped.why));
     if (seen === null || change === 'delete') return stopped;
@@ -113,9 +107,9 @@ class Writer {
   }
 
   #scrub(why: Diagnostic): Diagnostic {
-    if (this.#lastSeen === null) return this.#secrets.scrub(why);
+    if (this.#reader.lastSeen === null) return this.#secrets.scrub(why);
     const { schema } = this.#resource;
-    const { input, merged } = mergeBehind(this.#lastSeen);
+    const { input, merged } = mergeBehind(this.#reader.lastSeen);
     const secrets = liveSecrets(input.live, schema, { models: [input.applied ?? {}] });
     const scrubbed = this.#secrets.scrub(why, [...secrets.values()]);
     return { ...scrubbed, detail: scrub(scrubbed.detail, carriedTexts(input.live, schema, merged.seen ?? null)) };
@@ -128,16 +122,20 @@ class Writer {
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
-    if (resumed?.kind === 'ok') this.#spellings.resumed(mergeBehind(observation).merged.findings);
+    if (resumed?.kind === 'ok') this.#reader.spellings.resumed(mergeBehind(observation).merged.findings);
     // The plan's read will do, unless it lacks the holder of a part, or the machine was stopped since.
     const isEnough =
       resumed === null && this.#resource.rules.naming.part === undefined && observation.restart === undefined;
     const read = await (isEnough
-      ? this.#compare({ name: this.#name, body: mergeBehind(observation).input.live })
-      : this.#read());
+      ? this.#reader.compare({ name: this.#reader.name, body: mergeBehind(observation).input.live })
+      : this.#reader.read());
     if (read.kind === 'failed') return failed(this.#operation, read.why);
-    if (change === 'delete') return this.#delete(read);
-    if (read.kind !== 'found' || !(isEnough || isAsPlanned(observation, read.seen))) return STALE;
+    // The delete is done, so a resource that is still there lags or is a new one.
+    if (change === 'delete' && resumed?.kind === 'ok' && read.kind === 'found')
+      return this.#confirmDelete(read.live, null);
+    const stale = isEnough ? null : this.#whyStale(observation, read);
+    if (stale !== null) return notSent(this.#operation, stale);
+    if (change === 'delete' || read.kind !== 'found') return this.#delete(read);
     return this.#update(read, { repairs: observation.failure?.isRepairable === true });
   }
 
@@ -150,18 +148,18 @@ class Writer {
       resource.rules.naming.part !== undefined ||
       canRestore(resource) ||
       (resource.name === '' && freshDependencies);
-    const read = readsFirst ? await this.#read(!canRestore(resource)) : null;
+    const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
     if (read?.kind === 'found')
       return resource.isSingleton ? this.#update(read) : alreadyThere(this.#operation, read.seen);
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
-    const blank = { name: this.#name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
-    if (resource.isSingleton) return this.#update(await this.#compare(blank));
+    const blank = { name: this.#reader.name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
+    if (resource.isSingleton) return this.#update(await this.#reader.compare(blank));
     return read?.kind === 'deleted' ? this.#restore(read.live) : this.#sendCreate(blank);
   }
 
   /** Repeats a create only after a read has shown that the lost one made nothing. */
   async #sendCreate(blank: Live): Promise<WriteResult> {
-    const create = createWrite(await withProjectNumber(this.#toSend, this.#reads()));
+    const create = createWrite(await withProjectNumber(this.#toSend, this.#reader.reads()));
     for (let tries = 1; ; tries += 1) {
       const sent = await this.#sender.send(create, blank, true);
       const isRepeat = tries > 1;
@@ -179,7 +177,7 @@ class Writer {
 
   /** "Already exists" may be about somebody else's resource, or about the one that an earlier attempt made. */
   async #afterRefusedCreate(sent: Refused, isRepeat: boolean): Promise<WriteResult> {
-    if (this.#lastSeen !== null) return this.#afterFailedCreate(sent);
+    if (this.#reader.lastSeen !== null) return this.#afterFailedCreate(sent);
     if (sent.failure.status !== 409) return this.#ended(sent);
     const mayBeOurs = isRepeat || this.#operation.repeat;
     const now = await this.#lookForCreated(mayBeOurs ? SHORT_LOOKS_MS : [0]);
@@ -188,18 +186,18 @@ class Writer {
   }
 
   #lookForCreated(delays: readonly number[]): Promise<Read> {
-    return this.#readUntil(({ kind }) => kind === 'found', delays);
+    return this.#reader.readUntil(({ kind }) => kind === 'found', delays);
   }
 
   /** The operation may have left the resource behind. If a recent change explains the failure, an update repairs it. */
   async #afterFailedCreate(sent: Refused): Promise<WriteResult> {
     if (!this.#sender.hasFailedOperation) return this.#ended(sent);
-    this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
-    const left = await this.#read();
-    const request = createWrite(this.#resource).build({ name: this.#name, body: {} });
+    this.#reader.spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    const left = await this.#reader.read();
+    const request = createWrite(this.#resource).build({ name: this.#reader.name, body: {} });
     const isRepairable = left.kind === 'found' && left.seen.failure?.isRepairable === true;
     if (!isRepairable || !(await this.#writing.patience.outlasts(sent.failure, request))) return this.#ended(sent);
-    const now = await this.#read();
+    const now = await this.#reader.read();
     return now.kind === 'found' ? this.#update(now, { repairs: true }) : this.#ended(sent);
   }
 
@@ -210,21 +208,26 @@ class Writer {
   }
 
   async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
-    this.#spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
-    const context = { mergeHistory: this.#spellings.mergeHistory, reads: this.#reads() };
+    this.#reader.spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    const context = { mergeHistory: this.#reader.spellings.mergeHistory, reads: this.#reader.reads() };
     return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }
 
   async #afterLostCreate(found: Found): Promise<WriteResult> {
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);
-    this.#spellings.mergeHistory = { ...this.#spellings.mergeHistory, unanswered: 'create' };
+    const doubted = fieldsNotAsCreated(this.#resource, found.seen);
+    if (doubted.length > 0) {
+      this.#reader.lastSeen = null;
+      return uncertain(this.#operation, mayBeNamesake(found.seen, doubted));
+    }
+    this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create' };
     return this.#update(found);
   }
 
   async #finishCreate(answer: JsonObject | null): Promise<WriteResult> {
     const given = this.#resource.nameOf(answer ?? {});
-    this.#name ||= given;
+    this.#reader.name ||= given;
     let inARow = 0;
     const needed = this.#resource.rules.health.waitUntilReadable?.reads ?? 1;
     const isSettled = ({ kind }: Read) => {
@@ -234,19 +237,19 @@ class Writer {
     const delays = LOOKS_MS.flatMap((delay) => [delay, ...Array<number>(needed - 1).fill(0)]);
     // A kind that needs several reads may answer 403 or 404 for minutes.
     const appearsLate = needed > 1 && this.#operation.reportsAtOnce !== true;
-    let read = await this.#readUntil(isSettled, delays, !appearsLate);
-    while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#read();
+    let read = await this.#reader.readUntil(isSettled, delays, !appearsLate);
+    while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#reader.read();
     if (read.kind === 'found') return this.#update(read, { rounds: 1 });
     // No later run could find this name, so it is recorded on Google's word.
     if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
-    const isRenamed = given !== '' && given !== this.#name;
+    const isRenamed = given !== '' && given !== this.#reader.name;
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
     const detail = 'Google accepted the create, but a read does not show the resource.';
     return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
   }
 
   #waitToAppear(): Promise<boolean> {
-    const reason = `the new ${this.#name.replace(/.*\//, '')} to appear`;
+    const reason = `the new ${this.#reader.name.replace(/.*\//, '')} to appear`;
     return this.#writing.patience.pause(reason, longestWaitSecs(this.#operation) * 1000);
   }
 
@@ -274,15 +277,17 @@ class Writer {
       read === first && this.#operation.change === 'update' && this.#operation.pendingOperation === null;
     if (isUntouched) return noop(read.seen);
     const { id, resource, change, undeclared } = read.seen;
-    const located = this.#spellings.warnings.map((one) => about(this.#operation.declaration, one));
+    const located = this.#reader.spellings.warnings.map((one) => about(this.#operation.declaration, one));
     return { kind: 'done', id, resource, warnings: located, memory: change.memory, undeclared };
   }
 
   /** Reads again, to go on only if the difference is still the planned one. */
   async #afterConflict(read: Found, sent: Unfinished, tries: number): Promise<Found | WriteResult> {
-    const now = await this.#readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
+    const now = await this.#reader.readUntil(() => true, [backoff(tries, this.#writing.timing.random)]);
     if (now.kind === 'failed' || tries + 1 === MAX_TRIES) return this.#ended(sent);
-    return now.kind === 'found' && isAsPlanned(read.seen, now.seen) ? now : STALE;
+    const stale = this.#whyStale(read.seen, now);
+    if (stale !== null) return notSent(this.#operation, stale);
+    return now.kind === 'found' ? now : this.#ended(sent);
   }
 
   /** The resource after an update. `sent` is null if Google carried all of it out. */
@@ -290,14 +295,18 @@ class Writer {
     const decided = mergeBehind(read.seen);
     // No read tells whether a write-only value arrived.
     if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
-    if (sent === null) this.#spellings.updated(decided.merged.findings);
+    if (sent === null) this.#reader.spellings.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
     const isSound = (now: Read) => isDone(now) && now.kind === 'found' && now.seen.failure === undefined;
-    const now = await this.#readUntil(isSound, SHORT_LOOKS_MS, true);
+    const now = await this.#reader.readUntil(isSound, SHORT_LOOKS_MS, true);
     if (sent !== null && !isDone(now)) return this.#ended(sent);
     if (now.kind !== 'found') return uncertain(this.#operation, UNCONFIRMED);
-    const unplanned = differing(now.seen).filter((field) => !differing(read.seen).includes(field));
-    return unplanned.length === 0 ? now : failed(this.#operation, changedMeanwhile(unplanned));
+    const planned = { change: 'update', observation: read.seen } as const;
+    const departure = departureFrom(planned, now.seen);
+    if (departure === null) return now;
+    // A written value that is neither the old nor the new one may be Google's own version of it.
+    const ofOthers = departureFrom(planned, now.seen, effectsOfRequests(read.seen, differing(read.seen)));
+    return failed(this.#operation, ofOthers === null ? notKept(departure.fields) : changedMeanwhile(ofOthers));
   }
 
   /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
@@ -306,11 +315,15 @@ class Writer {
     const secretAt = (keys: readonly string[]) =>
       keys.reduce<Json | undefined>((inner, key) => Object(inner)[key], fields);
     const edit = editToSend(this.#resource, mergeBehind(first.seen), secretAt);
+    const written: string[] = [];
     for (const [index, write] of updateWrites(this.#resource, edit).entries()) {
-      const read = index === 0 ? first : await this.#read();
+      const read = index === 0 ? first : await this.#reader.read();
       if (read.kind !== 'found') return { kind: 'lost', accepted: true, why: UNCONFIRMED };
+      const stale = this.#whyStale(first.seen, read, effectsOfRequests(first.seen, written));
+      if (stale !== null) return { kind: 'unsent', why: stale };
       const sent = await this.#sender.send(write, read.live);
       if (sent.kind !== 'ok') return sent;
+      written.push(...write.fields);
     }
     return null;
   }
@@ -323,78 +336,35 @@ class Writer {
       if (sent.kind === 'lost') return this.#confirmDelete(read.live, sent.why);
       if (sent.kind !== 'refused' || !(isConflict(sent.failure) || sent.failure.status === 404))
         return this.#ended(sent);
-      const now = await this.#read();
+      const now = await this.#reader.read();
       if (now.kind === 'failed' || tries === MAX_TRIES || (now.kind === 'found' && now.seen.etag === read.seen.etag))
         return this.#ended(sent);
       // Deleting its contents in this run moves a resource's etag. Any other change needs a new review.
-      const hasSameFields = now.kind === 'found' && jsonEquals(now.seen.change.normalized, read.seen.change.normalized);
-      if (now.kind === 'found' && !(this.#operation.freshDependencies && hasSameFields)) return STALE;
+      const isEdited = now.kind === 'found' && !this.#operation.freshDependencies;
+      const stale = this.#whyStale(read.seen, now) ?? (isEdited ? staleBecause({ words: 'its etag changed' }) : null);
+      if (stale !== null) return notSent(this.#operation, stale);
       read = now;
     }
-    return noop({ id: this.#name });
+    return noop({ id: this.#reader.name });
   }
 
   /** Reads until the resource is gone. `lost` says why the delete got no answer. */
   async #confirmDelete(deleted: Live, lost: Diagnostic | null): Promise<WriteResult> {
     // Some APIs answer 403 for a resource that is gone.
     const isGone = (now: Read) => (now.kind === 'failed' ? now.status === 403 && lost === null : now.kind !== 'found');
-    if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#name = this.#resource.name;
-    const now = await this.#readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
+    if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#reader.name = this.#resource.name;
+    const now = await this.#reader.readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
     return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);
   }
 
-  /** The operation that kept Google busy may have changed the values that a request carries along. */
-  async #readAfterWait(before: Live): Promise<Live | Diagnostic> {
-    const then = this.#lastSeen;
-    const { change } = this.#operation;
-    const carriesNothing = (then === null || change === 'delete') && this.#resource.rules.naming.part === undefined;
-    if (carriesNothing) return before;
-    const now = await this.#read();
-    if (now.kind === 'failed') return now.why;
-    // A resource that no update repairs is "not ready" for good.
-    if (now.kind === 'found' && now.seen.failure?.isRepairable === false) return stillFailed(now.seen.failure);
-    if (now.kind === 'missing' && change !== 'update') return { ...before, holder: now.holder ?? {} };
-    return now.kind === 'found' && then !== null && isAsPlanned(then, now.seen) ? now.live : STALE.why;
-  }
-
-  /** A read that may find nothing does not wait for access, because some APIs answer 403 for a missing resource. */
-  #reads(waitsForAccess = false): Reads {
-    return waitsForAccess ? patientReads(this.#writing) : freshReads(this.#writing);
-  }
-
-  async #read(waitsForAccess = false): Promise<Read> {
-    const lookup = await lookUp(this.#resource, this.#reads(waitsForAccess), this.#name);
-    if (!('live' in lookup)) return lookup;
-    if (lookup.kind === 'deleted') return { kind: 'deleted', live: lookup.live };
-    const isNew = this.#lastSeen === null && this.#sender.done.length === 0;
-    const foreign = isNew ? await inOtherProject(this.#resource, lookup.live, this.#reads()) : null;
-    return foreign === null ? this.#compare(lookup.live) : { kind: 'failed', status: null, why: foreign };
-  }
-
-  async #compare(live: Live): Promise<Found> {
-    this.#name = live.name;
-    const compare = () => compareLive(this.#resource, live, this.#spellings.mergeHistory, this.#reads());
-    const seen = await compare();
-    this.#lastSeen = this.#spellings.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
-    return { kind: 'found', live, seen: this.#lastSeen };
-  }
-
-  async #readUntil(
-    isEnough: (read: Read) => boolean,
-    delays: readonly number[],
-    waitsForAccess = false,
-  ): Promise<Read> {
-    let read: Read | null = null;
-    for (const delay of looksWithin(delays, this.#operation.poll)) {
-      if (delay > 0) await sleep(this.#writing, delay);
-      if (this.#writing.hooks.signal.aborted) break;
-      read = await this.#read(waitsForAccess);
-      if (isEnough(read)) break;
-    }
-    return read ?? this.#read();
+  /** Null if the read is still within the change of `then`, the read that the requests came from. */
+  #whyStale(then: ComparedResource, now: Read, own?: OwnEffects): Diagnostic | null {
+    const change = this.#operation.change === 'delete' ? 'delete' : 'update';
+    const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null, own);
+    return departure && staleBecause(departure);
   }
 
   #ended(sent: Unfinished, updated: readonly string[] = []): WriteResult {
-    return stoppedWrite(this.#operation, sent, updated, this.#lastSeen?.change);
+    return stoppedWrite(this.#operation, sent, updated, this.#reader.lastSeen?.change);
   }
 }

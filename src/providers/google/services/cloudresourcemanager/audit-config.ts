@@ -122,7 +122,7 @@ function logsOf(policy: JsonObject, service: string): readonly JsonObject[] {
   return canonical(configs.flatMap((config) => listAt(config, 'auditLogConfigs')));
 }
 
-function observe(policy: JsonObject, { desired }: Target): Observation {
+function observe(policy: JsonObject, { desired }: Pick<Target, 'desired'>): Observation {
   const service = textAt(desired, 'service');
   const actual = { resource: textAt(desired, 'resource'), service, auditLogConfigs: logsOf(policy, service) };
   return actual.auditLogConfigs.length === 0 ? ABSENT : found(actual, { actual });
@@ -146,6 +146,7 @@ function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
       auditConfigs: [...configsIn(policy).filter((config) => config['service'] !== service), ...ours],
     }),
     isDone: (policy) => jsonEquals(logsOf(policy, service), auditLogConfigs),
+    observe: (policy) => observe(policy, { desired }),
     result: displayObject(desired),
   };
 }

@@ -26,7 +26,7 @@ import { ABSENT, afterFailedRead, found, isInsidePending } from '../../reads/obs
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { scrub } from '../../transport/vendor-text.ts';
-import { failed, noop, stale } from '../../writes/results.ts';
+import { failed, noop, notSent } from '../../writes/results.ts';
 
 const TYPE = 'compute.projects.metadata';
 const URN = 'google:compute:projects.metadata:';
@@ -168,21 +168,22 @@ async function observe(target: Target, reads: Reads, secret = knownSecret(target
 /** `plain` is the desired value with its secret. */
 async function write(operation: WriteOperation, writing: Writing, plain: JsonObject): Promise<WriteResult> {
   const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const { readAgain, whyNotToSend } = await import('../../writes/rereading.ts');
   const checked = new CheckedWrite(operation, writing);
-  const { desired, observation, pendingOperation } = operation;
+  const { desired, pendingOperation } = operation;
   const operations = { prefix: 'compute/v1/', scope: `projects/${projectIn(desired)}/global` };
   for (let round = 0; round < MAX_ROUNDS; round += 1) {
-    const metadata = await readMetadata(desired, checked.reads());
+    const reads = checked.reads();
+    const metadata = await readMetadata(desired, reads);
     if (metadata.kind === 'failed') return failed(operation, metadata.why);
     const value = liveValue(metadata.value, plain);
     if (pendingOperation === null && value === plain['value'])
       return noop({ id: nameOf(desired), resource: omit(displayObject(desired), ['project']) });
-    const reviewed = observation?.actual['value'];
-    const isAsReviewed = reviewed === REDACTED || reviewed === OTHER_SECRET ? value !== undefined : value === reviewed;
-    if (pendingOperation === null && !isAsReviewed) return stale(operation, 'its value differs.');
-    const sent = await checked.send(request({ ...operation, desired: plain }, metadata.value), operations);
+    const whyNot = pendingOperation === null && whyNotToSend(operation, await readAgain(operation, observe, reads));
+    if (whyNot) return notSent(operation, whyNot);
+    const sent = await checked.send(request({ ...operation, desired: plain }, metadata.value), { observe, operations });
     if (sent.kind === 'refused' && sent.failure.status === 412) continue;
-    const result = await checked.conclude(sent, (target, reads) => observe(target, reads, plain['value']));
+    const result = await checked.conclude(sent, (target, later) => observe(target, later, plain['value']));
     // The request carries all items, so a refusal may quote any of them.
     const carried = listOf(metadata.value['items']).map((item) => textAt(objectOf(item), 'value'));
     return 'why' in result

@@ -283,8 +283,8 @@ async function write(operation: WriteOperation, writing: Writing, plain: JsonObj
   const { CheckedWrite } = await import('../../writes/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const { change, desired, observation } = operation;
-  if (change === 'delete') return checked.conclude(await checked.send(disabling(operation)), observe);
-  const sent = await checked.send(addition(desired, Buffer.from(payloadOf(plain)).toString('base64')));
+  if (change === 'delete') return checked.conclude(await checked.send(disabling(operation), { observe }), observe);
+  const sent = await checked.send(addition(desired, Buffer.from(payloadOf(plain)).toString('base64')), { observe });
   const added = versionOf(secretOf(desired), sent.kind === 'ok' ? (sent.body ?? {}) : {});
   if (added.number > 0) return done(added);
   return checked.conclude(sent, async (target, reads) => {

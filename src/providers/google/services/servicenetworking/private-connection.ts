@@ -188,7 +188,7 @@ async function write(operation: WriteOperation, writing: Writing): Promise<Write
   const { CheckedWrite } = await import('../../writes/checked-write.ts');
   const checked = new CheckedWrite(operation, writing);
   const network = await numberedNetwork(operation.desired, checked.reads());
-  const sent = await checked.send(request(operation, network), { prefix: 'v1/' });
+  const sent = await checked.send(request(operation, network), { observe, operations: { prefix: 'v1/' } });
   const result = await checked.conclude(sent, observe);
   if (result.kind !== 'failed' || !/still using/i.test(result.why.detail)) return result;
   const hint =

@@ -29,7 +29,10 @@ const NEW_PROJECT_MS = { oneName: 15_000, severalNames: 60_000 };
 
 const NOT_SHOWN = 'The operation is done, but the list of enabled services does not show it yet.';
 
-/** Changes the services of one project, one request after the other: enables in batches, then disables. */
+/**
+ * Changes the services of one project, one request after the other: enables in batches, then disables. A service has no
+ * value that a wait could outdate, and a disable never takes along the dependants that were enabled meanwhile.
+ */
 export class ServiceWrite {
   readonly #project: string;
   readonly #writing: Writing;

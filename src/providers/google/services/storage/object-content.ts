@@ -23,7 +23,7 @@ import {
   sha256Hex,
   textAt,
 } from '../../../../core/values/value.ts';
-import { changeOfFields } from '../../../kit/change.ts';
+import { withChange } from '../../../kit/change.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mergeBehind } from '../../generic/merge/comparison.ts';
@@ -100,7 +100,8 @@ async function observe(
 ): Promise<Observation> {
   const { desired, recorded } = target;
   const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
-  const seen = await generic.observe({ ...ofFields(target), recorded: applied }, reads);
+  const ofObject = { ...ofFields(target), recorded: applied };
+  const seen = withChange(await generic.observe(ofObject, reads), ofObject);
   if (seen.kind !== 'present') return seen;
   const ofField = (edit: InputEdit) => seen.whyUnsent?.(edit) ?? null;
   if (!('content' in desired))
@@ -121,9 +122,9 @@ async function observe(
 }
 
 /** Adds the content and its revision to the change of the object's fields. */
-function withUpload(seen: PresentObservation, target: Target, uploaded: JsonObject): Change {
+function withUpload(seen: ComparedResource, target: Target, uploaded: JsonObject): Change {
   const { desired, declaration } = target;
-  const change = seen.change ?? changeOfFields(ofFields(target), seen.actual);
+  const { change } = seen;
   const normalized = { ...change.normalized, ...uploaded };
   const ofUpload = Object.fromEntries(Object.entries(desired).filter(([key]) => key in uploaded));
   const diff = { ...change.diff, ...diffFields(ofUpload, uploaded, declaration.fields) };
@@ -163,21 +164,24 @@ async function upload(
   plain: JsonObject,
 ): Promise<WriteResult> {
   const { CheckedWrite } = await import('../../writes/checked-write.ts');
+  const { readAgain } = await import('../../writes/rereading.ts');
   const checked = new CheckedWrite(operation, writing);
   const { declaration, observation } = operation;
   const patched = changesFields(operation) ? await generic.write(ofFields(operation), writing) : null;
   if (patched !== null && 'why' in patched) return patched;
-  const target = { ...ofFields(operation), resourceId: null, forDelete: false, pending: new Set<string>() };
-  const now = patched === null ? observation : await generic.observe(target, checked.reads());
+  const { recorded: applied, history } = observation === null ? {} : mergeBehind(observation).mergeHistory;
+  const observeFields = (target: Target, reads: Reads) =>
+    generic.observe({ ...ofFields(target), recorded: applied, history }, reads);
+  const now = patched === null ? observation : await readAgain(operation, observeFields, checked.reads());
   if (now !== null && 'why' in now) return failed(operation, now.why);
 
   const { content = '', ...fields } = plain;
   const { base64 } = declaration.options;
   const bytes = typeof base64 === 'string' ? Buffer.from(base64, 'base64') : Buffer.from(scalarText(content));
   const request = uploadRequest(fields, observation && objectOf(observation.resource));
-  const sent = await checked.send(
-    withBytes(request, bytes, now?.kind === 'present' ? mergeBehind(now).input.live : {}),
-  );
+  const carrying = (live: Observation | null) =>
+    withBytes(request, bytes, live?.kind === 'present' ? mergeBehind(live).input.live : {});
+  const sent = await checked.send(carrying(now), { observe: observeFields, rebuild: carrying });
   if (sent.kind === 'refused' && sent.failure.status === 412)
     return stale(operation, 'the object has another generation.');
   const recorded = displayObject(operation.desired);

@@ -1,0 +1,97 @@
+import type { Diagnostic } from '../../../../core/diagnostics.ts';
+import type { ComparedResource } from '../../../../core/steps/resource.ts';
+import { departureFrom, staleBecause } from '../../../kit/as-planned.ts';
+import type { WriteOperation } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import { looksWithin } from '../../reads/observing.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { freshReads, patientReads, sleep } from '../../writes/writing.ts';
+import { compareLive, mergeBehind } from '../merge/comparison.ts';
+import { SpellingLearner } from '../merge/spelling-learner.ts';
+import type { Live } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { inOtherProject, type Lookup, lookUp } from '../read/observe.ts';
+import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
+import { stillFailed } from './write-verdicts.ts';
+
+export type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
+export type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
+
+/** Reads the resource of one write, and compares it with its step. */
+export class LiveReader {
+  readonly spellings: SpellingLearner;
+  /** '' until Google has given a name. */
+  name: string;
+  lastSeen: ComparedResource | null;
+  readonly #resource: Resource;
+  readonly #operation: WriteOperation;
+  readonly #writing: Writing;
+  readonly #hasWritten: () => boolean;
+
+  constructor(resource: Resource, operation: WriteOperation, writing: Writing, hasWritten: () => boolean) {
+    this.#resource = resource;
+    this.#operation = operation;
+    this.#writing = writing;
+    this.#hasWritten = hasWritten;
+    this.spellings = new SpellingLearner(
+      operation.observation === null
+        ? { secrets: new DeclaredSecrets(resource, operation) }
+        : mergeBehind(operation.observation).mergeHistory,
+    );
+    this.name = operation.observation?.id ?? resource.name;
+    this.lastSeen = operation.observation;
+  }
+
+  /** A read that may find nothing does not wait for access, because some APIs answer 403 for a missing resource. */
+  reads(waitsForAccess = false): Reads {
+    return waitsForAccess ? patientReads(this.#writing) : freshReads(this.#writing);
+  }
+
+  async read(waitsForAccess = false): Promise<Read> {
+    const lookup = await lookUp(this.#resource, this.reads(waitsForAccess), this.name);
+    if (!('live' in lookup)) return lookup;
+    if (lookup.kind === 'deleted') return { kind: 'deleted', live: lookup.live };
+    const isNew = this.lastSeen === null && !this.#hasWritten();
+    const foreign = isNew ? await inOtherProject(this.#resource, lookup.live, this.reads()) : null;
+    return foreign === null ? this.compare(lookup.live) : { kind: 'failed', status: null, why: foreign };
+  }
+
+  async compare(live: Live): Promise<Found> {
+    this.name = live.name;
+    const compare = () => compareLive(this.#resource, live, this.spellings.mergeHistory, this.reads());
+    const seen = await compare();
+    this.lastSeen = this.spellings.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
+    return { kind: 'found', live, seen: this.lastSeen };
+  }
+
+  async readUntil(isEnough: (read: Read) => boolean, delays: readonly number[], waitsForAccess = false): Promise<Read> {
+    let read: Read | null = null;
+    for (const delay of looksWithin(delays, this.#operation.poll)) {
+      if (delay > 0) await sleep(this.#writing, delay);
+      if (this.#writing.hooks.signal.aborted) break;
+      read = await this.read(waitsForAccess);
+      if (isEnough(read)) break;
+    }
+    return read ?? this.read();
+  }
+
+  /** The resource to build a request from after a wait, or why the request must not be sent any more. */
+  async afterWait(before: Live): Promise<Live | Diagnostic> {
+    const then = this.lastSeen;
+    const isPart = this.#resource.rules.naming.part !== undefined;
+    // Google itself refuses a second create of a name.
+    if (then === null && this.#resource.name !== '' && !isPart) return before;
+    const now = await this.read(then !== null && this.#operation.change !== 'delete');
+    if (now.kind === 'failed') return then === null && !isPart ? before : now.why;
+    const change = this.#operation.change === 'delete' ? 'delete' : 'update';
+    const failure = now.kind === 'found' && change === 'update' ? now.seen.failure : undefined;
+    // A resource that no update repairs is "not ready" for good.
+    if (then !== null && failure?.isRepairable === false) return stillFailed(failure);
+    if (now.kind === 'missing' && this.#operation.change !== 'update') return { ...before, holder: now.holder ?? {} };
+    const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null);
+    if (departure === null) return now.kind === 'found' ? now.live : before;
+    // A resource that somebody else has made must not count as this step's.
+    if (then === null) this.lastSeen = null;
+    return staleBecause(departure);
+  }
+}

@@ -1,0 +1,95 @@
+import type { Change, Leaf } from '../../core/changes/change.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { ChangeContext, ComparedResource } from '../../core/steps/resource.ts';
+import { isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
+
+/** How a new read leaves the plan. */
+export interface Departure {
+  /** Completes "a read shows that". */
+  readonly words: string;
+  /** The top-level fields with a value that nobody reviewed. Empty if the resource as a whole is not the planned one. */
+  readonly fields: readonly string[];
+}
+
+type LiveValue = Pick<Leaf, 'field' | 'path' | 'actual'>;
+
+/** The effects of this run's own requests, which are no departure. */
+export interface OwnEffects {
+  /** Whether an earlier request of the step may have left this value. */
+  readonly hasMoved?: (value: LiveValue) => boolean;
+  /** Of a delete: the resources that this run has deleted, which a list may still show as contents or users. */
+  readonly deletedUrns?: ReadonlySet<string>;
+}
+
+/**
+ * The check that every writer makes after a wait or a further read. Null if the write would still do no more than the
+ * plan showed. `now` is null if the resource is absent. A part of the change may have been done meanwhile.
+ */
+export function departureFrom(
+  { change, observation: planned }: Pick<ChangeContext, 'change' | 'observation'>,
+  now: ComparedResource | null,
+  own: OwnEffects = {},
+): Departure | null {
+  const ofWhole = (words: string) => ({ words, fields: [] });
+  if (now === null) return planned === null || change === 'delete' ? null : ofWhole('it is gone');
+  if (planned === null) return ofWhole('it exists by now');
+  if (now.id !== planned.id) return ofWhole('another resource has taken its place');
+  if (now.softDeleted === true && planned.softDeleted !== true) return ofWhole('it is being deleted');
+  const fields =
+    change === 'delete' ? editedFields(planned.change, now.change) : unplannedFields(planned.change, now.change, own);
+  if (fields.length > 0) return { words: `${fields.join(', ')} changed`, fields };
+  if (change !== 'delete')
+    return now.restart === 'needed' && planned.restart !== 'needed' ? ofWhole('it would have to be stopped') : null;
+  const losses = unplannedLosses(planned, now, own);
+  return losses.length === 0 ? null : ofWhole(`it affects more than the plan said (${losses.join(', ')})`);
+}
+
+export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
+  const detail = `Somebody changed the resource after the plan read it: ${words}.`;
+  return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
+}
+
+/** The fields in which a write would now overwrite a value that the plan did not show. */
+function unplannedFields(planned: Change, now: Change, { hasMoved = () => false }: OwnEffects): string[] {
+  const wasShown = ({ path, actual }: LiveValue) =>
+    planned.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
+  const unplanned = Object.entries(now.diff).filter(([field, { desired, actual }]) => {
+    const reviewed = planned.normalized[field] ?? null;
+    if (jsonEquals(reviewed, now.normalized[field] ?? null) || isBetween(reviewed, desired, actual)) return false;
+    const leaves = now.leaves.filter((leaf) => leaf.field === field);
+    const values = leaves.length > 0 ? leaves : [{ field, path: field, actual }];
+    return !values.every((value) => wasShown(value) || hasMoved(value));
+  });
+  return unplanned.map(([field]) => field);
+}
+
+/** Whether each key of a map, and each element of a list, is still as before or already as after. */
+function isBetween(before: Json, after: Json, now: Json): boolean {
+  if (jsonEquals(now, before) || jsonEquals(now, after)) return true;
+  if (isJsonObject(now) && isJsonObject(after))
+    return Object.keys({ ...now, ...after }).every((key) =>
+      isBetween(objectOf(before)[key] ?? null, after[key] ?? null, now[key] ?? null),
+    );
+  if (!Array.isArray(before) || !Array.isArray(after) || !Array.isArray(now)) return false;
+  const isIn = (list: readonly Json[]) => (element: Json) => list.some((one) => jsonEquals(one, element));
+  const isOnlyReordered = now.length === before.length && now.every(isIn(before));
+  const allowed = [...before, ...after.filter((element) => !isIn(before)(element))];
+  const hasNoOthers = now.length <= allowed.length && now.every(isIn(allowed));
+  return !isOnlyReordered && hasNoOthers && before.filter(isIn(after)).every(isIn(now));
+}
+
+/** A list may have lost elements, because deleting a resource also removes the references to it. */
+function editedFields({ normalized: before }: Change, { normalized: now }: Change): string[] {
+  return Object.keys({ ...before, ...now }).filter((field) => {
+    const [then, live] = [before[field] ?? null, now[field] ?? null];
+    return !(Array.isArray(live) ? isBetween(then, [], live) : jsonEquals(then, live));
+  });
+}
+
+/** The codes of the contents and obstacles that a delete has gained. */
+function unplannedLosses(planned: ComparedResource, now: ComparedResource, { deletedUrns }: OwnEffects): string[] {
+  const reviewed = new Set(planned.blockers.map(({ code, detail }) => `${code} ${detail}`));
+  const isNew = ({ code, detail, urn }: Diagnostic) =>
+    !reviewed.has(`${code} ${detail}`) && deletedUrns?.has(urn ?? '') !== true;
+  return [...new Set(now.blockers.filter(isNew).map(({ code }) => code))];
+}
