@@ -66,7 +66,13 @@ export function showStep(run: PlannedStep): PlanStep {
   return shown;
 }
 
-function dangerContextOf({ item: { catalogue, spec }, live, dependencies, kind, change }: PlannedStep): DangerContext {
+export function dangerContextOf({
+  item: { catalogue, spec },
+  live,
+  dependencies,
+  kind,
+  change,
+}: PlannedStep): DangerContext {
   const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
   return {
     catalogue,

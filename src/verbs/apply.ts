@@ -2,6 +2,7 @@ import { checkConfirmation, refusal } from '../apply/confirmation.ts';
 import { ended, startExecution, unfinishedInTime } from '../apply/execution.ts';
 import { guardPlan, newPlaces } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
+import { withKnownValues } from '../apply/known-values.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { hasErrors } from '../core/diagnostics.ts';
@@ -84,11 +85,13 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
 
   const shown = new Map(plan.steps.map((step) => [step.address, step]));
   const outcomes = new Map<string, AppliedStep>();
-  const onEnd = ({ address, urn }: StepRun, end: StepEnd) => {
+  const results = (address: string) => steps.get(address)?.result;
+  const onEnd = (run: StepRun, end: StepEnd) => {
+    const { address, urn } = run;
     for (const found of end.diagnostics) ports.emit({ type: 'diagnostic', diagnostic: { ...found, address } });
     const asPlanned = shown.get(address);
     if (asPlanned === undefined) return;
-    const step = showApplied(asPlanned, end, urn);
+    const step = showApplied(withKnownValues(asPlanned, run, results), end, urn);
     outcomes.set(address, step);
     ports.emit({ type: 'step_outcome', step });
   };

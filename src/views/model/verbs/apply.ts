@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { AppliedStep, ApplyReport, Outcome } from '../../../core/documents/plan.ts';
-import { isJsonObject } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { stepDangerLines, withoutQuoted } from '../dangers.ts';
@@ -35,10 +34,9 @@ interface ApplyOptions extends PlanOptions {
 
 export function applyView(report: ApplyReport, options: ApplyOptions): View {
   const title = `${TITLES[report.command]} ${playbookPaths(report)} on ${targetWords(report.target)}`;
-  const known = report.steps.map(withKnownValues);
   const doubtOf = (step: AppliedStep) => (statusOf(step) === 'failed' ? doneWords(step) : null);
-  const dangers = stepDangerLines(known.filter(mayHaveHappened), doubtOf);
-  const steps = withoutQuoted(known, dangers);
+  const dangers = stepDangerLines(report.steps.filter(mayHaveHappened), doubtOf);
+  const steps = withoutQuoted(report.steps, dangers);
   const section = (heading: string, wanted: OutcomeClass): Section => ({
     layout: 'outcomes',
     title: heading,
@@ -68,7 +66,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
 
 /** A step's line while the apply goes on. Its diagnostics wait for the report. */
 export function finishedEntry(step: AppliedStep): Entry {
-  return { ...outcomeEntry(withKnownValues(step), { verbose: false, showReads: false }), diagnostics: [] };
+  return { ...outcomeEntry(step, { verbose: false, showReads: false }), diagnostics: [] };
 }
 
 /** The report without the finished steps of these names, unless they have a warning or were rolled back since. */
@@ -140,14 +138,6 @@ const STATUSES: Readonly<Record<OutcomeClass, Status>> = {
 function statusOf(step: AppliedStep): Status {
   const isLeftOut = step.outcome === 'held' || step.outcome === 'skipped' || isAbsentAdoption(step);
   return isLeftOut ? 'skipped' : STATUSES[outcomeClass(step)];
-}
-
-/** Takes the fields that the plan did not know from the step's fact. */
-function withKnownValues(step: AppliedStep): AppliedStep {
-  const recorded = step.provider_fact?.desired;
-  if (step.unknown.length === 0 || !isJsonObject(recorded)) return step;
-  const known = Object.entries(recorded).filter(([field]) => step.unknown.includes(field));
-  return { ...step, desired: { ...step.desired, ...Object.fromEntries(known) } };
 }
 
 function signOf(step: AppliedStep): string {

@@ -1,0 +1,65 @@
+import type { FieldDiff } from '../core/changes/change.ts';
+import { dangersBetween } from '../core/changes/dangers.ts';
+import { comparableSides } from '../core/changes/diff.ts';
+import type { PlanStep } from '../core/documents/plan.ts';
+import { REDACTED } from '../core/secrets/redaction.ts';
+import { mapLeaves } from '../core/secrets/secret.ts';
+import {
+  displayObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  jsonEquals,
+  knownAfterApply,
+  mapMembers,
+  referencesIn,
+  scalarText,
+  type ValueObject,
+} from '../core/values/value.ts';
+import { stepDangers } from '../plan/dangers/step-dangers.ts';
+import { followPath, type Results } from '../plan/prepare/references.ts';
+import { dangerContextOf } from '../plan/show.ts';
+import type { PlannedStep } from '../plan/step-run.ts';
+
+/** The planned step with the results that the run has made known, and with the dangers that follow from them. */
+export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Results): PlanStep {
+  if (isKnown(run.item.step.input) && isKnown(run.item.declaration.desired)) return planned;
+  const known = knownResults(run, results);
+  const inText = (text: string) =>
+    [...known].reduce((done, [placeholder, value]) => done.replaceAll(placeholder, () => scalarText(value)), text);
+  const filled = <T>(value: T) =>
+    mapLeaves(value as Json, (leaf) => (typeof leaf === 'string' ? (known.get(leaf) ?? inText(leaf)) : leaf)) as T;
+  // A value that was unknown may have turned out to be the live one.
+  const differs = ({ desired, actual }: FieldDiff) => !jsonEquals(desired, actual);
+  const leaves = planned.leaves && filled(planned.leaves).filter(differs);
+  const isLeft = ([field, sides]: [string, FieldDiff]) => differs(sides) || leaves?.some((one) => one.field === field);
+  const desired = planned.desired && filled(displayObject(run.desired));
+  // A reference to a whole resource stands for its name, which the provider has put into `desired`.
+  const inputAt = (value: Json, key: string) =>
+    isUnknown(run.item.step.input[key]) ? (desired?.[key] ?? filled(value)) : filled(value);
+  const step = {
+    ...planned,
+    input: mapMembers(planned.input, inputAt),
+    desired,
+    diff: Object.fromEntries(Object.entries(filled(planned.diff)).filter(isLeft)),
+    leaves,
+    would_call: filled(planned.would_call),
+    diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: inText(found.detail) })),
+  };
+  const context = dangerContextOf(run);
+  const change = run.live && { ...run.live.change, diff: step.diff };
+  const dangers = change && dangersBetween(context.catalogue, run.item.spec.resourceType, comparableSides(change));
+  return { ...step, dangers: stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } }) };
+}
+
+/** By placeholder. A secret's place is redacted in the step, so none of these values is a secret. */
+function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<string, Json> {
+  const resultsIn = (values: ValueObject) =>
+    referencesIn(values).flatMap((reference) => {
+      const value = followPath(results(reference.address)?.data ?? {}, reference.path);
+      return value === undefined || value === REDACTED ? [] : [[knownAfterApply(reference), value] as const];
+    });
+  // A whole resource may have variables and payloads that a report hides.
+  const plain = resultsIn(item.step.input).filter(([, value]) => typeof value !== 'object');
+  return new Map([...plain, ...resultsIn(item.declaration.desired)]);
+}
