@@ -5,12 +5,15 @@ import type { FieldDanger } from '../../core/changes/field-dangers.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../core/diagnostics.ts';
 import { type ApplyReport, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
+import { UNSCOPED } from '../../core/log/facts.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Step } from '../../core/steps/step.ts';
-import { type JsonObject, mapAt, omit } from '../../core/values/value.ts';
+import { type Json, type JsonObject, mapAt, omit } from '../../core/values/value.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
-import { acceptLiveValues, type EditedFile } from '../../playbook/edit/accept.ts';
-import { spliced, splicedBytes } from '../../playbook/edit/splices.ts';
+import { acceptLiveValues } from '../../playbook/edit/accept.ts';
+import { isSameValue, valueAtPath } from '../../playbook/edit/input-edits.ts';
+import { editedPassages, splicedBytes } from '../../playbook/edit/splices.ts';
+import type { EditedFile } from '../../playbook/edit/trial.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import { playbookEditDocument, withPlaybookEdit } from '../../views/model/playbook-edit.ts';
@@ -18,6 +21,7 @@ import { EXIT, strongest } from '../exit-codes.ts';
 import { applyCommandFor } from '../hints/next-command.ts';
 import { knownTokens } from '../playbooks/credentials.ts';
 import { loadPlaybook } from '../playbooks/load-playbook.ts';
+import { otherStacksReading } from '../playbooks/other-stacks.ts';
 import type { VerbPart } from '../run/apply-plan.ts';
 import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
 import { checkReplaceable, checkWritable, replaceFile } from '../system/new-files.ts';
@@ -43,13 +47,47 @@ export function editingPart(run: PlaybookRun, others: Appendix): VerbPart {
 async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
   const { loaded, host, catalogues } = run;
   const steps = new Map(loaded.playbook.steps.map((step) => [step.address, step]));
-  const differences = (await adoptedSteps(run, shown)).flatMap((adopted) => {
+  const adoptions = await adoptedSteps(run, shown);
+  const appliedTo = await appliedValues(run, shown, adoptions);
+  const differences = adoptions.flatMap((adopted) => {
     const [step, catalogue] = [steps.get(adopted.address), catalogues.get(adopted.provider)];
-    return step === undefined || catalogue === undefined ? [] : valuesToWrite(step, adopted, catalogue);
+    if (step === undefined || catalogue === undefined) return [];
+    const applied = appliedTo(adopted);
+    const wasApplied = (path: string) =>
+      applied.some((values) => isSameValue(valueAtPath(values, path), valueAtPath(adopted.desired, path)));
+    return valuesToWrite(step, adopted, catalogue).map((value) => ({ ...value, isPending: !wasApplied(value.path) }));
   });
   const tokens = await knownTokens(run, loaded.config.credentials);
   const load = (source: PlanSource) => loadIfValid(run, source, tokens);
-  return acceptLiveValues({ playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd, load }, differences);
+  const othersReading = (paths: readonly string[]) => otherStacksReading(run, paths, tokens);
+  const editing = { playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd, load, othersReading };
+  return acceptLiveValues(editing, differences);
+}
+
+/**
+ * For each step, the values of its stack's last apply and of the adoptions since. An adoption without `--write`, or
+ * with a value left alone, has recorded the live value, while the playbook still declares the applied one.
+ */
+async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, steps: readonly PlanStep[]) {
+  const keyOf = (stack: string | null, urn: string | null | undefined) => `${stack ?? UNSCOPED} ${urn}`;
+  const thisRun = 'execution_id' in shown ? shown.execution_id : null;
+  const since = new Map<string, readonly Json[]>();
+  const urns = new Set(steps.map(({ urn }) => urn));
+  if (steps.length > 0)
+    await ports.log.history(
+      ({ entry: { item, target } }) => {
+        if (item.kind !== 'fact' || (target ?? shown.target) !== shown.target) return;
+        const { stack, urn, verb, outcome, desired, execution_id } = item.fact;
+        if (!urns.has(urn) || outcome === 'planned' || (thisRun !== null && execution_id === thisRun)) return;
+        const earlier = verb === 'adopt' ? (since.get(keyOf(stack, urn)) ?? []) : [];
+        since.set(keyOf(stack, urn), verb === 'delete' ? [] : [...earlier, desired]);
+      },
+      (urn) => urns.has(urn),
+    );
+  return ({ stack, urn, recorded }: PlanStep): readonly Json[] => [
+    ...(recorded === null ? [] : [recorded]),
+    ...(since.get(keyOf(stack, urn)) ?? []),
+  ];
 }
 
 /** Works out the edit for the steps that are adopted, and makes it if the adoption is confirmed. */
@@ -60,13 +98,13 @@ async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promis
   if (isConfirmed) await writeFiles(files);
   else for (const file of files) await checkWritable(file.fullPath, file.path);
   return {
-    values: values.map(({ step, path, source, desired, actual, obstacle, dangers }) => {
+    values: values.map(({ step, path, source, desired, actual, obstacle, sharedWith, dangers }) => {
       const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
-      return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, dangers };
+      return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, sharedWith, dangers };
     }),
     files: files.map(({ path, text, splices }) => ({
       path,
-      texts: hasTexts(loaded.source) ? { before: text, after: spliced(text, splices) } : null,
+      passages: hasTexts(loaded.source) ? editedPassages(text, splices) : null,
     })),
     isWritten: isConfirmed,
   };

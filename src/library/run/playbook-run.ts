@@ -2,6 +2,7 @@ import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan } from '../../core/documents/plan.ts';
 import { stackName } from '../../core/log/fold.ts';
+import type { HasHistory } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
@@ -19,7 +20,7 @@ import { openPolicies } from './policies.ts';
 /** A playbook verb with its providers and log open. */
 export interface PlaybookRun extends Call {
   readonly loaded: LoadedPlaybook;
-  readonly ports: EnginePorts;
+  readonly ports: EnginePorts & { readonly log: HasHistory };
   /** Null unless the log is shared. */
   readonly sharedPlans: SharedPlans | null;
   readonly request: PlanRequest;

@@ -149,6 +149,7 @@ const playbookEdit = z.object({
     declared: json,
     accepted: json,
     left_alone: z.nullable(z.enum(EDIT_OBSTACLES)),
+    shared_with: texts,
     dangers: z.array(z.enum(DANGER_KINDS)),
   }),
   files: texts,

@@ -2,92 +2,103 @@
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
-import { groupBy } from '../../core/graph.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import type { Playbook, Step } from '../../core/steps/step.ts';
-import { displayObject, isJsonObject, type Json } from '../../core/values/value.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { displayObject, isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
 import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { positionOf } from '../yaml/tree.ts';
-import { type Difference, edited, type InputEdit, inputEdits, isSameValue, placeOfField } from './input-edits.ts';
-import { type EditableTexts, traceEdit } from './sources.ts';
-import { type NodeEdit, type Splice, spliced, YamlText } from './splices.ts';
+import { type Difference, inputEdits, placeOfField } from './input-edits.ts';
+import { type EditableTexts, TemplateReads, traceEdit } from './sources.ts';
+import { type EditableFile, type EditedFile, type OtherStack, type Proposal, type Reader, Trial } from './trial.ts';
 
 export interface StepDifference extends Difference {
   readonly step: Step;
+  /** The declared value was never applied, so the difference is no drift. */
+  readonly isPending: boolean;
 }
 
-export interface EditableFile {
-  /** As positions and messages name it. */
-  readonly path: string;
-  readonly fullPath: string;
-  readonly text: string;
-}
-
-export interface EditedFile extends EditableFile {
-  readonly splices: readonly Splice[];
+interface Verdict {
+  /** The edited place, or the step's own place where there is an obstacle. */
+  readonly source: SourcePosition;
+  readonly obstacle: EditObstacle | null;
+  /** The other stacks that read the value. */
+  readonly sharedWith: readonly string[];
 }
 
 export interface Acceptance<D extends StepDifference> {
-  /** In the order given. `source` is the edited place, or the step's own place where there is an obstacle. */
-  readonly values: readonly (D & { readonly source: SourcePosition; readonly obstacle: EditObstacle | null })[];
+  /** In the order given. */
+  readonly values: readonly (D & Verdict)[];
   readonly files: readonly EditedFile[];
 }
 
-export interface Editing {
-  readonly playbook: Playbook;
-  readonly source: PlanSource;
-  readonly cwd: string;
-  /** Null if the changed source has an error. */
-  load(source: PlanSource): Promise<Playbook | null>;
+/** A stack whose playbooks can't be loaded. It counts as reading all of these editable files. */
+export interface UnloadedStack {
+  readonly name: string;
+  readonly files: readonly string[];
 }
 
-interface Proposal<D = StepDifference> {
-  readonly difference: D;
-  readonly inputEdits: readonly InputEdit[];
-  readonly nodeEdits: readonly NodeEdit[];
+export interface OtherStacks {
+  readonly loaded: readonly OtherStack[];
+  readonly unloaded: readonly UnloadedStack[];
+}
+
+export interface Editing extends Reader {
+  readonly cwd: string;
+  /** The other stacks that read one of these files. */
+  othersReading(paths: readonly string[]): Promise<OtherStacks>;
 }
 
 export async function acceptLiveValues<D extends StepDifference>(
   editing: Editing,
   differences: readonly D[],
 ): Promise<Acceptance<D>> {
-  const trial = new Trial(editing);
-  const proposals = new Map(differences.map((difference) => [difference, propose(difference, trial.texts)]));
+  const files = editableFiles(editing.source, editing.cwd);
+  const texts = new Map(files.map(({ path, text }) => [path, new TemplateReads(text)]));
+  const inputOf = once((step: Step) => displayObject(step.input));
+  const proposals = new Map(differences.map((one) => [one, propose(one, inputOf(one.step), texts)]));
   const proposed = [...proposals.values()].filter((proposal) => typeof proposal !== 'string');
-  // The instances of a loop share their text, so their edits stand or fall together.
-  const groups = groupBy(proposed, ({ nodeEdits }) => nodeEdits.map(editId).join());
-  const proven = new Set(await trial.provenAmong([...groups.values()]));
-  const values = [...proposals].map(([difference, proposal]) => {
-    const node = typeof proposal !== 'string' && proven.has(proposal) ? proposal.nodeEdits[0]?.node : undefined;
-    if (node !== undefined) return { ...difference, source: positionOf(node), obstacle: null };
-    const obstacle = typeof proposal === 'string' ? proposal : 'shared';
-    return { ...difference, source: placeOfField(difference.step, difference.path), obstacle };
+  const touched = [...new Set(proposed.flatMap(filesOf))];
+  const { loaded = [], unloaded = [] } = touched.length === 0 ? {} : await editing.othersReading(touched);
+  const trial = new Trial(editing, loaded, files, editing.cwd);
+  const unloadedReaders = (proposal: Proposal) =>
+    unloaded.flatMap(({ name, files: read }) => (filesOf(proposal).some((path) => read.includes(path)) ? name : []));
+  const refused = await trial.refusedAmong(proposed);
+  const isProven = (proposal: Proposal) => !refused.has(proposal) && unloadedReaders(proposal).length === 0;
+  const values = [...proposals].map(([difference, proposal]): D & Verdict => {
+    const leftAlone = (obstacle: EditObstacle, sharedWith: readonly string[]) => {
+      const source = placeOfField(difference.step, difference.path, inputOf(difference.step));
+      return { ...difference, source, obstacle, sharedWith };
+    };
+    if (typeof proposal === 'string') return leftAlone(proposal, []);
+    const node = isProven(proposal) ? proposal.nodeEdits[0]?.node : undefined;
+    if (node !== undefined) return { ...difference, source: positionOf(node), obstacle: null, sharedWith: [] };
+    return leftAlone('shared', [...(refused.get(proposal) ?? []), ...unloadedReaders(proposal)]);
   });
-  return { values, files: trial.filesWith([...proven]) };
+  return { values, files: trial.filesWith(proposed.filter(isProven)) };
 }
 
-function propose<D extends StepDifference>(difference: D, texts: EditableTexts): Proposal<D> | EditObstacle {
+function filesOf({ nodeEdits }: Proposal): readonly string[] {
+  return nodeEdits.map(({ node }) => node.origin.file);
+}
+
+function propose(difference: StepDifference, input: JsonObject, texts: EditableTexts): Proposal | EditObstacle {
   const { step, desired, actual } = difference;
   if (holdsSecret(desired) || holdsSecret(actual)) return 'secret';
+  if (difference.isPending) return 'pending';
   // A live text with braces would be read as a template.
   if (JSON.stringify(actual).includes('{{')) return 'template';
-  const edits = inputEdits(displayObject(step.input), difference) ?? [];
+  const edits = inputEdits(input, difference) ?? [];
   if (edits.length === 0) return 'not_written';
   const traced = edits.map((edit) => traceEdit(step, edit, texts));
   const nodeEdits = traced.filter((edit) => typeof edit !== 'string');
-  return traced.find((edit) => typeof edit === 'string') ?? { difference, inputEdits: edits, nodeEdits };
+  return traced.find((edit) => typeof edit === 'string') ?? { address: step.address, inputEdits: edits, nodeEdits };
 }
 
 function holdsSecret(value: Json): boolean {
   if (typeof value === 'string') return value.includes(REDACTED) || isCredentialText(value);
   return (Array.isArray(value) || isJsonObject(value)) && Object.values(value).some(holdsSecret);
-}
-
-function editId({ node, ...edit }: NodeEdit): string {
-  const key = edit.kind === 'replace' ? null : edit.key;
-  return JSON.stringify([node.origin.file, node.offset, edit.kind, key, edit.kind === 'remove' ? null : edit.value]);
 }
 
 /** The playbooks, their workload files and their own modules. A package's files are not the caller's to edit. */
@@ -106,69 +117,4 @@ export function editableFiles({ files, workloads }: PlanSource, cwd: string): re
     text === null || isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
   );
   return [...new Map(onDisk.map((file) => [file.path, file])).values()];
-}
-
-/** Tries edits on copies of the texts. */
-class Trial {
-  readonly texts: EditableTexts;
-  readonly #editing: Editing;
-  readonly #files: readonly EditableFile[];
-  readonly #parsed = new Map<string, YamlText>();
-
-  constructor(editing: Editing) {
-    this.#editing = editing;
-    this.#files = editableFiles(editing.source, editing.cwd);
-    this.texts = new Map(this.#files.map(({ path, text }) => [path, text]));
-  }
-
-  /** Halves the groups until the ones that fail are found, since each try loads the whole playbook. */
-  async provenAmong(
-    groups: readonly (readonly Proposal[])[],
-    proven: readonly Proposal[] = [],
-  ): Promise<readonly Proposal[]> {
-    const all = [...proven, ...groups.flat()];
-    if (groups.length === 0 || (await this.#changesNothingElse(all))) return all;
-    if (groups.length === 1) return proven;
-    const half = groups.length >> 1;
-    return this.provenAmong(groups.slice(half), await this.provenAmong(groups.slice(0, half), proven));
-  }
-
-  filesWith(proposals: readonly Proposal[]): readonly EditedFile[] {
-    const edits = new Map(proposals.flatMap(({ nodeEdits }) => nodeEdits.map((edit) => [editId(edit), edit])));
-    const byFile = groupBy([...edits.values()], ({ node }) => node.origin.file);
-    return this.#files.flatMap((file) => {
-      const own = byFile.get(file.path);
-      if (own === undefined) return [];
-      const yaml = this.#parsed.get(file.path) ?? new YamlText(file.text);
-      this.#parsed.set(file.path, yaml);
-      return { ...file, splices: yaml.splicesFor(own) };
-    });
-  }
-
-  /** Whether the edited files give the same steps, with exactly the proposed inputs. */
-  async #changesNothingElse(proposals: readonly Proposal[]): Promise<boolean> {
-    const { playbook, source, load } = this.#editing;
-    const texts = new Map(this.filesWith(proposals).map(({ path, text, splices }) => [path, spliced(text, splices)]));
-    const { steps = [] } = (await load(withTexts(source, texts))) ?? {};
-    const byStep = groupBy(proposals, ({ difference }) => difference.step.address);
-    const isAsProposed = ({ address, input }: Step, after: Step | undefined) => {
-      const edits = byStep.get(address)?.flatMap((proposal) => proposal.inputEdits) ?? [];
-      return after?.address === address && isSameValue(edited(displayObject(input), edits), displayObject(after.input));
-    };
-    return steps.length === playbook.steps.length && playbook.steps.every((step, at) => isAsProposed(step, steps[at]));
-  }
-}
-
-function withTexts(source: PlanSource, texts: ReadonlyMap<string, string>): PlanSource {
-  const current = <File extends { readonly text: string | null }>(file: File, path: string): File => ({
-    ...file,
-    text: texts.get(path) ?? file.text,
-  });
-  const files = source.files.map((playbook) => {
-    const modules = Object.entries(playbook.modules ?? {}).map(
-      ([use, module]) => [use, current(module, join(dirname(playbook.path), module.path))] as const,
-    );
-    return { ...current(playbook, playbook.path), ...(playbook.modules && { modules: Object.fromEntries(modules) }) };
-  });
-  return { ...source, files, workloads: source.workloads.map((file) => current(file, file.path)) };
 }

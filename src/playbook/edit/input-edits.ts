@@ -1,6 +1,7 @@
 // From a field that differs from the live resource to the smallest edits of the step's input.
 import { diffArrays } from 'diff/lib/diff/array.js';
 import type { SourcePosition } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
 import type { Step } from '../../core/steps/step.ts';
 import {
   displayObject,
@@ -38,10 +39,27 @@ export function inputEdits(input: JsonObject, { path, desired, actual }: Differe
 }
 
 /** The place of the field in the step, or of the nearest value around it. */
-export function placeOfField({ input, positions, source }: Step, path: string): SourcePosition {
-  const keys = ['input', ...(locate(displayObject(input), `.${path}`, [])?.keys ?? [])];
+export function placeOfField(step: Step, path: string, input = displayObject(step.input)): SourcePosition {
+  const { positions, source } = step;
+  const keys = ['input', ...(locate(input, `.${path}`, [])?.keys ?? [])];
   const places = keys.map((_, length) => positions.get(keys.slice(0, length + 1).join('.')));
   return places.findLast((place) => place !== undefined) ?? source;
+}
+
+/** The value at a path as plans print it. Null if there is none. */
+export function valueAtPath(value: Json, path: string): Json {
+  return locate(value, `.${path}`, [])?.value ?? null;
+}
+
+/** The innermost places at which two values differ. */
+export function differingKeys(a: Json, b: Json, keys: Keys = []): readonly Keys[] {
+  if (Array.isArray(a) && Array.isArray(b) && a.length === b.length)
+    return a.flatMap((element, at) => differingKeys(element, b[at] ?? null, [...keys, at]));
+  if (!isJsonObject(a) || !isJsonObject(b)) return isSameValue(a, b) ? [] : [keys];
+  return Object.keys({ ...a, ...b }).flatMap((key) => {
+    const [one, other] = [memberOf(a, key), memberOf(b, key)];
+    return one === undefined || other === undefined ? [[...keys, key]] : differingKeys(one, other, [...keys, key]);
+  });
 }
 
 /** A key may hold dots and brackets itself, so the value decides where the path's parts end. */
@@ -149,8 +167,9 @@ export function edited(value: Json, edits: readonly InputEdit[], depth = 0): Jso
   const replacement = edits.find(({ kind, keys }) => kind === 'replace' && keys.length === depth);
   if (replacement !== undefined && replacement.kind !== 'remove') return replacement.value;
   if (edits.length === 0) return value;
+  const byKey = groupBy(edits, ({ keys }) => String(keys[depth]));
   const membersFor = (key: string | number, old: Json | undefined): readonly Json[] => {
-    const inside = edits.filter(({ keys }) => keys[depth] === key);
+    const inside = byKey.get(String(key)) ?? [];
     const own = inside.filter(({ keys }) => keys.length === depth + 1);
     const inserted = own.flatMap((edit) => (edit.kind === 'insert' ? [edit.value] : []));
     const isGone = old === undefined || own.some(({ kind }) => kind === 'remove');

@@ -7,8 +7,8 @@ import { child, filled, type TreeNode } from '../yaml/tree.ts';
 import { type InputEdit, type Keys, unspelt } from './input-edits.ts';
 import type { NodeEdit } from './splices.ts';
 
-/** The texts of the files that may be edited, by the path that positions have. */
-export type EditableTexts = ReadonlyMap<string, string>;
+/** The files that may be edited, by the path that positions have. */
+export type EditableTexts = ReadonlyMap<string, TemplateReads>;
 
 export function traceEdit(step: Step, edit: InputEdit, texts: EditableTexts): NodeEdit | EditObstacle {
   if (!(step.positions instanceof Positions)) return 'not_written';
@@ -27,28 +27,66 @@ function follow(node: TreeNode, keys: Keys, scope: WrittenScope, texts: Editable
   if (node.kind === 'scalar' && hasTemplate(node)) {
     const variable = soleVariable(String(node.value));
     if (variable === null) return 'template';
-    if (readersOf([...variable, ...keys], texts.get(node.origin.file) ?? '') > 1) return 'shared';
-    return followVariable([...variable, ...keys], scope, texts);
+    if ((texts.get(node.origin.file)?.readersOf([...variable, ...keys]) ?? 0) > 1) return 'shared';
+    const variables = variablesWith(variable[0], scope);
+    return follow(variables.node, [...variable, ...keys], variables.scope, texts);
   }
   if (key === undefined) return node;
-  const next = node.kind === 'list' ? node.items[Number(key)] : memberNamed(node, String(key));
+  const next = memberAt(node, key)?.value;
   if (next === undefined) return hasTemplate(node) ? 'template' : 'not_written';
   return follow(next, rest, scope, texts);
 }
 
-/** In a module, the caller's `with` comes before the module's own value. */
-function followVariable(keys: Keys, written: WrittenScope, texts: EditableTexts): TreeNode | EditObstacle {
-  const user = written.scope?.user;
-  const given = filled(user?.written.node ?? null, 'with');
-  const isGiven = given !== null && (given.kind === 'scalar' || child(given, String(keys[0])) !== null);
-  if (user !== undefined && isGiven) return follow(given, keys, user.context, texts);
-  return follow(written.variables.workload, keys, written, texts);
+/** A node on the way to a value, and the key under which the way goes on. */
+export interface NodeRead {
+  readonly node: TreeNode;
+  readonly key: string | null;
 }
 
-function memberNamed(node: TreeNode, key: string): TreeNode | undefined {
-  if (node.kind !== 'map') return undefined;
-  const entries = [...node.entries.values()];
-  return (node.entries.get(key) ?? entries.find((entry) => unspelt(entry.key) === unspelt(key)))?.value;
+/** The nodes that a part of a step's input is made of. It misses those that a template finds by a computed key. */
+export function nodesRead({ positions }: Step, inputKeys: Keys): readonly NodeRead[] {
+  if (!(positions instanceof Positions)) return [];
+  const { tool, context, dataReads } = positions.rendered;
+  const readsAt = (node: TreeNode, keys: Keys, scope: WrittenScope): readonly NodeRead[] => {
+    const [key, ...rest] = keys;
+    const member = key === undefined ? undefined : memberAt(node, key);
+    if (member !== undefined) return [{ node, key: member.key }, ...readsAt(member.value, rest, scope)];
+    const template = node.kind === 'scalar' && hasTemplate(node) ? String(node.value) : '';
+    const inside = soleVariable(template) === null ? [] : keys;
+    const fromVariables = variablesIn(template).flatMap((variable) => {
+      const variables = variablesWith(variable[0], scope);
+      // The values of a workload are not rendered in its own scope, so only a caller's `with` is followed further.
+      const isOwn = variables.scope === scope;
+      const path = [...variable, ...inside];
+      return isOwn ? plainReads(variables.node, path) : readsAt(variables.node, path, variables.scope);
+    });
+    const fromData = (dataReads.get(node) ?? []).flatMap((read) => plainReads(read, keys));
+    return [{ node, key: null }, ...fromVariables, ...fromData];
+  };
+  return readsAt(tool, ['input', ...inputKeys], context);
+}
+
+function plainReads(node: TreeNode, [key, ...rest]: Keys): readonly NodeRead[] {
+  const member = key === undefined ? undefined : memberAt(node, key);
+  return [{ node, key: member?.key ?? null }, ...(member === undefined ? [] : plainReads(member.value, rest))];
+}
+
+/** The mapping that has a variable. In a module, the caller's `with` comes before the module's own value. */
+function variablesWith(name: Keys[number] | undefined, written: WrittenScope) {
+  const user = written.scope?.user;
+  const given = filled(user?.written.node ?? null, 'with');
+  const isGiven = given !== null && (given.kind === 'scalar' || child(given, String(name)) !== null);
+  if (user !== undefined && isGiven) return { node: given, scope: user.context };
+  return { node: written.variables.workload, scope: written };
+}
+
+function memberAt(node: TreeNode, key: Keys[number]): { readonly key: string; readonly value: TreeNode } | undefined {
+  if (node.kind === 'scalar') return undefined;
+  const name = String(key);
+  if (node.kind === 'map')
+    return node.entries.get(name) ?? [...node.entries.values()].find((entry) => unspelt(entry.key) === unspelt(name));
+  const value = node.items[Number(key)];
+  return value && { key: name, value };
 }
 
 function hasTemplate(node: TreeNode): boolean {
@@ -68,10 +106,36 @@ function keysOf(path: string): readonly string[] {
   return [...path.matchAll(/\.(\w+)|\[['"\\]*(.*?)['"\\]*\]/g)].map(([, name, quoted]) => name ?? quoted ?? '');
 }
 
-/** Counts the templates of a file that read a value, a part of it, or a collection around it. */
-function readersOf(keys: Keys, text: string): number {
-  const code = text.replace(/^\s*#.*$/gm, '');
-  const reads = [...code.matchAll(/\{\{.*?\}\}/gs)].flatMap(([template]) => [...template.matchAll(VARIABLE)]);
-  const overlaps = (other: Keys) => other.every((key, at) => at >= keys.length || key === String(keys[at]));
-  return reads.filter(([, path = '']) => overlaps(keysOf(path))).length;
+function variablesIn(text: string): readonly Keys[] {
+  const reads = [...text.matchAll(/\{\{.*?\}\}/gs)].flatMap(([template]) => [...template.matchAll(VARIABLE)]);
+  return reads.map(([, path = '']) => keysOf(path));
+}
+
+/** The variables that the templates of one file read. */
+export class TemplateReads {
+  /** By path, the reads of exactly that value, and those of it or of a part of it. */
+  readonly #exact = new Map<string, number>();
+  readonly #within = new Map<string, number>();
+
+  constructor(text: string) {
+    const count = (counts: Map<string, number>, path: string) => counts.set(path, (counts.get(path) ?? 0) + 1);
+    for (const keys of variablesIn(text.replace(/^[ \t]*#.*$/gm, ''))) {
+      count(this.#exact, pathOf(keys));
+      for (const path of [...pathsAround(keys), pathOf(keys)]) count(this.#within, path);
+    }
+  }
+
+  /** Counts the templates that read a value, a part of it, or a collection around it. */
+  readersOf(keys: Keys): number {
+    const around = pathsAround(keys).map((path) => this.#exact.get(path) ?? 0);
+    return around.reduce((sum, count) => sum + count, this.#within.get(pathOf(keys)) ?? 0);
+  }
+}
+
+function pathOf(keys: Keys): string {
+  return JSON.stringify(keys.map(String));
+}
+
+function pathsAround(keys: Keys): readonly string[] {
+  return keys.map((_, length) => pathOf(keys.slice(0, length)));
 }

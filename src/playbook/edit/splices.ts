@@ -15,6 +15,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
+import type { EditedPassage } from '../../core/documents/playbook-edit.ts';
 import { groupBy } from '../../core/graph.ts';
 import { decodeText, encodingOf } from '../../core/text/text-encoding.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
@@ -54,6 +55,30 @@ export function spliced(text: string, splices: readonly Splice[]): string {
   return result + text.slice(copied);
 }
 
+/** The runs of whole lines that the splices change, in order. */
+export function editedPassages(text: string, splices: readonly Splice[]): readonly EditedPassage[] {
+  const runs: { start: number; end: number; readonly splices: Splice[] }[] = [];
+  for (const splice of splices.toSorted((a, b) => a.start - b.start)) {
+    const last = runs.at(-1);
+    const isInLast = last !== undefined && splice.start <= last.end;
+    const lineEnd = isInLast && splice.end <= last.end ? last.end : text.indexOf('\n', splice.end);
+    const end = lineEnd === -1 ? text.length : lineEnd;
+    if (isInLast) {
+      last.end = end;
+      last.splices.push(splice);
+    } else runs.push({ start: splice.start && text.lastIndexOf('\n', splice.start - 1) + 1, end, splices: [splice] });
+  }
+  const linesOf = (part: string) => part.split('\n').map((one) => one.replace(/\r$/, ''));
+  let [line, counted] = [1, 0];
+  return runs.map(({ start, end, splices: own }) => {
+    line += linesOf(text.slice(counted, start)).length - 1;
+    counted = start;
+    const shifted = own.map((splice) => ({ ...splice, start: splice.start - start, end: splice.end - start }));
+    const before = text.slice(start, end);
+    return { line, before: linesOf(before), after: linesOf(spliced(before, shifted)) };
+  });
+}
+
 /** Keeps the file's encoding, byte order mark and line ends. Null if the bytes do not read as `text`. */
 export function splicedBytes(bytes: Buffer, text: string, splices: readonly Splice[]): Buffer | null {
   const decoded = decodeText(bytes);
@@ -69,6 +94,8 @@ export function splicedBytes(bytes: Buffer, text: string, splices: readonly Spli
 export class YamlText {
   readonly #text: string;
   readonly #lineEnd: string;
+  /** Other tools may read the file as JSON, so it stays JSON. */
+  readonly #isJson: boolean;
   /** By kind and offset, since a block mapping starts where its first key does. */
   readonly #nodes = new Map<string, Node>();
   readonly #pairOf = new Map<unknown, Pair>();
@@ -76,6 +103,7 @@ export class YamlText {
   constructor(text: string) {
     this.#text = text;
     this.#lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
+    this.#isJson = isJson(text);
     visit(parseDocument(text), {
       Pair: (_, pair) => void this.#pairOf.set(pair.value, pair),
       Node: (role, node) => {
@@ -93,13 +121,25 @@ export class YamlText {
       if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
       if (!isCollection(node)) return [];
       const reshaping = this.#reshapingOf(node, own);
-      return node.flow ? reshapeFlow(spanOf(node), reshaping) : this.#reshapeBlock(node, reshaping);
+      return node.flow
+        ? reshapeFlow(spanOf(node), reshaping, this.#commaIn(node, reshaping))
+        : this.#reshapeBlock(node, reshaping);
     });
+  }
+
+  #flowText(value: Json): string {
+    return flowText(value, this.#isJson);
+  }
+
+  /** In JSON, a new member gets a line of its own if the first one has. In YAML, a comment may end that line. */
+  #commaIn(collection: Collection, { members: [first] }: Reshaping): string {
+    const gap = this.#isJson && first !== undefined ? this.#text.slice(spanOf(collection).start + 1, first.start) : '';
+    return gap.includes('\n') ? `,${gap}` : ', ';
   }
 
   #replace(node: Node, value: Json): readonly Splice[] {
     const span = this.#trimmed(spanOf(node));
-    if (!isScalar(node) || typeof value !== 'string') return [{ ...span, text: flowText(value) }];
+    if (this.#isJson || !isScalar(node) || typeof value !== 'string') return [{ ...span, text: this.#flowText(value) }];
     const isBlock = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED';
     return [{ ...span, text: isBlock ? this.#blockText(span, value) : textLike(node, value) }];
   }
@@ -122,8 +162,8 @@ export class YamlText {
       isSeq(collection) ? Number(key) : items.findIndex((item) => isPair(item) && String(item.key) === key);
     const inserted = edits.flatMap((edit) => {
       if (edit.kind !== 'insert') return [];
-      if (isSeq(collection)) return { before: Number(edit.key), text: flowText(edit.value) };
-      return { before: items.length, text: `${flowText(String(edit.key))}: ${flowText(edit.value)}` };
+      if (isSeq(collection)) return { before: Number(edit.key), text: this.#flowText(edit.value) };
+      return { before: items.length, text: `${this.#flowText(String(edit.key))}: ${this.#flowText(edit.value)}` };
     });
     return {
       members: items.map((item) => this.#trimmed(spanOf(item))),
@@ -180,7 +220,7 @@ export class YamlText {
   }
 }
 
-function reshapeFlow(brackets: Span, { members, removed, inserted }: Reshaping): readonly Splice[] {
+function reshapeFlow(brackets: Span, { members, removed, inserted }: Reshaping, comma: string): readonly Splice[] {
   const lastKept = members.findLastIndex((_, index) => !removed.has(index));
   const removals = members
     .slice(0, Math.max(0, lastKept))
@@ -189,13 +229,22 @@ function reshapeFlow(brackets: Span, { members, removed, inserted }: Reshaping):
     );
   const insertions = inserted.flatMap(({ before, text }) => {
     const start = before <= lastKept ? members[before]?.start : undefined;
-    return start === undefined ? [] : { start, end: start, text: `${text}, ` };
+    return start === undefined ? [] : { start, end: start, text: text + comma };
   });
   // The members behind the last kept one go together with the comma before them.
   const start = members[lastKept]?.end ?? members[0]?.start ?? brackets.start + 1;
   const appended = inserted.filter(({ before }) => before > lastKept).map(({ text }) => text);
-  const text = (lastKept === -1 ? appended : ['', ...appended]).join(', ');
+  const text = (lastKept === -1 ? appended : ['', ...appended]).join(comma);
   return [...removals, ...insertions, { start, end: members.at(-1)?.end ?? start, text }];
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function spanOf(item: unknown): Span {
@@ -207,14 +256,16 @@ function spanOf(item: unknown): Span {
 /** Keeps the old value's quotes where they can hold the new one. */
 function textLike({ type }: Scalar, value: string): string {
   if (type === 'QUOTE_SINGLE' && !/\p{Cc}/u.test(value)) return `'${value.replaceAll("'", "''")}'`;
-  return type === 'PLAIN' ? flowText(value) : JSON.stringify(value);
+  return type === 'PLAIN' ? flowText(value, false) : JSON.stringify(value);
 }
 
 /** One line that is valid in a block and in a flow collection. */
-function flowText(value: Json): string {
-  if (Array.isArray(value)) return `[${value.map(flowText).join(', ')}]`;
-  if (!isJsonObject(value)) return typeof value === 'string' && needsNoQuotes(value) ? value : JSON.stringify(value);
-  const members = Object.entries(value).map(([key, member]) => `${flowText(key)}: ${flowText(member)}`);
+function flowText(value: Json, asJson: boolean): string {
+  const textOf = (part: Json) => flowText(part, asJson);
+  if (Array.isArray(value)) return `[${value.map(textOf).join(', ')}]`;
+  if (typeof value === 'string' && !asJson && needsNoQuotes(value)) return value;
+  if (!isJsonObject(value)) return JSON.stringify(value);
+  const members = Object.entries(value).map(([key, member]) => `${textOf(key)}: ${textOf(member)}`);
   return members.length === 0 ? '{}' : `{ ${members.join(', ')} }`;
 }
 

@@ -1,7 +1,7 @@
 // The edit of `adopt --write`, for people and as JSON.
 import { diffArrays } from 'diff/lib/diff/array.js';
 import { dangerNames, ranked } from '../../core/changes/dangers.ts';
-import type { EditedValue, EditObstacle, PlaybookEdit } from '../../core/documents/playbook-edit.ts';
+import type { EditedPassage, EditedValue, EditObstacle, PlaybookEdit } from '../../core/documents/playbook-edit.ts';
 import { count, escapeText, position } from '../text.ts';
 import { valueText } from './values.ts';
 import { type Entry, entry, type Line, type Section, type View } from './view.ts';
@@ -12,6 +12,7 @@ const WHY_LEFT_ALONE: Readonly<Record<EditObstacle, string>> = {
   shared: 'Its source is used elsewhere too, or does not take the live value.',
   not_in_your_files: 'It comes from the command line, a package or a shipped module.',
   not_written: 'The playbook does not write it in this form.',
+  pending: 'The declared value was never applied, so this is no drift. It is pending until the next apply.',
 };
 
 /** `confirmation` is the command that makes the edit, where the plan's view has none because nothing is adopted. */
@@ -33,13 +34,13 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
     ],
     dangers: ranked([...shown.dangers, ...distinctDangerLines(edit.values)]),
     closing: [
-      ...closingLines(edit, leftAlone.length),
+      ...closingLines(edit, leftAlone.filter((value) => value.leftAlone !== 'pending').length),
       ...(isOnlyEdit ? ['', 'To make exactly this edit:', { command: confirmation }] : shown.closing),
     ],
   };
 }
 
-function valueEntry({ address, path, source, declared, accepted, leftAlone, dangers }: EditedValue): Entry {
+function valueEntry({ address, path, source, declared, accepted, leftAlone, sharedWith, dangers }: EditedValue): Entry {
   const values = leftAlone === 'secret' ? 'differs' : `is ${valueText(accepted)} live, and ${valueText(declared)} here`;
   return entry(position(source), {
     text: `${escapeText(address)}: ${escapeText(path)} ${values}`,
@@ -48,11 +49,17 @@ function valueEntry({ address, path, source, declared, accepted, leftAlone, dang
     status: leftAlone === null ? 'changes' : 'deviates',
     rule: leftAlone === null ? 'edit' : 'left-alone',
     remarks: [
-      ...(leftAlone === null ? [] : [WHY_LEFT_ALONE[leftAlone]]),
+      ...(leftAlone === null ? [] : [sharedWith.length > 0 ? sharedWords(sharedWith) : WHY_LEFT_ALONE[leftAlone]]),
       ...dangers.map(({ text }) => `Dangerous: ${escapeText(text)}.`),
     ],
     source,
   });
+}
+
+function sharedWords(stacks: readonly string[]): string {
+  const names = escapeText(stacks.join(', '));
+  const readers = stacks.length === 1 ? `The stack ${names} reads` : `The stacks ${names} read`;
+  return `${readers} its source too. Give this stack a value of its own, in its workload file.`;
 }
 
 /** Several values of a step may cause one danger. */
@@ -67,7 +74,7 @@ function dangerLines({ address, source, dangers }: EditedValue): View['dangers']
 
 function closingLines({ files, isWritten }: PlaybookEdit, leftAlone: number): readonly Line[] {
   const paths = files.map(({ path }) => escapeText(path)).join(', ');
-  const hidesLines = files.some(({ texts }) => texts === null);
+  const hidesLines = files.some(({ passages }) => passages === null);
   return [
     ...(files.length === 0 ? [] : [isWritten ? `Edited ${paths}.` : `The confirmation edits ${paths}.`]),
     ...(hidesLines ? ['The edited lines are not shown, because the playbook may hold a secret.'] : []),
@@ -79,37 +86,51 @@ function closingLines({ files, isWritten }: PlaybookEdit, leftAlone: number): re
 
 /** A unified diff without context. */
 function diffLines({ files }: PlaybookEdit): readonly string[] {
-  return files.flatMap(({ path, texts }) =>
-    texts === null ? [] : [`--- ${path}`, `+++ ${path}`, ...hunkLines(texts.before, texts.after)],
+  return files.flatMap(({ path, passages }) =>
+    passages === null ? [] : [`--- ${path}`, `+++ ${path}`, ...hunkLines(passages)],
   );
 }
 
-function hunkLines(before: string, after: string): readonly string[] {
-  const lines: string[] = [];
-  let [oldLine, newLine] = [1, 1];
-  let [removed, added]: [string[], string[]] = [[], []];
-  const range = (first: number, { length }: readonly string[]) => `${length === 0 ? first - 1 : first},${length}`;
-  const end = { value: [], removed: false, added: false };
-  for (const part of [...diffArrays(before.split(/\r?\n/), after.split(/\r?\n/)), end]) {
-    if (part.removed) removed = part.value;
-    else if (part.added) added = part.value;
-    else {
-      if (removed.length + added.length > 0) lines.push(`@@ -${range(oldLine, removed)} +${range(newLine, added)} @@`);
-      lines.push(...removed.map((line) => `-${line}`), ...added.map((line) => `+${line}`));
-      oldLine += removed.length + part.value.length;
-      newLine += added.length + part.value.length;
-      [removed, added] = [[], []];
+interface Hunk {
+  readonly oldLine: number;
+  readonly newLine: number;
+  readonly removed: string[];
+  readonly added: string[];
+}
+
+/** Only the passages are compared, since a comparison takes quadratic time in the number of changed lines. */
+function hunkLines(passages: readonly EditedPassage[]): readonly string[] {
+  const hunks: Hunk[] = [];
+  let growth = 0;
+  for (const { line, before, after } of passages) {
+    let oldLine = line;
+    for (const { value: lines, removed, added } of diffArrays([...before], [...after])) {
+      if (removed || added) {
+        const last = hunks.at(-1);
+        const isAdjacent = last !== undefined && last.oldLine + last.removed.length === oldLine;
+        const hunk: Hunk = isAdjacent ? last : { oldLine, newLine: oldLine + growth, removed: [], added: [] };
+        if (!isAdjacent) hunks.push(hunk);
+        for (const one of lines) (removed ? hunk.removed : hunk.added).push(one);
+        growth += removed ? -lines.length : lines.length;
+      }
+      if (!added) oldLine += lines.length;
     }
   }
-  return lines;
+  const range = (first: number, { length }: readonly string[]) => `${length === 0 ? first - 1 : first},${length}`;
+  return hunks.flatMap(({ oldLine, newLine, removed, added }) => [
+    `@@ -${range(oldLine, removed)} +${range(newLine, added)} @@`,
+    ...removed.map((line) => `-${line}`),
+    ...added.map((line) => `+${line}`),
+  ]);
 }
 
 export function playbookEditDocument(edit: PlaybookEdit) {
   return {
-    values: edit.values.map(({ leftAlone, dangers, source: { file, line, column }, ...value }) => ({
+    values: edit.values.map(({ leftAlone, sharedWith, dangers, source: { file, line, column }, ...value }) => ({
       ...value,
       source: { file, line, column },
       left_alone: leftAlone,
+      shared_with: sharedWith,
       dangers: dangerNames(dangers),
     })),
     files: edit.files.map(({ path }) => path),

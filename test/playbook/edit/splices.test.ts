@@ -39,6 +39,9 @@ it.each<[string, string, Json, string]>([
   ['labels:\n  a.b: x\n  c: y # stays\n', 'labels.a.b', null, 'labels:\n  c: y # stays\n'],
   ['env:\n  - value: x\n    name: A\n', 'env[A].value', null, 'env:\n  - name: A\n'],
   ['env:\n  - name: A\n    value: x\n  - name: B\n', 'env[A]', null, 'env:\n  - name: B\n'],
+  ['{ "a": ["x"] }', 'a', ['x', 'y'], '{ "a": ["x", "y"] }'],
+  ['{ "a": [] }', 'a', [{ b: 'y' }], '{ "a": [{ "b": "y" }] }'],
+  ['{ "a": 1 }', 'a', 'many', '{ "a": "many" }'],
   ['displayName: old\n', 'display_name', 'New name', 'displayName: New name\n'],
 ])('edits %j at %s to %j', (text, path, actual, expected) => {
   expect(spliced(text, splicesFor(text, path, actual))).toBe(expected);
@@ -68,6 +71,17 @@ it('makes any list of texts read as any other, in every style', () => {
       expect(edited(input, edits)).toEqual({ ...input, list: live });
     }),
     { seed: 26, numRuns: casesOf(300) },
+  );
+});
+
+it('keeps any JSON file JSON', () => {
+  const list = fc.array(fc.oneof(fc.constantFrom('a', 'no'), fc.string({ unit: 'binary' })), { maxLength: 5 });
+  fc.assert(
+    fc.property(list, list, fc.constantFrom('', '  ', '\t'), (declared, live, indent) => {
+      const text = JSON.stringify({ list: declared, last: 2 }, null, indent);
+      expect(JSON.parse(spliced(text, splicesFor(text, 'list', live)))).toEqual({ list: live, last: 2 });
+    }),
+    { seed: 27, numRuns: casesOf(300) },
   );
 });
 

@@ -1,61 +1,19 @@
-import { renameSync, symlinkSync } from 'node:fs';
+import { readFileSync, renameSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
-import { rewinding } from '../shared-set-up.ts';
+import { ACCOUNT, expectExit, openCloudInside } from '../../../support/e2e/cloud.ts';
+import { startCloud } from '../../../support/team.ts';
+import { BUCKET as LOG_BUCKET } from '../../../support/team-project.ts';
+import { rewinding } from '../../shared-set-up.ts';
+import { adopt, applied, BUCKET, bucket, OTHER_BUCKET, playbook, reviewAndWrite } from './support.ts';
 
-const BUCKET = '/storage/v1/b/acme-assets';
-const OTHER_BUCKET = '/storage/v1/b/acme-backups';
 const CANARY = 'canary-7f3a9c1d';
-
-function playbook(cloud: Cloud, steps: string, workload = '{}'): string {
-  const defaults = JSON.stringify({ ...cloud.defaults, stack: 'prod' });
-  return `# The shop's storage.
-apiVersion: infra/v1
-metadata: { name: shop }
-defaults: ${defaults}
-workload: ${workload}
-workflow:
-  - step: project
-    action: google.cloudresourcemanager.projects.ensure
-    input: { project_id: acme-shop, parent: ${ORG}, displayName: 'The shop' }  # as on the invoice
-  - step: apis
-    action: google.serviceusage.services.enable
-    input: { project_id: acme-shop, services: [storage.googleapis.com, pubsub.googleapis.com] }
-${steps}`;
-}
-
-function bucket(name: string, fields: string): string {
-  return `  - step: ${name}
-    action: google.storage.buckets.ensure
-    input: { name: acme-${name}, project: acme-shop, location: EU, ${fields} }
-`;
-}
-
-async function applied(files: (cloud: Cloud) => Record<string, string>, ...flags: string[]): Promise<Cloud> {
-  const cloud = await openCloudInside();
-  for (const [path, text] of Object.entries(files(cloud))) cloud.writeText(path, text);
-  expectExit(await cloud.converge(...flags), 0);
-  return cloud;
-}
 
 const withAssets = rewinding(() =>
   applied((own) => ({
     'playbook.yaml': playbook(own, bucket('assets', 'storageClass: STANDARD')),
   })),
 );
-
-async function adopt(cloud: Cloud, ...flags: string[]) {
-  const ended = await cloud.run(['adopt', 'playbook.yaml', '--write', '--format', 'json', ...flags]);
-  return { ...ended, document: JSON.parse(ended.stdout) };
-}
-
-async function reviewAndWrite(cloud: Cloud, ...flags: string[]) {
-  const review = await adopt(cloud, ...flags);
-  const done = await adopt(cloud, ...flags, '--confirm', review.document.digest);
-  expectExit(done, 0);
-  return done.document.write;
-}
 
 it('shows the edit as a diff, makes it when confirmed, and the next plan is clean', async () => {
   const steps = bucket('assets', 'storageClass: "STANDARD", labels: { team: web, tier: gold }');
@@ -269,4 +227,73 @@ it('records no adoption if the playbook cannot be replaced', async () => {
     [{ detail: expect.stringContaining("playbook.yaml can't be") }],
   ]);
   expect(cloud.rows).toHaveLength(rows);
+});
+
+it('edits no playbook if the log does not take the adoption', async () => {
+  const [cloud, store] = [await openCloudInside(), await startCloud()];
+  const env = { INFRA_EVENTLOG: `gs://${LOG_BUCKET}/team`, STORAGE_EMULATOR_HOST: store.url };
+  const run = async (verb: string, ...flags: string[]) =>
+    JSON.parse((await cloud.run([verb, 'playbook.yaml', '--format=json', ...flags], env)).stdout);
+  const text = playbook(cloud, bucket('assets', 'storageClass: STANDARD'));
+  cloud.writeText('playbook.yaml', text);
+  await run('apply', '--confirm', (await run('plan')).digest);
+  await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
+  const { digest, write } = await run('adopt', '--write');
+  expect(write.files).toEqual(['playbook.yaml']);
+  // The first append takes the lease.
+  store.addFault({ method: 'POST', path: 'jsonl', nth: 2, action: { kind: 'respond', status: 403 } });
+  const report = await run('adopt', '--write', '--confirm', digest);
+  expect(report.steps.at(-1)).toMatchObject({ change: 'adopt', outcome: 'failed' });
+  expect([report.write.files, cloud.readText('playbook.yaml')]).toEqual([[], text]);
+});
+
+it('keeps a workload file JSON, with its mark, line ends and tabs', async () => {
+  const json = (workload: object) => `\uFEFF${JSON.stringify(workload, null, '\t')}\n`.replaceAll('\n', '\r\n');
+  const steps = bucket('assets', 'cors: "{{ workload.cors }}", labels: "{{ workload.labels }}"');
+  const cors = (...origin: string[]) => [{ origin, method: ['GET'] }];
+  const files = { 'w.json': json({ cors: cors('a.example'), labels: { team: 'web', size: 1, tier: 'gold' } }) };
+  const cloud = await applied((own) => ({ ...files, 'playbook.yaml': playbook(own, steps) }), '--workload=w.json');
+  await cloud.outOfBand('PATCH', BUCKET, { cors: cors('a.example', 'b.example'), labels: { size: 'big', tier: null } });
+  await reviewAndWrite(cloud, '--workload=w.json');
+  expect(readFileSync(join(cloud.folder, 'w.json'), 'utf8')).toBe(
+    json({ cors: cors('a.example', 'b.example'), labels: { team: 'web', size: 'big' } }),
+  );
+});
+
+it('finds each of many values that anchors share, and edits the others', async () => {
+  const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
+  const steps = (own: string) =>
+    names
+      .map(
+        (name) =>
+          bucket(name, `storageClass: ${own}, labels: &${name} { a: x, b: x, c: x, d: x, e: x }`) +
+          bucket(`${name}-copy`, `labels: *${name}`),
+      )
+      .join('');
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps('STANDARD')) }));
+  const drifted = { storageClass: 'NEARLINE', labels: { a: 'y', b: 'y', c: 'y', d: 'y', e: null } };
+  for (const name of names) await cloud.outOfBand('PATCH', `/storage/v1/b/acme-${name}`, drifted);
+  await reviewAndWrite(cloud);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, steps('NEARLINE')));
+});
+
+it('numbers the lines of its diff as a unified diff does', async () => {
+  const steps = `  - step: assets
+    action: google.storage.buckets.ensure
+    input:
+      name: acme-assets
+      project: acme-shop
+      labels:
+        gone: x
+        kept: x
+        team: web
+        tier: gold
+      location: EU
+`;
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, steps).replaceAll('\n', '\r\n') }));
+  await cloud.outOfBand('PATCH', BUCKET, { labels: { gone: null, team: 'data', tier: 'iron' } });
+  expect((await adopt(cloud)).document.write.diff.replace(/^([-+]) +/gm, '$1').split('\n')).toEqual([
+    ...['--- playbook.yaml', '+++ playbook.yaml', '@@ -19,1 +18,0 @@', '-gone: x'],
+    ...['@@ -21,2 +20,2 @@', '-team: web', '-tier: gold', '+team: data', '+tier: iron', ''],
+  ]);
 });
