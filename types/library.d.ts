@@ -657,7 +657,8 @@ export interface Plan {
       };
       declared: unknown;
       accepted: unknown;
-      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | null;
+      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | 'pending' | null;
+      shared_with: Array<string>;
       dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
     }>;
     files: Array<string>;
@@ -818,7 +819,8 @@ export interface ApplyReport {
       };
       declared: unknown;
       accepted: unknown;
-      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | null;
+      left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | 'pending' | null;
+      shared_with: Array<string>;
       dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
     }>;
     files: Array<string>;
