@@ -28,6 +28,7 @@ import {
   isInEphemeralStack,
   wasMadeWhileEphemeral,
 } from './creation.ts';
+import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
 // Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
@@ -216,7 +217,7 @@ function adoption(run: DecidedStep): readonly ProviderFact[] {
     return [withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared)];
   const adopted = stepFact(run, 'adopted', {
     verb: 'adopt',
-    desired: run.edited ?? adoptedDesired(run),
+    desired: withPendingRemovals(run.edited ?? adoptedDesired(run), run, withDroppedLabels(run)),
     origin: 'adopted',
   });
   const fact = run.acceptance === null ? carrying(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
@@ -272,12 +273,10 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 /** Whether the step's stack has adopted the resource with the values that it has now. */
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
-  return (
-    ours !== null &&
-    [liveValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])].some((values) =>
-      jsonEquals(ours.lastDesired, values),
-    )
-  );
+  if (ours === null) return false;
+  const forms = [liveValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
+  const kept = ours.isAdoption ? forms.map((values) => withPendingRemovals(values, run, withDroppedLabels(run))) : [];
+  return [...forms, ...kept].some((values) => jsonEquals(ours.lastDesired, values));
 }
 
 /** The identity, and the live values of the fields that the step manages, spelled as declared where they satisfy it. */

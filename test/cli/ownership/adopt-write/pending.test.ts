@@ -41,7 +41,8 @@ it('keeps the removal of a key', async () => {
   await cloud.outOfBand('PATCH', BUCKET, { storageClass: 'NEARLINE' });
   await reviewAndWrite(cloud);
   expect(cloud.readText('playbook.yaml')).toBe(assets(cloud, 'NEARLINE', 'team: web'));
-  expectExit(await cloud.converge('--prune'), 0);
+  expectExit(await adopt(cloud, '--detailed-exitcode'), 0);
+  expectExit(await cloud.converge(), 0);
   expect(await cloud.outOfBand('GET', BUCKET)).not.toHaveProperty('labels.tier');
 });
 

@@ -1,0 +1,14 @@
+import { droppedKeys } from '../../core/changes/diff.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { type JsonObject, objectOf } from '../../core/values/value.ts';
+import type { ObservedStep } from '../step-run.ts';
+
+/** An adoption's fact keeps each live label that has left the playbook, or the next apply would not remove it. */
+export function withPendingRemovals(adopted: JsonObject, { live }: ObservedStep, { fields }: Declaration): JsonObject {
+  const maps = Object.keys(fields).flatMap((field) => {
+    const dropped = droppedKeys(fields, field);
+    const kept = Object.entries(objectOf(live?.change.before[field])).filter(([key]) => dropped.includes(key));
+    return kept.length === 0 ? [] : [[field, { ...objectOf(adopted[field]), ...Object.fromEntries(kept) }] as const];
+  });
+  return { ...adopted, ...Object.fromEntries(maps) };
+}
