@@ -2,11 +2,11 @@
 
 /** A quotation, an escape, a class, a counted repetition, or one character. */
 const TOKEN = /\\Q.*?(?:\\E|$)|\\[pPx]\{\w*\}|\\.|\[\^?\]?(?:\[:\^?\w+:\]|\\.|[^\\\]])*\]|\{\d+(?:,\d*)?\}|./gs;
-const PER_CHARACTER = 10;
+const PER_CHARACTER = 5;
 const PER_INSTRUCTION = 4;
 const PER_UNICODE_CLASS = 600;
 /** To ignore case, RE2 visits each character of a range. */
-const FOLDS_PER_UNIT = 10;
+const FOLDS_PER_UNIT = 5;
 const LAST_WITH_CASE = 0x1e943;
 
 /** Estimates the work of compiling a pattern from its text alone. A unit takes about a microsecond. */

@@ -1,12 +1,10 @@
 // Finds attributes that no item has. `rejectattr('extrenal')` would keep everybody without a word.
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { didYouMean } from '../../core/text/nearest.ts';
 import { positionOf, type SourceLocation } from '../yaml/tree.ts';
 import type { Budget } from './budget.ts';
-import { isKnownMap, type Known, type KnownMap } from './known.ts';
+import { isKnownMap, type Known } from './known.ts';
 import { type Arguments, attributeOf, attributePath } from './list-filters.ts';
-import { childOf } from './paths.ts';
-import { memberCount, PER_VALUE } from './weight.ts';
+import { childOf, similarKey } from './paths.ts';
 
 /** Enough items to suggest a name from. */
 const SAMPLE = 100;
@@ -43,13 +41,6 @@ function suggestionFor(items: readonly Known[], attribute: Known, budget: Budget
     owners = members;
   }
   return null;
-}
-
-function similarKey(name: string, maps: readonly KnownMap[], budget: Budget): string | null {
-  budget.read(PER_VALUE * maps.reduce((count, map) => count + memberCount(map), 0));
-  const keys = new Set(maps.flatMap(Object.keys));
-  budget.read(keys.size * Math.min(name.length, 100) ** 2);
-  return didYouMean(name, keys);
 }
 
 /** A loop runs one template on many lists. An attribute is unknown only if none of them has it. */

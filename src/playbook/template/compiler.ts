@@ -1,3 +1,4 @@
+import type { Budget } from './budget.ts';
 import { type Expression, exceeded, invalid, type Parse, parsePath, TemplateError } from './expression.ts';
 
 /** Longest expression, in UTF-16 units; the library's tokenizer is quadratic in white space. */
@@ -58,9 +59,14 @@ function compileValue(text: string, parse: Parse): Template {
 }
 
 /** For the filter `render`, whose result is always a text. */
-export function compileFile(text: string, parse: Parse): Template {
+export function compileFile(text: string, parse: Parse, budget: Budget): Template {
+  budget.steps(text.length / 8);
+  const paidParse: Parse = (expression) => {
+    for (const gap of expression.match(/\s{2,}/g) ?? []) budget.read(gap.length ** 2);
+    return parse(expression);
+  };
   try {
-    return { parts: split(text, OPENING_IN_FILE, parse), whole: false };
+    return { parts: split(text, OPENING_IN_FILE, paidParse), whole: false };
   } catch (error) {
     if (!(error instanceof TemplateError) || error.code !== 'TEMPLATE_INVALID') throw error;
     // Scripts hold other programs' templates, such as `docker ps --format {{.Names}}`.

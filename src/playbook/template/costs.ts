@@ -1,18 +1,19 @@
 // What a filter is charged before it runs. It covers a result that is no larger than the operands.
 // A filter that can make more, such as `replace` or `product`, charges that itself before it builds it.
 import type { Known } from './known.ts';
-import { memberCount, PER_VALUE, textLength, weightOf, wholeOf } from './weight.ts';
+import { memberCount, PARSING, PER_KEY, PER_VALUE, textLength, weightOf, wholeOf } from './weight.ts';
 
 /** In characters, for `Budget.read`. */
 export type Cost = (value: Known, args: ReadonlyMap<string, Known>) => number;
-
-/** Taking a character of an argument apart is slower than reading one. */
-const PARSING = 4;
 
 function sumOver(args: ReadonlyMap<string, Known>, measure: (argument: Known) => number): number {
   let sum = 0;
   for (const argument of args.values()) sum += measure(argument);
   return sum;
+}
+
+function membersOf(value: Known): number {
+  return memberCount(value) * (Array.isArray(value) ? PER_VALUE : PER_KEY);
 }
 
 /** Picks from its operands, and reads no text and no map. */
@@ -21,8 +22,7 @@ export const FIXED: Cost = () => 0;
 export const TEXTS: Cost = (value, args) => textLength(value) + PARSING * sumOver(args, textLength);
 
 /** Visits the members of its lists and maps, but not what is in them. */
-export const MEMBERS: Cost = (value, args) =>
-  PER_VALUE * (memberCount(value) + sumOver(args, memberCount)) + TEXTS(value, args);
+export const MEMBERS: Cost = (value, args) => membersOf(value) + sumOver(args, membersOf) + TEXTS(value, args);
 
 /** Follows `attribute` in each item. Comparing and printing charge for what they find there. */
 export const ITEMS: Cost = (value, args) =>

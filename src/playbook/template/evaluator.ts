@@ -10,7 +10,7 @@ import { filterNamed, ternaryBranches } from './filters.ts';
 import { asWritten, type Known } from './known.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { SkippedResult } from './passed.ts';
-import { follow, Missing, type Path, type Segment } from './paths.ts';
+import { follow, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
 import { awaitedBy, isPending, NeedsResult } from './pending.ts';
 import {
   derive,
@@ -21,7 +21,7 @@ import {
   revealed,
   secretsIn,
 } from './secrecy.ts';
-import { PER_VALUE, textLength } from './weight.ts';
+import { PARSING, PER_VALUE, textLength } from './weight.ts';
 
 export type Operand = Rendered | Missing;
 
@@ -203,7 +203,7 @@ function rootOf(expression: Expression): Expression {
 
 function keyOf(expression: Expression, scope: Scope): Known {
   const key = asWritten(known(evaluate(expression, scope)));
-  scope.budget.read(textLength(key));
+  scope.budget.read(PARSING * textLength(key));
   if (!(key instanceof Secret)) return key;
   if (scope.isTracing === true) return key.reveal() ?? null;
   throw invalid(`The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`);
@@ -228,9 +228,10 @@ function member(expression: Expression, scope: Scope): Operand {
     if (typeof key === 'string' || typeof key === 'number') path.unshift(key);
     else throw invalid(`A key in brackets is a text or a number, not ${typeName(key)}.`);
   }
-  if (root.kind === 'name') return root.name === 'omit' && path.length === 0 ? OMIT : scope.lookup(root.name, path);
+  if (root.kind === 'name' && root.name === 'omit' && path.length === 0) return OMIT;
+  if (root.kind === 'name') return withPaidHint(scope.lookup(root.name, path), scope.budget);
   const base = evaluate(root, scope);
-  return base instanceof Missing ? base : follow(known(base), path, null, null);
+  return base instanceof Missing ? base : withPaidHint(follow(known(base), path, null, null), scope.budget);
 }
 
 function binary(expression: Of<'binary'>, scope: Scope): Operand {
@@ -289,9 +290,7 @@ function render(expression: Of<'render'>, scope: Scope): Rendered {
       Object.hasOwn(variables, name)
         ? follow(variables[name] ?? null, path, name, null)
         : new Missing(`The text uses "${name}", which render was not given`, () => `write render({'${name}': ...})`);
-    const source = textArgument(text, 'render');
-    budget.steps(source.length / 8);
-    return evaluateTemplate(compileFile(source, expression.parse), {
+    return evaluateTemplate(compileFile(textArgument(text, 'render'), expression.parse, budget), {
       budget,
       lookup,
       isInText: true,

@@ -1,11 +1,13 @@
 import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
+import type { Budget } from './budget.ts';
 import { invalid } from './expression.ts';
-import { isKnownMap, type Known } from './known.ts';
+import { isKnownMap, type Known, type KnownMap } from './known.ts';
 import { SURROGATE, typeName } from './operators.ts';
 import { isPending, NeedsResult } from './pending.ts';
 import { revealed, secretOf } from './secrecy.ts';
+import { memberCount, PARSING, PER_KEY } from './weight.ts';
 
 /** A key of a map or a position in a list. */
 export type Segment = string | number;
@@ -14,15 +16,32 @@ export type Path = readonly Segment[];
 /** An undefined value. Using it is an error, except with `default` and `is defined`. */
 export class Missing {
   readonly what: string;
-  readonly hint: () => string | null;
+  /** With a budget, the search for a similar key is paid for first. */
+  readonly hint: (budget?: Budget) => string | null;
   /** The place in a data file that lacks the value. */
   readonly place: SourceLocation | null;
 
-  constructor(what: string, hint: () => string | null = () => null, place: SourceLocation | null = null) {
+  constructor(what: string, hint: Missing['hint'] = () => null, place: SourceLocation | null = null) {
     this.what = what;
     this.hint = hint;
     this.place = place;
   }
+}
+
+/** A misspelt key in a loop asks for its hint in each pass. */
+export function withPaidHint(found: Rendered | Missing, budget: Budget): Rendered | Missing {
+  return found instanceof Missing ? new Missing(found.what, () => found.hint(budget), found.place) : found;
+}
+
+/** An edit distance takes the square of a name's length. */
+const MOST_WORK_FOR_HINT = 1 << 24;
+
+/** `did you mean "x"?`, or null if no key is similar or the maps are too large to search. */
+export function similarKey(name: string, maps: readonly KnownMap[], budget?: Budget): string | null {
+  const work = maps.reduce((count, map) => count + memberCount(map), 0) * (PER_KEY + PARSING * name.length ** 2);
+  if (work > MOST_WORK_FOR_HINT) return null;
+  budget?.read(work);
+  return didYouMean(name, new Set(maps.flatMap(Object.keys)));
 }
 
 /** Follows a path from a variable, or from the value of an expression if `variable` is null. */
@@ -60,7 +79,11 @@ function missing(value: Known, key: Segment, where: string, place: SourceLocatio
   const expose =
     where === 'env' ? 'set it and list it under expose_env in your config.yaml, or use `| default(...)`' : null;
   if (isKnownMap(value))
-    return new Missing(`${where} has no ${name}`, () => didYouMean(String(key), Object.keys(value)) ?? expose, place);
+    return new Missing(
+      `${where} has no ${name}`,
+      (budget) => similarKey(String(key), [value], budget) ?? expose,
+      place,
+    );
   const problem = Array.isArray(value)
     ? `has ${value.length} items and no [${name}]`
     : `is ${typeName(value)} and has no ${name}`;

@@ -5,6 +5,10 @@ import { unlessFailing } from './expression.ts';
 
 /** Visiting a value takes about as long as reading this many characters. */
 export const PER_VALUE = 32;
+/** Listing the keys of a large map is slower. */
+export const PER_KEY = 192;
+/** Taking a character of a key or an argument apart takes as long as reading this many. */
+export const PARSING = 4;
 /** A reader that goes this deep has copied each part once more. */
 const LEVELS_PER_COPY = 32;
 

@@ -6,6 +6,7 @@ import { unlessFailing } from '../../../src/playbook/template/expression.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import type { Known } from '../../../src/playbook/template/known.ts';
 import { OPERATORS } from '../../../src/playbook/template/operators.ts';
+import { similarKey } from '../../../src/playbook/template/paths.ts';
 import { error, inputOf, playbook, projectStep } from '../support.ts';
 
 type Operation = (value: Known, argument: Known | undefined, budget: Budget) => Known;
@@ -107,6 +108,8 @@ it.each([
   "range(20000) | map('ternary', workload.keyed, workload.keyed)",
   "range(20000) | map('string') | map('trim', workload.mega)",
   'range(20000) | selectattr(workload.mega)',
+  `[${Array(20).fill('workload.keys')}] | map('items') | length`,
+  `workload.kilo[:100] | replace('a', '{' ~ '{ 1' ~ workload.kilo | replace('a', ' ') ~ '+ 1 }' ~ '}') | render({})`,
   `[${Array(40).fill('workload.d18')}] == []`,
   `[${Array(40).fill('workload.d18')}] | secret`,
   `[${Array(40).fill('workload.d18')}] | tojson`,
@@ -125,4 +128,12 @@ it.each<[string, unknown]>([
   ['workload.mega | hash(4) | length', 4],
 ])('still gives %s', async (expression, expected) => {
   expect((await inputOf(noteOf(expression)))['note']).toEqual(expected);
+});
+
+it('pays for the search for a similar key, and skips it among too many', () => {
+  const budget = new Tally();
+  const map = Object.fromEntries(WORDS.map((word) => [`${word}-name`, 1]));
+  expect(similarKey('w7-nmae', [map], budget)).toBe('did you mean "w7-name"?');
+  expect(budget.charged).toBeGreaterThan(SIZE);
+  expect(similarKey('w7-nmae', Array(100).fill(map), budget)).toBeNull();
 });
