@@ -50,11 +50,11 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
     run.block(...diagnosticsOf(error));
   }
   if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
-  for (const found of unsentEdits(run)) run.note(found);
   run.observedAt = context.ports.clock.now();
   run.requests = requestsOf(run, context.prepared.options);
   run.facts = factsWithoutWrite(run);
   run.record = recordKind(run);
+  for (const found of unsentEdits(run)) run.note(found);
 }
 
 type Dependencies = ReadonlyMap<string, StepRun>;

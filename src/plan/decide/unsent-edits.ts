@@ -20,13 +20,18 @@ import type { ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { newestEntry } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
-import type { DecidedStep } from '../step-run.ts';
+import type { PlannedStep } from '../step-run.ts';
 
 /** Any other change sends the whole step, or says itself why it sends nothing. */
 const COMPARING: readonly ChangeKind[] = ['none', 'update', 'move', 'undelete'];
 
+const WITHOUT_REQUEST: Unsent = {
+  reason: 'The update has no request to send for it.',
+  remedy: 'A revision sends a secret again only if the step declares one.',
+};
+
 /** The diagnostics name paths and never values, so that they can't print a secret. */
-export function unsentEdits(run: DecidedStep): readonly Diagnostic[] {
+export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   if (run.kind !== 'ensure' || run.urn === null || run.observation === null) return [];
   const entry = newestEntry(run);
   const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
@@ -37,7 +42,7 @@ export function unsentEdits(run: DecidedStep): readonly Diagnostic[] {
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
 }
 
-function unsentInputs(run: DecidedStep, claim: Owned): readonly Diagnostic[] {
+function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
   const { live, item, desired } = run;
   // A fact without a step is another tool's, and has other keys.
   if (live === null || claim.step === null || item.reconcile === 'adopt' || !COMPARING.includes(run.change)) return [];
@@ -57,7 +62,7 @@ function unsentInputs(run: DecidedStep, claim: Owned): readonly Diagnostic[] {
 }
 
 /** For a kind that compares its fields by `Declaration.fields`, and so every declared field but the `identity` ones. */
-function byFieldRules(run: DecidedStep, { change }: ComparedResource, claim: Owned, edit: InputEdit): Unsent | null {
+function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Owned, edit: InputEdit): Unsent | null {
   const { declaration, catalogue, spec } = run.item;
   const [field = ''] = edit.keys;
   const rule = declaration.fields[field];
@@ -66,6 +71,7 @@ function byFieldRules(run: DecidedStep, { change }: ComparedResource, claim: Own
   if (isDisplaced || isModifier(field)) return null;
   // Under another URN the step names the same resource in another way.
   if (rule === 'identity') return claim.urn === run.urn ? USED_AT_CREATION : null;
+  if (run.change === 'update' && run.requests.length === 0 && field in change.diff) return WITHOUT_REQUEST;
   // The keys that leave a merged map are removed.
   if (edit.after !== null || rule === 'merged' || touches(edit, differencesOf(change))) return null;
   const isEmptyAnyway = field in change.before && !memberAt(change.before, edit.keys);
@@ -83,14 +89,14 @@ function keyInStep({ keys, field }: InputEdit): string {
   return isModifier(field) ? keys.join('.').slice(1) : `input.${keys.join('.')}`;
 }
 
-function hintFor({ address, item }: DecidedStep, { remedy }: Unsent): string {
+function hintFor({ address, item }: PlannedStep, { remedy }: Unsent): string {
   const replacing = `To create the resource again with it, plan with --replace ${quoteArgument(address)}.`;
   const apply = item.held === null ? 'An apply' : 'Once the step is not held, an apply';
   return `${remedy ?? replacing} ${apply} records the edit, which ends this warning.`;
 }
 
 /** `applied` is the stack's `protect` in the log. Only a step that states another value, and is not held, changes it. */
-function unchangedProtection(run: DecidedStep, applied: boolean | undefined, entry: Owned | null): Diagnostic[] {
+function unchangedProtection(run: PlannedStep, applied: boolean | undefined, entry: Owned | null): Diagnostic[] {
   const { step, held } = run.item;
   if (step.protect === (applied ?? null)) return [];
   if (step.protect !== null) {
@@ -109,7 +115,7 @@ function unchangedProtection(run: DecidedStep, applied: boolean | undefined, ent
   return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity })];
 }
 
-function isProtectedByDefault({ ownership, item, urn, live }: DecidedStep): boolean {
+function isProtectedByDefault({ ownership, item, urn, live }: PlannedStep): boolean {
   if (ownership.isDisposable(urn ?? '')) return false;
   return ownership.hasTrait(item.spec, 'protectedByDefault') || ownership.holdsData(item.spec, live?.resource);
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { KEY } from '../../providers/yandex/support/steps.ts';
+import { KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
 import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
@@ -11,6 +11,19 @@ const machine = (input: object = {}) => [
   ensure('vm', 'compute.instance', { ...MACHINE, ...input }),
 ];
 
+const user = (revision: number) => [
+  NET,
+  SUB,
+  ensure('pg', 'postgresql.cluster', {
+    network_dependency: 'net',
+    hosts: [{ zone_id: ZONE, subnet_dependency: 'sub' }],
+    version: 16,
+    resource_preset_id: 's3-c2-m8',
+    disk_size_gib: 10,
+  }),
+  ensure('app', 'postgresql.user', { cluster_dependency: 'pg', revision }),
+];
+
 async function namedPaths(cloud: YcCloud): Promise<readonly string[]> {
   const diagnostics = (await cloud.plan()).plan.steps.flatMap((step) => step.diagnostics);
   return diagnostics.filter(({ code }) => code === 'EDIT_NOT_SENT').map(({ detail }) => detail.replace(/: .*/, ''));
@@ -18,6 +31,7 @@ async function namedPaths(cloud: YcCloud): Promise<readonly string[]> {
 
 it.each([
   ['ssh_public_key', machine(), machine({ ssh_public_key: KEY.replace(/eHh4$/, 'eXl5') })],
+  ['revision', user(1), user(2)],
   ['hostname', machine({ hostname: 'web' }), machine()],
   ['description', [ensure('key', 'kms.key', { description: 'orders' })], [ensure('key', 'kms.key', {})]],
 ])('names an edit of %s that no command sends, until an apply records it', async (path, before, after) => {
