@@ -193,6 +193,8 @@ export type WriteResult =
   /** Already as desired: nothing was sent. */
   | {
       readonly kind: 'noop';
+      /** The cloud made it together with its container, so it is the step's own and not a found one. */
+      readonly cameWithContainer?: true;
       readonly id: string | null;
       readonly resource: Json;
       readonly undeclared?: FindUndeclared | undefined;

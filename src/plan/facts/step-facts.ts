@@ -147,7 +147,8 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   if (result.kind === 'done') return withRename(run, fact);
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
   // An update that turns out needless leaves the resource as much the stack's own as it was.
-  if (!CHANGE_TRAITS[run.change].makesResource) return withRename(run, { ...fact, outcome: 'noop' });
+  if (!CHANGE_TRAITS[run.change].makesResource || result.cameWithContainer)
+    return withRename(run, { ...fact, outcome: 'noop' });
   // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';

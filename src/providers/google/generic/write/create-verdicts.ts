@@ -39,6 +39,13 @@ export function alreadyThere(operation: WriteOperation, seen: ComparedResource):
   return failed(operation, diagnostic('ALREADY_EXISTS', detail, { hint: 'Plan again to see the update.' }));
 }
 
+/** A singleton comes with its container. Null if it needs an update. */
+export function cameAsDeclared(seen: ComparedResource): WriteResult | null {
+  if (isPending(seen) || seen.failure !== undefined) return null;
+  const { id, resource, undeclared } = seen;
+  return { kind: 'noop', id, resource, undeclared, cameWithContainer: true };
+}
+
 /** Our clock may be this much ahead of Google's. */
 const CLOCK_SKEW_MS = 60_000;
 

@@ -20,6 +20,7 @@ import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
 import {
   alreadyThere,
+  cameAsDeclared,
   confirmByAnswer,
   fieldsNotAsCreated,
   hiddenByList,
@@ -149,8 +150,8 @@ class Writer {
       canRestore(resource) ||
       (resource.name === '' && freshDependencies);
     const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
-    if (read?.kind === 'found')
-      return resource.isSingleton ? this.#update(read) : alreadyThere(this.#operation, read.seen);
+    if (read?.kind === 'found' && !resource.isSingleton) return alreadyThere(this.#operation, read.seen);
+    if (read?.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
     const blank = { name: this.#reader.name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
     if (resource.isSingleton) return this.#update(await this.#reader.compare(blank));
