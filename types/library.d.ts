@@ -322,7 +322,7 @@ export interface AdoptOptions extends CallOptions {
   readonly noSave?: boolean | undefined;
   /** `--write`: also edit the playbook, so that it declares the adopted values */
   readonly write?: boolean | undefined;
-  /** `--baseline`: only record the undeclared fields of owned resources that have no baseline yet */
+  /** `--baseline`: only record the undeclared fields of owned resources without a whole baseline */
   readonly baseline?: boolean | undefined;
 }
 
@@ -601,6 +601,12 @@ export interface Fact {
       answered: string;
     }>;
     baseline?: Record<string, unknown>;
+    open_changes?: Array<{
+      path: string;
+      mark: string | null;
+      after: number | null;
+      until: number | null;
+    }>;
   };
 }
 
@@ -638,7 +644,7 @@ export interface Plan {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -800,7 +806,7 @@ export interface ApplyReport {
   }>;
   outputs: Record<string, unknown>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1002,9 +1008,13 @@ export interface DriftReport {
     no_baseline: number;
   };
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
+  }>;
+  left_out?: Array<{
+    reason: string;
+    count: number;
   }>;
   undeclared: Array<{
     urn: string;
@@ -1046,7 +1056,7 @@ export interface OrphansReport {
   command: 'orphans';
   diagnostics: Array<Diagnostic>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1156,7 +1166,7 @@ export type InfraEvent = {
     playbook: string | null;
   }>;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;
@@ -1278,7 +1288,7 @@ export type InfraEvent = {
   summary?: Record<string, number> | string;
   execution_id?: number | string;
   not_checked?: Array<{
-    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'grants';
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
     text: string;
   }>;

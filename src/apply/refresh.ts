@@ -51,6 +51,7 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     }
     run.desired = now.desired;
     run.observation = now.observation;
+    run.observedAt = now.observedAt;
   }
   if (run.urn === null || !isKnown(run.desired))
     return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
@@ -94,6 +95,8 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   // Steps share the first read. Only a step whose read has failed waits, and it does so alone.
   if (now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack))
     now.observation = (await patientSession(execution, run, target.desired)?.observe(target)) ?? now.observation;
+  now.observedAt = execution.ports.clock.now();
+  now.lastFactAt = run.lastFactAt;
   // A cached list may still show a name that this run has freed.
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
   compareWithLive(now, now.observation);

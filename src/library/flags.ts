@@ -136,7 +136,7 @@ export const FLAGS = {
   color: toggle('--no-color', 'no colour (also with NO_COLOR, or if stdout is not a terminal)'),
   confirm: single('--confirm <digest>', 'the digest of the reviewed plan', digest),
   write: toggle('--write', 'also edit the playbook, so that it declares the adopted values'),
-  baseline: toggle('--baseline', 'only record the undeclared fields of owned resources that have no baseline yet'),
+  baseline: toggle('--baseline', 'only record the undeclared fields of owned resources without a whole baseline'),
   share: toggle('--share', 'also store the plan beside the shared log, so that any machine can apply it'),
   save: toggle('--no-save', "don't keep the plan in .infra/plans"),
 

@@ -26,6 +26,7 @@ export interface Planning extends Aliases {
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
   /** What has left the playbooks of a `destroy`, which finds that before it chooses its steps. */
   readonly undeclared?: readonly UndeclaredEntry[];
+  readonly marks: LogState['marks'];
   /** Set if part of the log could not be read. */
   readonly logGap: Diagnostic | null;
   /** The steps that an earlier run of the confirmed digest has written. None of them is replaced again. */
@@ -62,7 +63,17 @@ export async function startPlanning(
   const { ownership, unresolved } = await resolveAliases(logged, questions);
   const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
   const logGap = logGapIn(log.diagnostics);
-  return { ports, prepared, logGap, ownership, unresolved, openIntents, open, sessionOf: readSessions() };
+  return {
+    ports,
+    prepared,
+    logGap,
+    marks: log.marks,
+    ownership,
+    unresolved,
+    openIntents,
+    open,
+    sessionOf: readSessions(),
+  };
 }
 
 /** Only a run that gives up claims needs them as its own. Other plans record nothing about them. */

@@ -68,7 +68,18 @@ export type DeclaredStep = Filled<
 
 /** After the log and the cloud were read. */
 export type ObservedStep = DeclaredStep &
-  Filled<'ownership' | 'owned' | 'recorded' | 'deletedId' | 'provider' | 'observation' | 'live' | 'liveId'>;
+  Filled<
+    | 'ownership'
+    | 'owned'
+    | 'recorded'
+    | 'deletedId'
+    | 'provider'
+    | 'observation'
+    | 'observedAt'
+    | 'lastFactAt'
+    | 'live'
+    | 'liveId'
+  >;
 
 /** After `decideStep`, or after the planner has decided without a read. */
 export type DecidedStep = ObservedStep &
@@ -106,6 +117,8 @@ export class StepRun {
   grants: Target['grants'];
   /** Milliseconds since the epoch. */
   observedAt = 0;
+  /** The time of the resource's newest fact before this run, if the log has one. */
+  lastFactAt: number | null = null;
   settlement: Settlement | null = null;
   /** The log before this run, plus the facts of `settlement`. */
   ownership: Ownership;

@@ -1,7 +1,7 @@
 import { hintOf } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UnmanagedQuery } from '../core/documents/inventory.ts';
-import type { FoundGrants } from '../core/documents/reports.ts';
+import type { FoundGrants, UncoveredGrant } from '../core/documents/reports.ts';
 import type { Author, UnmanagedEntry, UnmanagedReport } from '../core/documents/watching.ts';
 import { groupBy } from '../core/graph.ts';
 import type { Owned, OwnershipModel } from '../core/log/fold.ts';
@@ -54,6 +54,15 @@ export interface Watcher {
 }
 
 export const IGNORED = 'resources that infra.yaml ignores';
+
+export const LEFT_OUT_MEMBERS = 'grants that --leave-out names';
+
+/** Splits unrecorded grants into the findings, and those that have a reason to be left out. */
+export function leftOutGrants(all: readonly UncoveredGrant[], reasonOf: (grant: UncoveredGrant) => string | null) {
+  const groups = groupBy(all, reasonOf);
+  const leftOut = [...groups].flatMap(([why, own]) => (why === null ? [] : { why, what: own.map(({ urn }) => urn) }));
+  return { grants: groups.get(null) ?? [], leftOut };
+}
 
 /** The search of a scope that can't be read. */
 export function failedSearch(scope: string, why: Diagnostic): UnmanagedSearch {

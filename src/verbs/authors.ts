@@ -1,8 +1,10 @@
 import { hintOf } from '../core/advice.ts';
+import { isAtOrBelow } from '../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../core/documents/reports.ts';
 import type { Author, Authored } from '../core/documents/watching.ts';
 import { compareText, groupBy } from '../core/graph.ts';
+import type { OpenChange } from '../core/log/facts.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { displayObject, jsonEquals } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
@@ -16,6 +18,8 @@ const MOST_AUTHORS = 5;
 /** A question, and the provider to put it to. */
 export interface Inquiry extends AuthorQuestion {
   readonly reader: Promise<OpenedReader>;
+  /** Left out: every change after `since` counts. */
+  readonly counts?: (time: number) => boolean;
 }
 
 type Inquiries = ReadonlyMap<Authored, Inquiry>;
@@ -29,9 +33,9 @@ export async function withDriftAuthors(
   const untracked = report.resources.some(({ drift }) => drift === 'untracked');
   const declared =
     request.playbook !== null && untracked ? declaredResources(request, ownership, request.playbook) : [];
-  const inquiryOf = ({ urn, stack, drift, desired, unmanaged_fields }: DriftEntry): Inquiry | null => {
+  const inquiryOf = ({ urn, stack, drift, desired, fields, unmanaged_fields }: DriftEntry): Inquiry | null => {
     if (drift === 'missing' || drift === 'modified' || unmanaged_fields.length > 0)
-      return aboutOwned(request, ownership, urn);
+      return aboutOwned(request, ownership, urn, [...fields, ...unmanaged_fields.map(({ path }) => path)]);
     if (drift !== 'untracked') return null;
     const { item } =
       declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};
@@ -86,18 +90,31 @@ function inquiries<T extends Authored>(findings: readonly T[], inquiryOf: (findi
   );
 }
 
-function lastFactOf({ state }: ReportRequest, urn: string | null): number | null {
-  return state.marks?.get(urn ?? '')?.decidedAt ?? null;
+/** The time after the last fact, and the earlier times in which the changes that it left open were made. */
+function timesOf(lastFact: number | null, open: readonly OpenChange[]): Pick<Inquiry, 'since' | 'counts'> {
+  if (lastFact === null || open.length === 0) return { since: lastFact };
+  const isWithin = (time: number, { after, until }: OpenChange) => time > (after ?? 0) && time <= (until ?? lastFact);
+  return {
+    since: Math.min(lastFact, ...open.map(({ after }) => Math.max(0, Number(after) || 0))),
+    counts: (time) => time > lastFact || open.some((change) => isWithin(time, change)),
+  };
 }
 
-function aboutOwned(request: ReportRequest, ownership: Ownership, urn: string): Inquiry | null {
+/** `paths` are the fields that differ. */
+function aboutOwned(
+  request: ReportRequest,
+  ownership: Ownership,
+  urn: string,
+  paths: readonly string[] = [],
+): Inquiry | null {
   const owned = ownership.entryOf(urn);
   if (owned === null) return null;
   const declaration = ownership.declarationOf(owned);
   const reader = declaration && openReader(request, owned.stack, declaration);
+  const open = owned.memory?.open_changes?.filter(({ path }) => paths.some((one) => isAtOrBelow(one, path))) ?? [];
   return {
     finding: { about: 'resource', ...owned },
-    since: lastFactOf(request, owned.urn),
+    ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? null, open),
     reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
   };
 }
@@ -112,7 +129,9 @@ function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]):
       endpoint,
       settings: scope ? { ...settings, ...scope } : settings,
     });
-    return { finding: { about: 'grant', resource, role, member }, since: lastFactOf(request, holder), reader };
+    // No fact of the resource accepts a grant on it, so a later apply must not hide the author.
+    const since = request.state.marks?.get(holder ?? '')?.ownedSince ?? null;
+    return { finding: { about: 'grant', resource, role, member }, since, reader };
   });
 }
 
@@ -128,13 +147,17 @@ async function ask(asked: Inquiries) {
     const answers = await watcher?.findAuthors(group.map(({ inquiry }) => inquiry));
     return group.map(({ subject, inquiry, reader }, at) => ({
       subject,
+      inquiry,
       watcher,
       answer: answers?.[at] ?? unasked(inquiry, reader),
     }));
   });
   const answered = (await Promise.all(groups)).flat();
   const authors = new Map(
-    answered.map(({ subject, answer }) => [subject, answer.kind === 'read' ? newest(answer.authors) : null]),
+    answered.map(({ subject, inquiry, answer }) => [
+      subject,
+      answer.kind === 'read' ? newest(answer.authors, inquiry) : null,
+    ]),
   );
   return {
     authored: <T extends Authored>(finding: T): T =>
@@ -149,8 +172,11 @@ function unasked({ finding }: Inquiry, reader: OpenedReader): AuthorAnswer {
   return { kind: 'unread', place, why };
 }
 
-function newest(authors: readonly Author[]): readonly Author[] {
-  return authors.toSorted((a, b) => compareText(b.time, a.time)).slice(0, MOST_AUTHORS);
+function newest(authors: readonly Author[], { counts }: Inquiry): readonly Author[] {
+  return authors
+    .filter(({ time }) => counts?.(Date.parse(time)) ?? true)
+    .toSorted((a, b) => compareText(b.time, a.time))
+    .slice(0, MOST_AUTHORS);
 }
 
 /** One warning, however many logs can't be read. It gives the first failure, and each kind that has no history. */

@@ -2,7 +2,8 @@ import { isAtOrBelow } from '../core/changes/baseline.ts';
 import type { UnmanagedField } from '../core/changes/change.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Differing, differencesOf } from '../core/changes/differences.ts';
-import { type Code, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { Omission } from '../core/changes/omissions.ts';
+import type { Diagnostic } from '../core/diagnostics.ts';
 import { gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import { countEach, FORMAT_VERSION, VERDICTS, type Verdict } from '../core/documents/plan.ts';
 import type { DriftEntry, DriftReport } from '../core/documents/reports.ts';
@@ -17,7 +18,7 @@ import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { ownedGrants } from '../ownership/grants.ts';
-import { hasOtherId, hasOtherMark, isNameTaken, isRenamable, Ownership } from '../ownership/identity.ts';
+import { hasOtherId, isNameTaken, isRenamable, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
   openReader,
@@ -33,6 +34,8 @@ import { type DeclaredResource, declaredResources } from '../plan/decide/live-st
 import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
+import { countOmissions } from './drift-omissions.ts';
+import { faultOf, remarksOn } from './drift-remarks.ts';
 import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
 import { undeclaredDrift } from './drift-undeclared.ts';
 import { violationsOf } from './drift-violations.ts';
@@ -106,19 +109,20 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const all = merge(ownership, owned, declared);
   const subjects = select(request, ownership, all);
   let secrets = 0;
-  let sharingRules = 0;
+  const omissions: (Omission & { readonly urn: string })[] = [];
   const peers = subjects.flatMap(({ declaration }) => declaration ?? []);
   const checks = subjects.map(async (subject) => {
     const seen = await subject.observe(peers);
     const id = seen.kind === 'present' ? seen.id : null;
     const isDeclared = playbook === null || subject.declaredUrn !== null || stepOf.has(subject.urn);
-    const { changes, lacksBaseline, hasSharedRules, warnings } = undeclaredDrift(
+    const { changes, lacksBaseline, omitted, warnings } = undeclaredDrift(
       request.catalogues,
       subject,
       seen,
       isDeclared,
     );
-    if (hasSharedRules) sharingRules += 1;
+    const unseen = seen.kind === 'present' && subject.owned !== null ? (seen.omitted ?? []) : [];
+    for (const omission of [...omitted, ...unseen]) omissions.push({ ...omission, urn: subject.urn });
     if (lacksBaseline) withoutBaseline.add(subject);
     remarks.set(subject.urn, [
       ...remarksOn(subject, seen),
@@ -140,6 +144,7 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
   const notice = stackNotice(state.model, declared.length + owned.length > 0 ? null : stack);
   const contested = resources.flatMap(({ urn }) => contestedWarning(state, urn));
+  const { gaps, leftOut } = countOmissions(omissions, request.now);
   return {
     format_version: FORMAT_VERSION,
     command: 'drift',
@@ -149,10 +154,8 @@ export async function findDrift(request: DriftRequest): Promise<DriftReport> {
     undeclared: undeclared.entries.filter(isOfStack),
     violations: request.policies && subjects.flatMap((subject) => violations.get(subject) ?? []),
     summary: { ...countEach([...VERDICTS, 'ignored'], verdicts), no_baseline: withoutBaseline.size },
-    gaps: [
-      ...gapsOf({ unselected_resources: all.length - subjects.length, secrets, added_rules: sharingRules }),
-      ...logGaps(state),
-    ],
+    gaps: [...gapsOf({ unselected_resources: all.length - subjects.length, secrets }), ...gaps, ...logGaps(state)],
+    leftOut,
     diagnostics: [
       ...state.diagnostics,
       ...undeclared.diagnostics,
@@ -224,28 +227,6 @@ function select(request: DriftRequest, ownership: Ownership, subjects: readonly 
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }
 
-/** The warnings of a read that are about the resource, and not about a write. */
-const REMARKS: ReadonlySet<string> = new Set<Code>([
-  'FIELD_DROPPED',
-  'FAILED_STATE',
-  'FIELD_MOVED',
-  'ADDRESS_LOST',
-  'METADATA_UNCHECKED',
-]);
-
-/** Only a note, because some tools make their tables anew every night. */
-const MADE_AGAIN = diagnostic(
-  'NAMESAKE',
-  'It was deleted and made again since this stack created or adopted it, so destroy and --prune leave it alone.',
-  { severity: 'note' },
-);
-
-function remarksOn({ urn, step, owned }: Subject, seen: ComparedObservation): readonly Diagnostic[] {
-  const remarks = seen.kind === 'present' ? seen.warnings.filter(({ code }) => REMARKS.has(code)) : [];
-  if (hasOtherMark(owned ?? undefined, seen)) remarks.push(MADE_AGAIN);
-  return remarks.map((remark) => ({ ...remark, urn, address: step }));
-}
-
 function compare(
   request: DriftRequest,
   subject: Subject,
@@ -256,11 +237,12 @@ function compare(
   const fields = subject.declaration?.fields ?? {};
   const ofDeclared = driftVerdict(owned && desired, seen, fields);
   const counted = unmanaged.filter(({ danger }) => danger !== null || request.strict === true);
-  const drift = ofDeclared === 'in_sync' && counted.length > 0 ? 'modified' : ofDeclared;
+  const fault = faultOf(seen);
+  const drift = ofDeclared === 'in_sync' && (counted.length > 0 || fault !== null) ? 'modified' : ofDeclared;
   const live = seen.kind === 'present' ? seen : null;
   const diff = ofDeclared === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
   const declared = differingPaths(request, urn, { diff, leaves: live?.change.leaves });
-  const differing = [...declared, ...(live?.failure === undefined ? [] : ['state']), ...pathsOf(counted)];
+  const differing = [...declared, ...(fault === null ? [] : ['state']), ...pathsOf(counted)];
   const { ignored, ignored_fields } = ignoredOf(request, urn, drift, differing);
   const excused = ignoredOf(request, urn, 'modified', pathsOf(unmanaged)).ignored_fields;
   const entry: DriftEntry = {
@@ -271,7 +253,7 @@ function compare(
     diff,
     desired,
     actual: live?.actual ?? null,
-    why: 'why' in seen ? seen.why.detail : (live?.failure?.reason ?? null),
+    why: 'why' in seen ? seen.why.detail : fault,
     ignored,
     ignored_fields: { ...ignored_fields, ...excused },
     unmanaged_fields: unmanaged,

@@ -179,6 +179,7 @@ function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
     unresolved,
     openIntents,
     logGap: exec.logGap,
+    marks: exec.marks,
     open,
     planned,
     ownershipAfter: (settlement) => ownershipAfter(exec, item, settlement),

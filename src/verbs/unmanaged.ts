@@ -9,7 +9,7 @@ import { forStack, type Owned, type OwnershipModel } from '../core/log/fold.ts';
 import type { JsonObject } from '../core/values/value.ts';
 import { Ownership } from '../ownership/identity.ts';
 import { type CloudAccess, type OpenedReader, providerRequest } from '../ownership/readers.ts';
-import { failedSearch, type GrantsQuery, joinSearches, type SearchPlace } from '../providers/watcher.ts';
+import { failedSearch, type GrantsQuery, joinSearches, leftOutGrants, type SearchPlace } from '../providers/watcher.ts';
 import type { Inquiry } from './authors.ts';
 import { type DriftRequest, ignoredOf } from './drift.ts';
 import type { ReportRequest } from './owned.ts';
@@ -110,6 +110,7 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
   const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
   return {
     grants: found.flatMap(({ grants }) => grants),
+    leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
   };
@@ -143,9 +144,17 @@ export async function withGrants(
   const warnings = found
     .flatMap(({ diagnostics }) => diagnostics)
     .map((why) => (isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: hintOf(why) }) : why));
+  const sorted = leftOutGrants([...grants.values()], ({ urn }) =>
+    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
+  );
+  // Several stacks may grant on one resource.
+  const leftOut = [...groupBy([...found.flatMap((one) => one.leftOut ?? []), ...sorted.leftOut], ({ why }) => why)].map(
+    ([why, groups]) => ({ why, what: [...new Set(groups.flatMap(({ what }) => what))] }),
+  );
   return {
     ...report,
-    grants: [...grants.values()].filter(({ urn }) => ignoredOf(request, urn, 'untracked', []).ignored === null),
+    grants: sorted.grants,
+    leftOut: [...(report.leftOut ?? []), ...leftOut],
     gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
     diagnostics: [...report.diagnostics, ...warnings],
   };

@@ -11,6 +11,8 @@ import { commandsOf } from './left-folder.ts';
 const CORRECTED: Readonly<Record<string, readonly string[]>> = {
   // Equal elements of a loop count once.
   '0.1.0/mistakes': ['diagnostics: no DUPLICATE_STEP'],
+  // Of a Yandex machine's SSH keys a baseline has only the number.
+  '0.4.0/drift-later': ['not_checked'],
   // A SQL instance and its database hold data.
   '0.2.0/log-owned': ['owned[52].protected: false became true', 'owned[53].protected: false became true'],
 };

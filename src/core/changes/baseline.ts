@@ -1,9 +1,19 @@
 import type { Baseline } from '../log/facts.ts';
 import { REDACTED } from '../secrets/redaction.ts';
 import { type Keys, mapLeaves } from '../secrets/secret.ts';
-import { canonicalJson, isJsonObject, type Json, type JsonObject, objectOf, omit, sha256Hex } from '../values/value.ts';
+import {
+  canonicalJson,
+  isJsonObject,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  omit,
+  sha256Hex,
+} from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
 import { type DangerCatalogue, type DangerKind, dangersBetween, ranked } from './dangers.ts';
+import type { Omission } from './omissions.ts';
 
 // A fact remembers a mark for each settable field that its step does not declare. docs/guides/drift.md has the rules.
 
@@ -17,6 +27,13 @@ export interface Setting {
   readonly value: Json;
   /** The value as a baseline has it: with a fingerprint for each text, and `PRESENT` for each secret. */
   readonly mark: Json;
+  /**
+   * `value` is the number of a machine's SSH keys, and `mark` their fingerprints, or 0 for none. So a baseline without
+   * the path says nothing about them.
+   */
+  readonly isKeyRing?: boolean;
+  /** The marks of the list's live elements that `mark` leaves to others. The baseline may be older than their claim. */
+  readonly ofOthers?: readonly Json[];
 }
 
 export interface UndeclaredFields {
@@ -27,8 +44,10 @@ export interface UndeclaredFields {
   readonly skipped: ReadonlySet<string>;
   /** The elements of skipped lists whose undeclared members are watched all the same, with the way to each. */
   readonly elements: ReadonlyMap<string, Keys>;
-  /** Others may add rules that open access, and those are not watched. */
-  readonly hasSharedRules?: boolean;
+  /** The live parts that could be set, and are not watched. */
+  readonly omitted: readonly Omission[];
+  /** The paths that were not read, and are taken to be as the baseline has them. */
+  readonly presumed?: readonly string[];
 }
 
 /** Takes the desired value of a step or a fact. */
@@ -57,7 +76,7 @@ export function asSet(marks: readonly Json[]): Json {
 }
 
 export function baselineOf({ settings }: UndeclaredFields): Baseline {
-  return Object.fromEntries(settings.map(({ path, mark }) => [path, mark]));
+  return Object.fromEntries(settings.flatMap(({ path, mark }) => (mark === null ? [] : [[path, mark]])));
 }
 
 /** The kind whose dangers apply. */
@@ -74,9 +93,30 @@ export function changesSince(baseline: Baseline, now: UndeclaredFields, judge: J
     return keys === null ? [] : [{ path, keys, value: null, mark: null }];
   });
   return [...now.settings, ...gone].flatMap((setting) => {
-    const remembered = markAt(baseline, setting.path);
-    return isSame(remembered, setting.mark) ? [] : changeOf(setting, remembered, now, judge);
+    const remembered = withoutMarks(markAt(baseline, setting.path), setting.ofOthers);
+    if (isSame(remembered, setting.mark)) return [];
+    if (setting.isKeyRing) return remembered === null ? [] : changeOfKeys(setting, remembered);
+    return changeOf(setting, remembered, now, judge);
   });
+}
+
+/** The SSH keys of which nobody can tell whether they are new, because the baseline has no word of them. */
+export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredFields): readonly UnmanagedField[] {
+  return settings
+    .filter(({ isKeyRing, path, value }) => isKeyRing && value !== 0 && markAt(baseline, path) === null)
+    .map((setting) => changeOfKeys(setting, null));
+}
+
+/** All that a comparison with this baseline does not cover. */
+export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly Omission[] {
+  const hasHiddenValue = ({ value, mark }: Setting) =>
+    textsIn(value).some((text) => text.includes(REDACTED)) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
+  const read = now.settings.filter(({ path }) => !now.presumed?.some((outer) => isAtOrBelow(path, outer)));
+  return [
+    ...now.omitted,
+    ...read.filter(hasHiddenValue).map(({ path }) => ({ reason: 'undeclared_values', path }) as const),
+    ...unrecordedKeys(baseline, now).map(({ path }) => ({ reason: 'unrecorded_keys', path }) as const),
+  ];
 }
 
 /** For a resource without a baseline: the values that would be dangerous if somebody had just set them. */
@@ -98,6 +138,13 @@ export function isAtOrBelow(path: string, outer: string): boolean {
 
 function markAt(baseline: Baseline, path: string): Json {
   return Object.hasOwn(baseline, path) ? (baseline[path] ?? null) : null;
+}
+
+function withoutMarks(remembered: Json, others: readonly Json[] = []): Json {
+  if (others.length === 0 || !Array.isArray(remembered)) return remembered;
+  const texts = new Set(others.map((mark) => canonicalJson(mark)));
+  const rest = remembered.filter((mark: Json) => !texts.has(canonicalJson(mark)));
+  return rest.length === 0 ? null : rest;
 }
 
 /** Null if the path is declared by now, or lies in a list element that is gone. */
@@ -135,6 +182,19 @@ function changeOf(setting: Setting, remembered: Json, { live }: UndeclaredFields
     danger: gravest?.kind ?? null,
     wasSet: remembered !== null,
     why: gravest === undefined ? null : wordsOf(gravest),
+  };
+}
+
+function changeOfKeys({ path, value, mark }: Setting, remembered: Json): UnmanagedField {
+  const known = listOf(remembered);
+  const gained = listOf(mark).filter((key) => !known.includes(key)).length;
+  return {
+    path,
+    before: remembered === null ? null : known.length,
+    actual: value,
+    danger: gained === 0 ? null : 'public-access',
+    wasSet: remembered !== null,
+    why: gained === 0 ? null : `the machine has ${gained === 1 ? 'a further SSH key' : `${gained} further SSH keys`}`,
   };
 }
 

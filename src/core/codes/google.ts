@@ -133,7 +133,7 @@ export const GOOGLE = {
   FAILED_STATE: entry(
     'provider',
     'The resource is in a failed state',
-    'Google stores the declared fields even if the resource does not work with them. A plan deploys it again if its kind allows that, and blocks the step otherwise. Drift reports it as modified.',
+    'A cloud stores the declared fields even if the resource does not work with them. A plan deploys it again if its kind allows that. Otherwise it blocks the step, or only warns if the state can pass. Drift reports it as modified.',
     'warning',
   ),
   AGENT_DENIED: entry(

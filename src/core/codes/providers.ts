@@ -75,6 +75,14 @@ export const PROVIDERS = {
     'The machine has lost its public address',
     'Yandex Cloud releases a dynamic address when its machine stops. DNS records and allow lists that have it are out of date.',
   ),
+  ENTRY_LOST: warn(
+    "A secret's current version lacks an entry",
+    'Somebody has added a Lockbox version without the entry, or has destroyed the current one. Readers that name no version do not get the entry. Drift reports the step as modified.',
+  ),
+  OUT_OF_SERVICE: warn(
+    'The resource is stopped or disabled',
+    'Its fields may be as declared, but it does no work. People stop resources on purpose, so this changes no exit code.',
+  ),
   VALUE_REMAINS: warn(
     'The value stays readable',
     'A Lockbox version copies the entries of the one before it. A deleted entry can still be read from such a version, by its id.',

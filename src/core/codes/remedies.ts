@@ -119,6 +119,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   IN_USE: 'Delete the users that the message names, or point them elsewhere.',
   DELETE_UNCHECKED: 'Check in the console that the resource is empty and unused.',
   ADDRESS_LOST: 'Update whatever has the old address. Reserve a static address to keep the next one.',
+  ENTRY_LOST: "Raise the step's `revision` and apply, which writes the entry again.",
+  OUT_OF_SERVICE: "Start or enable it with the cloud's own tools, if it should work.",
   VALUE_REMAINS: 'Revoke the value where it is accepted. Give an entry a secret of its own to avoid copies.',
   SSH_LOGIN: 'Use `ssh_public_keys`.',
 
@@ -158,7 +160,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   FIELD_DROPPED: 'Declare the field as `null`, apply with `--prune`, or name it in `create_only`.',
   FIELD_UNLISTED: 'If Google refuses the update, undo the change or plan with `--replace <step>`.',
   FIELD_MOVED: NOTHING,
-  FAILED_STATE: "Fix the cause in Google's message and apply again, or plan with `--replace <step>`.",
+  FAILED_STATE: "Fix the cause in the cloud's message and apply again, or plan with `--replace <step>`.",
   AGENT_DENIED: 'Wait some minutes and apply again, or grant the agent the role that the message names.',
   INSTANCE_STOPPED: 'Start the instance, and plan again.',
   SPELLING_LEARNED: "To end the warning, write Google's spelling into the playbook.",

@@ -4,7 +4,7 @@ import type { Violation } from '../policies/findings.ts';
 import type { Words } from '../steps/resource.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { Gap } from './gaps.ts';
-import type { ProviderResource } from './inventory.ts';
+import type { LeftOut, ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
 import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
@@ -66,6 +66,7 @@ export type StreamEvent =
 export interface Coverage {
   readonly gaps?: readonly Gap[] | undefined;
   readonly searched?: SearchCoverage | undefined;
+  readonly leftOut?: readonly LeftOut[] | undefined;
 }
 
 /** One difference between the reviewed plan and the current one. */

@@ -18,6 +18,10 @@ export const GAP_REASONS = [
   'skipped_checks',
   'not_imported',
   'added_rules',
+  'undeclared_values',
+  'unrecorded_keys',
+  'expiring_keys',
+  'foreign_versions',
   'grants',
 ] as const;
 export type GapReason = (typeof GAP_REASONS)[number];

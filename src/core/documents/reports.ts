@@ -7,6 +7,7 @@ import { forbids, type Violation } from '../policies/findings.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, Json, JsonObject } from '../values/value.ts';
 import { type Gap, gapsOf } from './gaps.ts';
+import type { LeftOut } from './inventory.ts';
 import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
 import type { Authored, UnmanagedReport } from './watching.ts';
 
@@ -46,6 +47,8 @@ export interface DriftReport {
   readonly summary: DriftSummary;
   /** Those of the comparison. `driftGaps` has all. */
   readonly gaps?: readonly Gap[];
+  /** The fields, keys and grants that are not compared on purpose. */
+  readonly leftOut?: readonly LeftOut[];
   /** Only with policies. */
   readonly violations?: readonly Violation[] | undefined;
   /** Only under `--grants`. */
@@ -95,6 +98,8 @@ export interface UncoveredGrant extends Authored {
 export interface FoundGrants {
   /** The number of owned resources whose grants are not searched. */
   readonly unsearched?: number;
+  /** The unrecorded grants that are no findings. */
+  readonly leftOut?: readonly LeftOut[];
   readonly grants: readonly UncoveredGrant[];
   readonly diagnostics: readonly Diagnostic[];
 }

@@ -63,6 +63,19 @@ export type FieldMemory = {
   readonly spellings?: readonly Spelling[];
   /** Releases up to 0.3.0 wrote none. */
   readonly baseline?: Baseline;
+  /** Releases up to 0.4.0 wrote none. */
+  readonly open_changes?: readonly OpenChange[];
+};
+
+/** Somebody's change that the fact neither undoes nor accepts. Times are milliseconds since the epoch. */
+export type OpenChange = {
+  readonly path: string;
+  /** A fingerprint of the live value's mark, if it has one. */
+  readonly mark: string | null;
+  /** It was made after this time. Null: at any time. */
+  readonly after: number | null;
+  /** It was live by this time. Null: by the time of the fact. */
+  readonly until: number | null;
 };
 
 /** A mark for each settable field that the fact does not declare, by its path. */

@@ -2,6 +2,7 @@ import type { Hint } from '../advice.ts';
 import type { FindUndeclared } from '../changes/baseline.ts';
 import type { Change } from '../changes/change.ts';
 import type { InputEdit, Unsent } from '../changes/edits.ts';
+import type { Omission } from '../changes/omissions.ts';
 import type { Code, Diagnostic } from '../diagnostics.ts';
 import type { Keys, Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
@@ -149,12 +150,16 @@ export type Observation =
       readonly undeclared?: FindUndeclared | undefined;
       /** Null for an edit that has its effect. Left out: the rules in `Declaration.fields` say all. */
       readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
+      /** The parts that no read can compare, beyond those that `undeclared` names. */
+      readonly omitted?: readonly Omission[] | undefined;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
       /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */
       readonly restart?: 'needed' | 'interrupted';
       /** The cloud reports that the resource does not work. `isRepairable`: an update deploys it again. */
       readonly failure?: { readonly reason: string; readonly isRepairable: boolean };
+      /** Says that it is stopped or disabled, although no declared field asks for that. Only `drift` tells. */
+      readonly halted?: string;
       /** Matched by name alone. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** Of a resource that holds data, and whose id is only its name. */

@@ -157,7 +157,9 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
   const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
   if (!isLosslessObject(value) || !isLosslessObject(value['baseline'] ?? {})) return false;
-  return isListOfFields(value['dropped']) && isListOfFields(value['spellings']);
+  return (
+    isListOfFields(value['dropped']) && isListOfFields(value['spellings']) && isListOfFields(value['open_changes'])
+  );
 }
 
 /** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */

@@ -82,7 +82,7 @@ async function drift(call: Call): Promise<ExitCode> {
   for (const grant of report.grants ?? []) output.stream({ type: 'grant_result', grant });
   for (const violation of report.violations ?? []) output.stream({ type: 'violation', violation });
   const summary = { ...report.summary, undeclared: report.undeclared.length };
-  output.stream({ type: 'summary', summary, gaps: driftGaps(report) });
+  output.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
   await output.result(report, {
     view: (options) =>
       withOwned(driftView(report, options, host.now()), state.model, () =>

@@ -58,7 +58,17 @@ export const FACT_KEYS = {
   depends_on: z.optional(texts),
   memory: z.optional(
     z.partial(
-      z.object({ dropped: listOf({ path: text, prunable: z.boolean() }), spellings, baseline: z.record(text, json) }),
+      z.object({
+        dropped: listOf({ path: text, prunable: z.boolean() }),
+        spellings,
+        baseline: z.record(text, json),
+        open_changes: listOf({
+          path: text,
+          mark: maybeText,
+          after: z.nullable(z.number()),
+          until: z.nullable(z.number()),
+        }),
+      }),
     ),
   ),
 } satisfies Shape<keyof ProviderFact>;

@@ -88,6 +88,7 @@ const REPORTS: Record<string, Shape> = {
     resources: z.array(drifted),
     summary: countsOf([...VERDICTS, 'ignored', 'undeclared', 'no_baseline']),
     not_checked: z.optional(notChecked),
+    left_out: SEARCHED.left_out,
     undeclared,
     grants: z.optional(z.array(grant)),
     violations: z.optional(z.array(violation)),

@@ -23,7 +23,7 @@ import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
 import { blockIfOccupied } from '../deletion/occupants.ts';
 import { isPruning } from '../deletion/undeclared.ts';
 import { markDisposable, protectOtherStacks } from '../ephemeral.ts';
-import { factsWithoutWrite, recordKind } from '../facts/step-facts.ts';
+import { factsWithoutWrite, newestEntry, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
@@ -51,6 +51,7 @@ export async function planStep(context: PlanContext, run: StepRun): Promise<void
   }
   if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
   run.observedAt = context.ports.clock.now();
+  run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
   run.requests = requestsOf(run, context.prepared.options);
   run.facts = factsWithoutWrite(run);
   run.record = recordKind(run);

@@ -6,12 +6,15 @@ import {
   isAtOrBelow,
   type Judge,
   type UndeclaredFields,
+  unrecordedKeys,
   withoutAccepting,
 } from '../../core/changes/baseline.ts';
 import type { UnmanagedField } from '../../core/changes/change.ts';
+import { driftFrom } from '../../core/changes/diff.ts';
 import type { Baseline, ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
+import { undeclaredDifferences, withOpenChanges } from './open-changes.ts';
 
 // Only an adoption accepts a change of an undeclared field. Every other fact passes the earlier mark on.
 
@@ -35,12 +38,34 @@ export function withCarriedBaseline(
   const [judge, baseline] = [judgeOf(run), earlier.memory?.baseline];
   const now = (written ?? seen)(fact.desired);
   // Without a baseline drift warns of a dangerous value, and a first baseline would end that warning.
-  if (baseline === undefined)
-    return dangerousValues(now, judge).length > 0 ? fact : withBaseline(fact, baselineOf(now));
-  const pending = changesSince(baseline, seen(earlier.lastDesired), judge).map(({ path }) => path);
-  if (written === undefined) return withBaseline(fact, withoutAccepting(pending, baseline, now));
-  const write = { before: seen(fact.desired), after: now, fields: Object.keys(run.diff) };
-  return withBaseline(fact, baselineAfter(write, baseline, pending, judge));
+  if (baseline === undefined && dangerousValues(now, judge).length > 0) return fact;
+  const found = seen(earlier.lastDesired);
+  const unrecorded = unrecordedKeys(baseline ?? {}, found).map(({ path }) => path);
+  if (baseline === undefined) return withBaseline(fact, withoutAccepting(unrecorded, {}, now));
+  const pending = [...changesSince(baseline, found, judge).map(({ path }) => path), ...unrecorded];
+  const read = written === undefined ? now : seen(fact.desired);
+  const carried =
+    written === undefined
+      ? withoutAccepting(pending, baseline, now)
+      : baselineAfter({ before: read, after: now, fields: Object.keys(run.diff) }, baseline, pending, judge);
+  return withOpenChanges(
+    run,
+    withBaseline(fact, carried),
+    earlier,
+    undeclaredDifferences(carried, { now, read }, judge),
+  );
+}
+
+/** For a fact that repeats the values of `earlier`, whatever the live ones are: its declared fields may differ too. */
+export function withRemainingDrift(run: DecidedStep, fact: ProviderFact, earlier: Owned): ProviderFact {
+  const { live, item } = run;
+  if (live === null) return fact;
+  const [baseline, now] = [fact.memory?.baseline, live.undeclared?.(fact.desired)];
+  const declared = Object.keys(driftFrom(fact.desired, live, item.declaration.fields));
+  return withOpenChanges(run, fact, earlier, [
+    ...declared.map((path) => ({ path, mark: null })),
+    ...(baseline && now ? undeclaredDifferences(baseline, { now }, judgeOf(run)) : []),
+  ]);
 }
 
 interface Write {
@@ -64,14 +89,20 @@ export function baselineAfter(write: Write, earlier: Baseline, pending: readonly
 export function changesToAccept(run: ObservedStep, earlier: Owned | null): readonly UnmanagedField[] {
   const [seen, baseline] = [run.live?.undeclared, earlier?.memory?.baseline];
   if (seen === undefined || earlier === null || baseline === undefined) return [];
-  return changesSince(baseline, seen(earlier.lastDesired), judgeOf(run));
+  const now = seen(earlier.lastDesired);
+  const changes = changesSince(baseline, now, judgeOf(run));
+  // Unrecorded keys alone are no change, but the adoption's new baseline would have them.
+  return changes.length === 0 ? [] : [...changes, ...unrecordedKeys(baseline, now)];
 }
 
-/** The dangerous values that a first baseline would accept. Null if the entry has a baseline, or its kind needs none. */
+/** The dangerous values that `--baseline` would accept. Null if the entry's baseline is whole, or its kind needs none. */
 export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly UnmanagedField[] | null {
-  const seen = run.live?.undeclared;
-  if (seen === undefined || memory?.baseline !== undefined) return null;
-  return dangerousValues(seen(run.recorded), judgeOf(run));
+  const now = run.live?.undeclared?.(run.recorded);
+  if (now === undefined) return null;
+  const keys = unrecordedKeys(memory?.baseline ?? {}, now);
+  if (memory?.baseline === undefined) return [...dangerousValues(now, judgeOf(run)), ...keys];
+  // The new baseline accepts these changes too, so the review must show them.
+  return keys.length === 0 ? null : [...changesSince(memory.baseline, now, judgeOf(run)), ...keys];
 }
 
 function withBaseline(fact: ProviderFact, baseline: Baseline): ProviderFact {

@@ -19,7 +19,7 @@ import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
-import { withCarriedBaseline, withFreshBaseline } from './baselines.ts';
+import { withCarriedBaseline, withFreshBaseline, withRemainingDrift } from './baselines.ts';
 import {
   asCreated,
   asNotCreated,
@@ -215,7 +215,7 @@ function tombstone(run: DecidedStep): readonly ProviderFact[] {
 function adoption(run: DecidedStep): readonly ProviderFact[] {
   const ours = ownEntry(run);
   if (ours !== null && run.acceptance !== null && run.acceptance.of !== 'resource')
-    return [withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared)];
+    return [withRemainingDrift(run, withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared), ours)];
   const adopted = stepFact(run, 'adopted', {
     verb: 'adopt',
     desired: withPendingRemovals(run.edited ?? adoptedDesired(run), run, withDroppedLabels(run)),
@@ -260,7 +260,7 @@ function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
   if (owned === undefined || protect === null || recordedProtection(ownership.model, owned.urn) === protect) return [];
-  return [adoptedAgain(run, owned)];
+  return [withRemainingDrift(run, adoptedAgain(run, owned), owned)];
 }
 
 /** A failed resource blocks its step. Its new `protect` is recorded all the same, or it could never be deleted. */

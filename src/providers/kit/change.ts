@@ -96,7 +96,7 @@ export function undeclaredAmong(
       if (isJsonObject(value)) return Object.entries(value).flatMap(([key, item]) => settingsAt(item, [...keys, key]));
       return [{ path, keys, value, mark: markOf(value, path) }];
     };
-    return { live, settings: settingsAt(live, []), skipped, elements: new Map() };
+    return { live, settings: settingsAt(live, []), skipped, elements: new Map(), omitted: [] };
   };
 }
 

@@ -19,6 +19,8 @@ export interface Live {
   readonly folderId: string;
   readonly name: string;
   readonly status: string;
+  /** Only clusters have one. */
+  readonly health?: string;
   readonly zoneId: string | null;
   readonly labels: Labels;
   readonly publicAddresses: readonly string[];
@@ -26,6 +28,8 @@ export interface Live {
   readonly fields: JsonObject;
   /** The outline that `metadata.ts` makes. It enters only the baseline. */
   readonly metadata?: JsonObject | undefined;
+  /** `metadata` was not read. */
+  readonly isMetadataPresumed?: boolean;
   /** Ids of the resources that this one depends on. */
   readonly uses: readonly string[];
   readonly rules: readonly LiveRule[];

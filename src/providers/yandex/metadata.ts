@@ -48,13 +48,14 @@ function rememberedMetadata(baseline: Baseline): JsonObject {
 export async function withMetadata(live: Live, { desired, history, checksUndeclared }: Target, yc: Yc): Promise<Live> {
   const [definition, { id }] = [kindOf(live.kind), live];
   const baseline = history?.memory?.baseline;
-  const presumed = baseline === undefined ? sentMetadata(desired) : rememberedMetadata(baseline);
+  const metadata = baseline === undefined ? sentMetadata(desired) : rememberedMetadata(baseline);
+  const presumed = { metadata, isMetadataPresumed: true };
   // A recording has no values, and may be older than this read.
-  if (!checksUndeclared || yc.tape?.isReplay) return { ...live, metadata: presumed };
+  if (!checksUndeclared || yc.tape?.isReplay) return { ...live, ...presumed };
   const subject = `The metadata of the ${definition.noun} ${id}`;
   const read = await discovery(() => readDocument(yc, [...getWords(definition, id), '--full'], subject));
   const found = read.kind === 'failed' ? undefined : fullView.safeParse(read.found).data;
   if (found?.id === id) return { ...live, metadata: outlineOf(found.metadata) };
   const detail = read.kind === 'failed' ? read.why.detail : `${subject}: the answer has an unknown shape.`;
-  return { ...live, metadata: presumed, warnings: [...live.warnings, diagnostic('METADATA_UNCHECKED', detail)] };
+  return { ...live, ...presumed, warnings: [...live.warnings, diagnostic('METADATA_UNCHECKED', detail)] };
 }

@@ -1,6 +1,6 @@
 // The types from which a kind is defined. kind.ts has the functions.
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { FieldRule, InputProblem } from '../../core/steps/resource.ts';
+import type { FieldRule, InputProblem, PresentObservation } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Json, JsonObject, ValueObject } from '../../core/values/value.ts';
 import type { DangerRules } from '../kit/dangers.ts';
@@ -368,7 +368,9 @@ export interface ChildTraits {
   readonly remove: (change: ChildChange) => ChildCommands;
 }
 
-export interface Inspected extends Pick<Item, 'fields' | 'outputs'> {
+export interface Inspected
+  extends Pick<Item, 'fields' | 'outputs'>,
+    Partial<Pick<PresentObservation, 'warnings' | 'omitted'>> {
   /** Values for the baseline, where those in `fields` leave something out. It takes the desired value of a step or a fact. */
   readonly watched?: (desired: JsonObject) => JsonObject;
 }

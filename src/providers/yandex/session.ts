@@ -20,6 +20,7 @@ import { withMetadata } from './metadata.ts';
 import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
 import { compare, resourceOf } from './spec.ts';
+import { withStatus } from './statuses.ts';
 import { listAll, nullIfGone, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 
 export function openSession(yc: Yc): ReadSession {
@@ -91,24 +92,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     byName: lacksLabels(live, owner),
     creationMark: live.creationMark,
   };
-  return forDelete || !Object.hasOwn(FAILED_STATUSES, live.status) ? seen : withFailure(seen, live.status);
-}
-
-/** No update helps in these statuses. The text says what does. */
-const FAILED_STATUSES: Readonly<Record<string, string>> = {
-  ERROR: 'This status is final. Delete the resource, or plan with --replace.',
-  CRASHED: 'Yandex Cloud restarts a crashed machine by itself. Plan again when it runs.',
-};
-
-function withFailure(seen: PresentObservation, status: string): PresentObservation {
-  const reason = `Yandex Cloud reports a failure: its status is ${status}.`;
-  const warning = diagnostic('FAILED_STATE', reason, { hint: FAILED_STATUSES[status] ?? null });
-  return {
-    ...seen,
-    failure: { reason, isRepairable: false },
-    warnings: [...seen.warnings, warning],
-    blockers: [...seen.blockers, { ...warning, severity: 'error' }],
-  };
+  return forDelete ? seen : withStatus(seen, live);
 }
 
 /** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */

@@ -141,9 +141,10 @@ function hasBaseline({ history }: Compared): boolean {
 
 /** For the baseline: the fields that a step can set, other people's labels, and a machine's metadata. */
 export function undeclaredOf(
-  { kind, fields, labels, metadata }: Pick<Live, 'kind' | 'fields' | 'labels' | 'metadata'>,
+  live: Pick<Live, 'kind' | 'fields' | 'labels' | 'metadata' | 'isMetadataPresumed'>,
   watched?: (desired: JsonObject) => JsonObject,
 ): FindUndeclared {
+  const { kind, fields, labels, metadata } = live;
   return (desired) => {
     const all = kindOf(kind).fields;
     // A list of ids shows the same as the field of one id, so only one of them is watched.
@@ -163,7 +164,12 @@ export function undeclaredOf(
     const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
     const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
     const others = { labels: foreign, ...(metadata && { metadata }), ...watched?.(objectOf(desired)) };
-    return undeclaredAmong({ ...Object.fromEntries(values), ...others }, choices, keyed)(desired);
+    const found = undeclaredAmong({ ...Object.fromEntries(values), ...others }, choices, keyed)(desired);
+    if (live.isMetadataPresumed) return { ...found, presumed: ['metadata'] };
+    // The outline has only the number of the keys, so an exchanged one is not seen.
+    return metadata?.['ssh-keys']
+      ? { ...found, omitted: [{ reason: 'undeclared_values', path: 'metadata.ssh-keys' }] }
+      : found;
   };
 }
 

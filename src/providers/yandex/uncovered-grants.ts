@@ -5,7 +5,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { matchesPattern } from '../../core/text/pattern.ts';
 import { textAt } from '../../core/values/value.ts';
 import { discovery } from '../kit/reading.ts';
-import { type GrantsQuery, uncheckedGrants } from '../watcher.ts';
+import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants } from '../watcher.ts';
 import { CHILD_KINDS, findKind } from './actions.ts';
 import type { ChildKind } from './children/child.ts';
 import { childId, parentsOf, parseChildId } from './children/identity.ts';
@@ -37,7 +37,10 @@ export async function findUncoveredGrants(yc: Yc, { mine, all, leaveOut }: Grant
   const results = await Promise.all(policiesOf(mine).map((policy) => liveGrants(policy, reads, covered)));
   const isUnsearched = (owned: Owned) => findKind(owned.resourceType)?.child === undefined && asParent(owned) === null;
   return {
-    grants: results.flatMap(({ grants }) => grants).filter(({ member }) => !isLeftOut(member)),
+    ...leftOutGrants(
+      results.flatMap(({ grants }) => grants),
+      ({ member }) => (isLeftOut(member) ? LEFT_OUT_MEMBERS : null),
+    ),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
     unsearched: mine.filter(isUnsearched).length,
   };

@@ -5,7 +5,7 @@ import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
 import { appliedStepDocument, notChecked, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';
-import { grantDocument, searchedKeys, unmanagedDocument } from './reports.ts';
+import { grantDocument, leftOutKeys, searchedKeys, unmanagedDocument } from './reports.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
@@ -61,7 +61,7 @@ function payload(event: StreamEvent): object {
         summary: event.summary,
         ...('execution_id' in event
           ? { execution_id: event.execution_id }
-          : event.searched && searchedKeys(event.searched)),
+          : { ...(event.searched && searchedKeys(event.searched)), ...(event.leftOut && leftOutKeys(event.leftOut)) }),
         ...gapKeys(event),
       };
     case 'grant_result':

@@ -1,6 +1,6 @@
 import { hintText } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import type { Inventory, ProviderResource } from '../../core/documents/inventory.ts';
+import type { Inventory, LeftOut, ProviderResource } from '../../core/documents/inventory.ts';
 import {
   type DoctorReport,
   type DriftEntry,
@@ -37,6 +37,7 @@ export function driftDocument(report: DriftReport): object {
     ...(report.grants && { grants: report.grants.map(grantDocument) }),
     ...(report.violations && { violations: report.violations }),
     ...notChecked(driftGaps(report)),
+    ...leftOutKeys(report.leftOut ?? []),
   };
 }
 
@@ -77,8 +78,11 @@ export function unmanagedDocument(entry: UnmanagedEntry): object {
 export function searchedKeys(search: SearchCoverage): object {
   const keys = { not_searched: search.notSearched };
   if (!('managed' in search)) return keys;
-  const left_out = search.leftOut.map(({ why, what }) => ({ reason: why, count: what.length }));
-  return { managed: search.managed, left_out, ...keys };
+  return { managed: search.managed, ...leftOutKeys(search.leftOut), ...keys };
+}
+
+export function leftOutKeys(leftOut: readonly LeftOut[]): object {
+  return { left_out: leftOut.map(({ why, what }) => ({ reason: why, count: what.length })) };
 }
 
 export function orphansDocument(report: OrphansReport): object {

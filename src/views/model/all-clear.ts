@@ -19,6 +19,13 @@ const WORDS: Readonly<Record<GapReason, (number: number, names: string) => strin
   skipped_checks: (number) => count(number, 'skipped check'),
   not_imported: (number) => `${count(number, 'resource')} that the import left out`,
   added_rules: (number) => `the rules that others added to ${count(number, 'firewall policy', 'firewall policies')}`,
+  undeclared_values: (number) =>
+    `the values of ${count(number, 'variable, argument or metadata item', 'variables, arguments or metadata items')} (a baseline has only their names)`,
+  unrecorded_keys: (number) =>
+    `${count(number, 'list')} of SSH keys that no baseline has yet (adopt --baseline records the keys)`,
+  expiring_keys: (number) => `${count(number, 'expiring SSH key')} with more than a day to go`,
+  foreign_versions: (number) =>
+    `the values of ${count(number, 'Lockbox entry', 'Lockbox entries')}, which a version that somebody added may have replaced`,
   grants: () => 'grants that others made (--grants reads them)',
 };
 

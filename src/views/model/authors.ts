@@ -9,6 +9,12 @@ const TOOLS: Readonly<Record<NonNullable<Author['tool']>, string>> = {
   infra: ' with infra',
 };
 
+const SINCE = {
+  fact: ' since infra last applied or recorded it',
+  owned: ' since the stack has owned the resource',
+  ever: '',
+};
+
 const UNITS = [
   ['day', 86_400_000],
   ['hour', 3_600_000],
@@ -17,13 +23,12 @@ const UNITS = [
 
 /**
  * `by ann@acme.example in the console, 2 hours ago`, a line for each change. Escaped. Empty without `--who`.
- * `hasFact`: only the changes after the resource's last fact were asked for.
+ * `since`: only the changes after the resource's last fact were asked for, or those while its stack has owned it.
  */
-export function authorTexts({ changed_by }: Authored, now: number, hasFact: boolean): readonly string[] {
+export function authorTexts({ changed_by }: Authored, now: number, since: keyof typeof SINCE): readonly string[] {
   if (changed_by === undefined) return [];
   if (changed_by === null) return ["by whom is unknown: the cloud's log can't be read"];
-  if (changed_by.length === 0)
-    return [`the cloud's log has no change of it${hasFact ? ' since infra last applied or recorded it' : ''}`];
+  if (changed_by.length === 0) return [`the cloud's log has no change of it${SINCE[since]}`];
   return changed_by.map((author) => escapeText(`${byWhom(author, now)} (${author.method})`));
 }
 

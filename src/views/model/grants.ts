@@ -14,7 +14,7 @@ export function grantsSection(grants: readonly UncoveredGrant[], now: number): E
       status: 'deviates',
       rule: 'unrecorded-grant',
       text,
-      details: authorTexts(grant, now, grant.holder !== null),
+      details: authorTexts(grant, now, grant.holder === null ? 'ever' : 'owned'),
     });
   });
   return { ...list('Grants that the log does not record', 'bold', entries), separator: ': ' };

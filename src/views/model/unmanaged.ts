@@ -1,3 +1,4 @@
+import type { LeftOut } from '../../core/documents/inventory.ts';
 import type { UnmanagedReport } from '../../core/documents/watching.ts';
 import { count, escapeText } from '../text.ts';
 import { authorTexts } from './authors.ts';
@@ -16,17 +17,20 @@ export function unmanagedSections(
       status: 'deviates',
       rule: 'unmanaged',
       text,
-      details: authorTexts(resource, now, false),
+      details: authorTexts(resource, now, 'ever'),
     });
   });
-  const omitted = (verbose ? leftOut : []).map(({ why, what }) =>
+  return [list('Live, and owned by no stack', 'bold', findings), ...leftOutSections(leftOut, verbose)];
+}
+
+export function leftOutSections(leftOut: readonly LeftOut[], verbose: boolean): readonly EntrySection[] {
+  return (verbose ? leftOut : []).map(({ why, what }) =>
     list(
       `Left out: ${why}`,
       'dim',
       what.map((name) => entry(escapeText(name))),
     ),
   );
-  return [list('Live, and owned by no stack', 'bold', findings), ...omitted];
 }
 
 /** `212 of 230 resources are managed`. */
@@ -35,7 +39,7 @@ export function managedText({ resources, managed }: UnmanagedReport): string {
   return `${managed} of ${managed + resources.length} resources are managed`;
 }
 
-export function leftOutLines({ leftOut }: UnmanagedReport, verbose: boolean): readonly string[] {
+export function leftOutLines(leftOut: readonly LeftOut[], verbose: boolean): readonly string[] {
   const total = leftOut.reduce((sum, { what }) => sum + what.length, 0);
   if (total === 0 || verbose) return [];
   const reasons = leftOut.map(({ why, what }) => `${why} (${what.length})`).join('; ');

@@ -3,9 +3,8 @@ import type { JsonObject } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
 import type { Cloud } from '../../support/e2e/cloud.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { byHand, FIREWALL, openShop, report, SHOP } from './support.ts';
+import { byHand, FIREWALL, machine, openShop, report, setMetadata } from './support.ts';
 
-const MACHINE = `${SHOP}/zones/us-east1-b/instances/vm`;
 const DENY = { sourceRanges: ['0.0.0.0/0'], denied: [{ IPProtocol: 'all' }] };
 const SSH = { IPProtocol: 'tcp', ports: ['22'] };
 
@@ -39,19 +38,9 @@ test.each<[JsonObject, JsonObject, boolean]>([
 });
 
 test("a machine's opened serial console and its lost OS Login are dangerous", async () => {
-  const cloud = await openShop([
-    google('vm', 'compute.instances.ensure', {
-      name: MACHINE,
-      machineType: 'zones/us-east1-b/machineTypes/e2-small',
-      disks: [
-        { boot: true, initializeParams: { sourceImage: 'projects/debian-cloud/global/images/family/debian-12' } },
-      ],
-      networkInterfaces: [{ network: 'global/networks/default' }],
-    }),
-  ]);
+  const cloud = await openShop([machine()]);
   const set = async (values: Record<string, string>) => {
-    const items = Object.entries(values).map(([key, value]) => ({ key, value }));
-    await byHand(cloud, 'ann', `PATCH compute compute/v1/${MACHINE}`, { metadata: { items } });
+    await setMetadata(cloud, values);
     return dangersIn(cloud);
   };
   const [serial, login] = ['metadata.items[serial-port-enable]', 'metadata.items[enable-oslogin]'];

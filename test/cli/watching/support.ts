@@ -1,5 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect } from 'vitest';
+import type { FieldMemory } from '../../../src/core/log/facts.ts';
+import { sha256Hex } from '../../../src/core/values/value.ts';
 import type { GoogleEmulatorOptions } from '../../../src/emulator/google/server.ts';
 import { type Cloud, ORG, openCloudInside, TOKEN } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
@@ -25,6 +27,7 @@ export async function openShop(steps: readonly Step[] = STEPS): Promise<Cloud> {
   const tokens: GoogleEmulatorOptions['tokens'] = {
     [TOKEN]: { name: 'user:ci@acme.example', permissions: '*' },
     ann: { name: 'user:ann@acme.example', permissions: '*' },
+    'someone-else': { name: 'user:someone@acme.example', permissions: '*' },
     bob: { name: 'user:bob@acme.example', permissions: '*' },
   };
   const projects = [{ projectId: 'acme-shop', number: '4200', parent: ORG }];
@@ -45,6 +48,52 @@ export async function byHand(cloud: Cloud, person: string, call: string, body: o
   };
   const answer = await fetch(`${cloud.emulator.url}/${path}`, { method, headers, body: JSON.stringify(body) });
   expect(answer.status, await answer.text()).toBe(200);
+}
+
+export const MACHINE = `${SHOP}/zones/us-east1-b/instances/vm`;
+
+export function machine(more: object = {}): Step {
+  return google('vm', 'compute.instances.ensure', {
+    name: MACHINE,
+    machineType: 'zones/us-east1-b/machineTypes/e2-small',
+    disks: [{ boot: true, initializeParams: { sourceImage: 'projects/debian-cloud/global/images/family/debian-12' } }],
+    networkInterfaces: [{ network: 'global/networks/default' }],
+    ...more,
+  });
+}
+
+export function setMetadata(cloud: Cloud, values: Record<string, string>, person = 'ann'): Promise<void> {
+  const items = Object.entries(values).map(([key, value]) => ({ key, value }));
+  return byHand(cloud, person, `PATCH compute compute/v1/${MACHINE}`, { metadata: { items } });
+}
+
+/** Writes the log again with only its facts, and each one's memory as an earlier release would have left it. */
+export function rewriteMemory(cloud: Cloud, rewrite: (memory: FieldMemory) => FieldMemory): void {
+  const rows = cloud
+    .readText('.infra/eventlog.jsonl')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+  const facts = rows
+    .filter(({ type }) => type === 'provider.fact')
+    .map(({ prev: _prev, hash: _hash, ...row }, at) => ({
+      ...row,
+      global_sequence: at + 1,
+      provider_fact: { ...row.provider_fact, memory: rewrite(row.provider_fact.memory ?? {}) },
+    }));
+  let prev = rows[0].prev;
+  const lines = facts.map((row) => {
+    const unsealed = JSON.stringify({ ...row, prev });
+    prev = sha256Hex(unsealed);
+    return `${unsealed.slice(0, -1)},"hash":"${prev}"}\n`;
+  });
+  cloud.writeText('.infra/eventlog.jsonl', lines.join(''));
+}
+
+export async function adopt(cloud: Cloud, flags = '') {
+  const reviewed = await report(cloud, `adopt playbook.yaml ${flags}`.trim());
+  expect((await report(cloud, `adopt playbook.yaml --confirm ${reviewed.digest} ${flags}`.trim())).code).toBe(0);
+  return reviewed;
 }
 
 export async function report(cloud: Cloud, line: string) {

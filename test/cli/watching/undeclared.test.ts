@@ -2,13 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fingerprint } from '../../../src/core/changes/baseline.ts';
-import { sha256Hex } from '../../../src/core/values/value.ts';
 import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
 import { google, type Step } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
 import { converged, ensure, NET } from '../yandex/support.ts';
-import { byHand, FIREWALL, openShop, report, SHOP } from './support.ts';
+import { adopt, byHand, FIREWALL, openShop, report, rewriteMemory, SHOP } from './support.ts';
 
 const SERVICE = `${SHOP}/locations/us-east1/services/app`;
 const CANARY = 'canary-7f3a9b';
@@ -33,35 +32,6 @@ async function drift(cloud: Cloud, flags = '') {
   const { code, resources, ...rest } = await report(cloud, `drift playbook.yaml ${flags}`.trim());
   const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
   return { code, verdicts: resources.map((one: { drift: string }) => one.drift), fields, ...rest };
-}
-
-async function adopt(cloud: Cloud, flags = '') {
-  const reviewed = await report(cloud, `adopt playbook.yaml ${flags}`.trim());
-  expect((await report(cloud, `adopt playbook.yaml --confirm ${reviewed.digest} ${flags}`.trim())).code).toBe(0);
-  return reviewed;
-}
-
-/** The same facts as a release up to 0.3.0 wrote them, in a log without a chain. */
-function forgetBaselines(cloud: Cloud): void {
-  const rows = cloud
-    .readText('.infra/eventlog.jsonl')
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  const facts = rows
-    .filter(({ type }) => type === 'provider.fact')
-    .map(({ prev: _prev, hash: _hash, ...row }, at) => ({
-      ...row,
-      global_sequence: at + 1,
-      provider_fact: { ...row.provider_fact, memory: {} },
-    }));
-  let prev = rows[0].prev;
-  const lines = facts.map((row) => {
-    const unsealed = JSON.stringify({ ...row, prev });
-    prev = sha256Hex(unsealed);
-    return `${unsealed.slice(0, -1)},"hash":"${prev}"}\n`;
-  });
-  cloud.writeText('.infra/eventlog.jsonl', lines.join(''));
 }
 
 test('a dangerous change is drift, and leads every format with its author', async () => {
@@ -97,7 +67,7 @@ test('no apply of another field, record or take-over accepts a change, and decla
   const stillOpen = async () => expect(await drift(cloud)).toMatchObject({ code: 2, fields: [OPENED] });
   await applySteps(cloud, [ssh({ description: 'edited' })]);
   await stillOpen();
-  expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toContain('no change of it since infra last');
+  expect((await cloud.run(['drift', 'playbook.yaml', '--who'])).stdout).toContain('by ann@acme.example');
   await applySteps(cloud, [ssh({ description: 'edited', priority: 1000 })]);
   await stillOpen();
   cloud.write({ steps: [ssh({ description: 'edited', priority: 1000 })], defaults: { stack: 'next' } });
@@ -170,7 +140,7 @@ test('ignore names a path, or the object that has it', async () => {
 
 test('without a baseline a dangerous value is a warning, until adopt --baseline records one', async () => {
   const cloud = await openShop([ssh({ description: 'ours' }), bucket]);
-  forgetBaselines(cloud);
+  rewriteMemory(cloud, () => ({}));
   await open(cloud);
   const warned = await drift(cloud, '--strict --grants');
   expect(warned).toMatchObject({

@@ -72,7 +72,10 @@ describe("a machine's metadata", () => {
     tamper(cloud);
     cloud.writeText('.infra/eventlog.jsonl', '');
     await applied(cloud);
-    expect(await report(cloud, 'drift --strict')).toMatchObject({ code: 0, not_checked: [{ reason: 'grants' }] });
+    expect(await report(cloud, 'drift --strict')).toMatchObject({
+      code: 0,
+      not_checked: [{ reason: 'undeclared_values', count: 2 }, { reason: 'grants' }],
+    });
     cloud.fake.addFaults({ match: 'compute instance get', action: DENIED });
     expect(await report(cloud, 'drift --strict')).toMatchObject({
       code: 0,

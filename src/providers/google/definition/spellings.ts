@@ -67,8 +67,19 @@ export interface Spellings {
   /** Kinds with too many resources to list them, or to read each one's policy. */
   readonly contents?: readonly string[];
 
-  /** Whether a grant on a resource is Google's default, or is declared by the resource's own fields. */
-  readonly coversGrant?: (grant: { resource: string; role: string; member: string }, fields: JsonObject) => boolean;
+  /** Whether the resource's own fields declare a grant on it. */
+  readonly declaresGrant?: GrantTest;
+  /** Whether every new resource has this grant. */
+  readonly isDefaultGrant?: GrantTest;
+}
+
+/** `fields` are the last applied ones. They are empty unless the stack owns the resource. */
+type GrantTest = (grant: { resource: string; role: string; member: string }, fields: JsonObject) => boolean;
+
+/** Whether a member such as `projectOwner:acme` may be of this project. An id can't be compared with a number. */
+export function mayBeOfProject(member: string, project: string): boolean {
+  const named = member.slice(member.indexOf(':') + 1);
+  return project === '' || named === project || /^\d+$/.test(named) !== /^\d+$/.test(project);
 }
 
 export const BUILT_IN = 'resources that Google creates itself';

@@ -3,7 +3,7 @@ import { compareText } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import { objectOf, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
-import { type GrantsQuery, uncheckedGrants } from '../../watcher.ts';
+import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants } from '../../watcher.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
 import { mapSome } from '../definition/listing.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
@@ -15,6 +15,9 @@ import type { Reads } from '../reads/reads.ts';
 import { bindingUrn, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
 import { isContents, spellingsOf } from './services.ts';
 import { subjectOfFact } from './subjects.ts';
+
+const DEFAULT_GRANTS = 'default grants of buckets and datasets';
+const AGENTS = "grants of Google's service agents";
 
 /** Finds the live grants that no stack owns. */
 export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {
@@ -45,10 +48,21 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const sorted = [...policies.values()].sort((a, b) => compareText(a.resource, b.resource));
   const results = await mapSome(sorted, (policy) => liveGrants(policy, reads));
   const live = results.flatMap(({ grants }) => grants);
+  const unrecorded = live.filter((grant) => !covered.has(`${grant.resource} ${grantKey(grant)}`));
+  const whyLeftOut = (grant: UncoveredGrant) => {
+    if (isDefault(grant, policies.get(grant.resource)?.holder)) return DEFAULT_GRANTS;
+    if (!isLeftOut(grant.member)) return null;
+    return request.leaveOut === null ? AGENTS : LEFT_OUT_MEMBERS;
+  };
   return {
-    grants: live.filter((grant) => !isLeftOut(grant.member) && !covered.has(`${grant.resource} ${grantKey(grant)}`)),
+    ...leftOutGrants(unrecorded, whyLeftOut),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };
+}
+
+function isDefault(grant: UncoveredGrant, holder: Owned | undefined): boolean {
+  const { isDefaultGrant } = spellingsOf(splitFullName(grant.resource)?.service ?? '');
+  return grant.condition === null && isDefaultGrant?.(grant, objectOf(holder?.lastDesired)) === true;
 }
 
 interface Policy {
@@ -80,9 +94,9 @@ async function liveGrants({ resource, stack, holder, isRequired }: Policy, reads
   if (policy.kind === 'failed' && policy.status === 404 && !isRequired) return { grants: [], diagnostics: [] };
   const read = policy.kind === 'failed' ? policy : await discovery(async () => grantsIn(resource, policy));
   if (read.kind === 'failed') return uncheckedGrants(resource, read.why, isRequired);
-  const { coversGrant } = spellingsOf(splitFullName(resource)?.service ?? '');
+  const { declaresGrant } = spellingsOf(splitFullName(resource)?.service ?? '');
   const grants = read.found
-    .filter((grant) => grant.condition !== null || coversGrant?.(grant, objectOf(holder?.lastDesired)) !== true)
+    .filter((grant) => grant.condition !== null || declaresGrant?.(grant, objectOf(holder?.lastDesired)) !== true)
     .map(
       (grant): UncoveredGrant => ({
         ...grant,

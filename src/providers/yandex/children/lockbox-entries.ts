@@ -2,7 +2,7 @@
 // versions that other steps have added, and a step's own version also holds their entries.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { listAt, textAt } from '../../../core/values/value.ts';
-import type { Item, Parent, Removal, Words } from '../model.ts';
+import type { Inspected, Item, Parent, Removal, Words } from '../model.ts';
 import { childId, markerOf, shortDigest } from './identity.ts';
 
 /** The description of a version that only takes entries out. No step has it as its result. */
@@ -48,6 +48,31 @@ export function payloadOf(entries: Readonly<Record<string, string>>, items: read
   const deleted = current?.isActive === false ? current.keys.filter((key) => !Object.hasOwn(entries, key)) : [];
   const given = Object.entries(entries).map(([key, text_value]) => ({ key, text_value }));
   return JSON.stringify([...given, ...deleted.map((key) => ({ key }))]);
+}
+
+/** What later versions have done to the entries `keys`, which a step wrote in the version `ownId`. */
+export function laterFate(
+  ownId: string,
+  keys: readonly string[],
+  items: readonly Item[],
+): Pick<Inspected, 'warnings' | 'omitted'> {
+  const history = historyOf(items);
+  const [own, ...later] = history.slice(history.findIndex(({ id }) => id === ownId));
+  const current = later.at(-1);
+  if (own === undefined || current === undefined) return {};
+  const written = keys.filter((key) => own.keys.includes(key));
+  const lost = written.filter((key) => !current.isActive || !current.keys.includes(key));
+  const detail = current.isActive
+    ? `The secret's current version ${current.id} has no entry ${shortList(lost)}.`
+    : `The secret's current version ${current.id} is not active, so it has no entry ${shortList(lost)}.`;
+  const hint = "Raise the step's revision and apply. A generated value or a static key is then made anew.";
+  // No payload is read, so nothing tells whether a stranger's version has kept a value.
+  const hasStranger = later.some(({ step, isRemoval }) => step === null && !isRemoval);
+  const doubtful = hasStranger ? written.filter((key) => !lost.includes(key)) : [];
+  return {
+    warnings: lost.length === 0 ? [] : [diagnostic('ENTRY_LOST', detail, { hint })],
+    omitted: doubtful.map((path) => ({ reason: 'foreign_versions', path })),
+  };
 }
 
 /** How to delete the entries of the step that has added the version `own`. */

@@ -179,7 +179,8 @@ export async function describeChild(
     undeclared: isSettable
       ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }, own.watched)
       : undefined,
-    warnings: [],
+    omitted: own.omitted,
+    warnings: own.warnings ?? [],
     blockers: [],
   };
 }

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { listAt, textAt } from '../../../core/values/value.ts';
 import { defineChild } from '../children/child.ts';
-import { adding, payloadOf } from '../children/lockbox-entries.ts';
+import { adding, laterFate, payloadOf } from '../children/lockbox-entries.ts';
 import { REVISION } from '../inputs/fields.ts';
 import { reference } from '../kind.ts';
 import type { ChildChange, ChildCommands, Words } from '../model.ts';
@@ -50,10 +50,10 @@ export const accessKey = defineChild(
     inspect: async ({ item, applied, desired, itemsOf }) => {
       // Drift does not know the values of an interrupted rotation.
       const secretId = textAt(applied, 'lockbox_id') || textAt(desired, 'lockbox_id');
-      const version = (await itemsOf(lockboxVersion, secretId)).find(
-        ({ description }) => description === item.description,
-      );
+      const versions = await itemsOf(lockboxVersion, secretId);
+      const version = versions.find(({ description }) => description === item.description);
       return {
+        ...(version && laterFate(version.key, [ID_ENTRY, SECRET_ENTRY], versions)),
         fields: version === undefined ? { is_stored: false } : { is_stored: true, lockbox_id: secretId },
         outputs: { ...item.outputs, lockbox_id: secretId, version_id: version?.key ?? '' },
       };

@@ -27,6 +27,7 @@ const STATUSES = ['PROVISIONING', 'RUNNING', 'RECONCILING', 'STOPPING', 'STOPPED
 const row = z.object({
   ...anyBase,
   status: z.optional(word),
+  health: z._default(word, ''),
   network_id: id,
   service_account_id: id,
   node_service_account_id: id,
@@ -89,6 +90,7 @@ export const kubernetesCluster = defineKind({
     const subnets = master.locations.map((one) => one.subnet_id);
     return {
       status: statusOf(found.status, STATUSES),
+      health: found.health,
       uses: [network_id, service_account_id, node_service_account_id, keyId, ...subnets, ...master.security_group_ids],
       outputs: { internal_endpoint: inside, external_endpoint: outside },
       fields: {

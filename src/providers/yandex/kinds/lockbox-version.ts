@@ -4,7 +4,7 @@ import { listAt, mapAt, textAt } from '../../../core/values/value.ts';
 import { accepted, numberField, objectField, textField } from '../../kit/inputs.ts';
 import { defineChild } from '../children/child.ts';
 import { shortDigest } from '../children/identity.ts';
-import { adding, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
+import { adding, laterFate, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
 import { REVISION } from '../inputs/fields.ts';
 import { entryKeyRule } from '../inputs/formats.ts';
 import { reference } from '../kind.ts';
@@ -60,10 +60,12 @@ export const lockboxVersion: KindDefinition = defineChild(
       outputs: { lockbox_id: parent.id },
     }),
     isMarked: true,
-    isWrittenBy: (metadata, key) => metadata['version_id'] === key,
-    inspect: ({ item, applied }) => {
-      const [secretId, key] = [item.outputs?.['lockbox_id'] ?? '', textAt(applied, 'key')];
+    // Any later version may drop the entry.
+    isWrittenBy: (metadata) => 'version_id' in metadata,
+    inspect: async ({ item, applied, itemsOf }) => {
+      const [secretId, key] = [textAt(item.outputs ?? {}, 'lockbox_id'), textAt(applied, 'key')];
       return {
+        ...laterFate(item.key, [key], await itemsOf(lockboxVersion, secretId)),
         fields: {},
         outputs: { name: `${secretId}/${item.key}/${key}`, lockbox_id: secretId, version_id: item.key, key },
       };

@@ -56,6 +56,7 @@ const HOSTS = listField(HOST, { required: true, min: 1, max: 7 }, (hosts) =>
 const row = z.object({
   ...anyBase,
   status: z.optional(word),
+  health: z._default(word, ''),
   environment: word,
   network_id: id,
   security_group_ids: listOf(id),
@@ -138,6 +139,7 @@ export const postgresqlCluster = defineKind({
   row,
   live: ({ config, ...found }) => ({
     status: statusOf(found.status, STATUSES),
+    health: found.health,
     uses: [found.network_id, ...found.security_group_ids],
     deletionObstacle: protectionObstacle(found.deletion_protection),
     // This name always leads to the current master.

@@ -10,6 +10,7 @@ import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from '../diff
 import { grantsSection, publicGrantLines } from '../grants.ts';
 import { urnResource } from '../resources.ts';
 import { undeclaredSection } from '../undeclared.ts';
+import { leftOutSections } from '../unmanaged.ts';
 import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from '../view.ts';
 import { violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';
@@ -46,12 +47,18 @@ export function driftView(report: DriftReport, { verbose }: Detail, now = 0): Vi
       grantsSection(report.grants ?? [], now),
       ...lists,
       undeclaredSection(report),
+      ...leftOutSections(report.leftOut ?? [], verbose),
     ],
     resources: () => report.resources.map(({ urn, desired }) => urnResource(urn, desired)),
     diagnostics: report.diagnostics,
     summary: verdictLine(summaryOf(report), driftGaps(report)),
-    closing: [...spellingCount(report.resources)],
+    closing: [...leftOutCounts(report, verbose), ...spellingCount(report.resources)],
   });
+}
+
+function leftOutCounts({ leftOut = [] }: DriftReport, verbose: boolean): readonly string[] {
+  const counts = leftOut.map(({ why, what }) => `${why} (${what.length})`).join('; ');
+  return counts === '' || verbose ? [] : [`Left out on purpose: ${counts}. -v lists them.`];
 }
 
 function verdictOf(report: DriftReport): string {
@@ -95,7 +102,7 @@ function resourceEntry(
       ...diffTexts(item, 'drift'),
       ...unmanagedTexts(item),
       ...(verbose ? spellingTexts(item.spellings) : []),
-      ...authorTexts(item, now, item.drift !== 'untracked'),
+      ...authorTexts(item, now, item.drift === 'untracked' ? 'ever' : 'fact'),
     ],
     remarks: [...(item.why === null ? [] : [item.why]), ...restorable, ...ignoredTexts(item)].map(escapeText),
     source: item.source ?? null,

@@ -42,7 +42,7 @@ export function orphansView(
     diagnostics,
     summary: verdictLine(summaryLine(report), orphansGaps(report)),
     closing: [
-      ...(unmanaged === undefined ? [] : leftOutLines(unmanaged, verbose)),
+      ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
       ...(removal === null ? [] : removalLines(removal)),
     ],
   });
@@ -51,7 +51,7 @@ export function orphansView(
 function orphanEntry(orphan: OrphanEntry, now: number): Entry {
   const since = orphan.since === null ? [] : [`since ${orphan.since}`];
   const facts = [...since, `execution ${orphan.last_execution_id}`, ...(orphan.protected ? ['protected'] : [])];
-  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, true)];
+  const details = [escapeText(facts.join(', ')), ...authorTexts(orphan, now, 'fact')];
   return entry(escapeText(orphan.urn), { status: 'deviates', rule: 'orphan', details, resource: orphan.urn });
 }
 

@@ -27,7 +27,7 @@ import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
-import { failureOf, repairFields } from '../read/failed-state.ts';
+import { failureOf, haltOf, repairFields } from '../read/failed-state.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
 import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
@@ -117,6 +117,7 @@ export async function compareLive(
     warnings: remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
     blockers,
     ...failureOf(resource, live.body),
+    ...haltOf(resource, live.body),
   });
   return {
     ...seen,

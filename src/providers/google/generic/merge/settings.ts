@@ -1,4 +1,5 @@
 import { asSet, markOfText, PRESENT, type Setting, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import type { Omission } from '../../../../core/changes/omissions.ts';
 import {
   hideAt,
   holdsNamedValues,
@@ -15,6 +16,7 @@ import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
 import { isReported } from '../model/reported.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
+import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
 import { fitsIn } from './merge.ts';
 import { idOf, keyOf, pairByPosition, pairSurely } from './pairing.ts';
 import { isAbsent, isGuard } from './scalars.ts';
@@ -24,8 +26,6 @@ import { withSwitches } from './switches.ts';
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
 /** Many documents don't mark their timestamps as output only. A user chooses only when something starts or ends. */
 const CHOSEN_TIME = /(^|\.)(start|end|expir)\w*$/;
-/** The console and gcloud write these metadata items whenever somebody logs in. */
-const LOGIN_KEYS = ['ssh-keys', 'sshKeys', 'windows-keys'];
 
 interface Node {
   readonly field: Field;
@@ -40,15 +40,16 @@ export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFi
   const { live, settings, skipped, elements } = walk;
   // The mark stays, so drift says that a payload has changed, but not to what.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
-  return withSwitches(
-    { live, settings: shown, skipped, elements, hasSharedRules: hasSharedRules(input.schema) },
-    input,
-  );
+  const omitted = [...walk.omitted, ...sharedRules(input.schema)];
+  return withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
 }
 
-function hasSharedRules({ rules: { lists, dangers = {} } }: Field): boolean {
-  const shared = Object.entries(lists.shared ?? {}).filter(([, isTheirs]) => isTheirs === true);
-  return shared.some(([list]) => Object.keys(dangers).some((path) => path.startsWith(`${list}.`)));
+/** Others may add rules that open access, and those are not watched. A resource counts once. */
+function sharedRules({ rules: { lists, dangers = {} } }: Field): readonly Omission[] {
+  return Object.entries(lists.shared ?? {})
+    .filter(([list, isTheirs]) => isTheirs === true && Object.keys(dangers).some((path) => path.startsWith(`${list}.`)))
+    .slice(0, 1)
+    .map(([path]) => ({ reason: 'added_rules', path }));
 }
 
 /** The live resource with only the names of its variables and options: `--port=***redacted***`. */
@@ -69,6 +70,7 @@ class SettingsWalk {
   readonly settings: Setting[] = [];
   readonly skipped = new Set<string>();
   readonly elements = new Map<string, Keys>();
+  readonly omitted: Omission[] = [];
   readonly #input: MergeInput;
   readonly #createOnly: readonly string[];
 
@@ -80,7 +82,7 @@ class SettingsWalk {
 
   visit(node: Node, declared: Json | undefined): void {
     const live = memberAt(this.live, node.keys) as Json | undefined;
-    if (node.path !== '' && !this.#isWatched(node.field)) this.skipped.add(node.path);
+    if (node.path !== '' && !this.#watches(node, live, declared)) this.skipped.add(node.path);
     else if (Array.isArray(declared)) this.#declaredList(node, declared);
     else if (isJsonObject(declared) || (declared === undefined && isJsonObject(live)))
       this.#members(node, objectOf(declared), objectOf(live));
@@ -89,25 +91,41 @@ class SettingsWalk {
     else if (live != null) this.#value(node, live);
   }
 
-  #isWatched(field: Field): boolean {
+  /** Counts a live value that is left out although somebody could set it. The merge compares a declared one. */
+  #watches({ field, path }: Omit<Node, 'keys'>, live: Json | undefined, declared?: Json): boolean {
+    if (!isSetting(field)) return false;
+    const reason = this.#reasonToOmit(field);
+    const isCompared = declared !== undefined && reason !== 'create_only';
+    if (reason !== null && !isCompared && !isAbsent(live, field)) this.omitted.push({ reason, path });
+    return reason === null;
+  }
+
+  #reasonToOmit(field: Field): Omission['reason'] | null {
     const { path, rules } = field;
+    if (this.#createOnly.includes(path)) return 'create_only';
     const isMoved =
       rules.compare.movedByGoogle?.[path] !== undefined ||
       rules.compare.unwatched?.includes(path) ||
       rules.import.omits?.includes(path) ||
-      field.isIn('serverRewritten') ||
-      isReported(field) ||
-      (field.type === 'time' && !CHOSEN_TIME.test(path));
-    const isIdentity = !field.isEntry && IDENTITY.test(path);
-    return isSentBack(field) && !isGuard(field) && !isMoved && !isIdentity && !this.#createOnly.includes(path);
+      field.isIn('serverRewritten');
+    return isMoved ? 'moved_fields' : null;
   }
 
   /** A member that the API table does not know may be output only. */
-  #members({ field, path, keys }: Node, declared: Record<string, Json>, live: Record<string, Json>): void {
-    for (const key of Object.keys({ ...live, ...declared }).filter((one) => field.has(one))) {
-      const member = { field: field.at(key), path: path === '' ? key : `${path}.${key}`, keys: [...keys, key] };
-      this.visit(member, memberOf(declared, key));
-    }
+  #knownMembers({ field, path }: Omit<Node, 'keys'>, live: Record<string, Json>, declared: Record<string, Json> = {}) {
+    const members = Object.keys({ ...live, ...declared }).map((key) => ({
+      key,
+      path: path === '' ? key : `${path}.${key}`,
+    }));
+    for (const member of members.filter(({ key }) => !field.has(key) && !Object.hasOwn(declared, key)))
+      if (!IDENTITY.test(member.path) && !isGuard(field.at(member.key)))
+        this.omitted.push({ reason: 'unknown_fields', path: member.path });
+    return members.filter(({ key }) => field.has(key)).map((member) => ({ ...member, field: field.at(member.key) }));
+  }
+
+  #members(node: Node, declared: Record<string, Json>, live: Record<string, Json>): void {
+    for (const { key, field, path } of this.#knownMembers(node, live, declared))
+      this.visit({ field, path, keys: [...node.keys, key] }, memberOf(declared, key));
   }
 
   /** The comparison of the declared fields reports the elements that come or go, unless the list is shared. */
@@ -116,6 +134,13 @@ class SettingsWalk {
     const live = listOf(memberAt(this.#input.live, keys) as Json);
     const isSharedHolder = this.#holdsNames(node) && field.rules.lists.shared?.[field.path] !== undefined;
     if (!isSharedHolder) this.skipped.add(path);
+    if (!isSharedHolder && field.rules.lists.shared?.[field.path] !== undefined) {
+      const ours = [...pairSurely(field, declared, live, fitsIn(this.#input)).values()];
+      this.#ownElements(
+        node,
+        live.filter((_, their) => !ours.includes(their)),
+      );
+    }
     if (!isSharedHolder && (this.#holdsNames(node) || !declared.some(isJsonObject))) return;
     const pairs = pairByPosition(field, declared, live, pairSurely(field, declared, live, fitsIn(this.#input)));
     const key = keyOf(field, declared, declared);
@@ -140,33 +165,57 @@ class SettingsWalk {
   }
 
   /** Variables, headers and metadata items: each is remembered by its name alone. */
-  #names({ path, keys }: Node, positions: readonly number[]): void {
+  #names({ field, path, keys }: Node, positions: readonly number[]): void {
     for (const position of positions) {
       const at = [...keys, String(position)];
       const name = pairName(memberAt(this.#input.live, at) as Json) ?? String(position);
-      if (!LOGIN_KEYS.includes(name))
+      if (!LOGIN_ITEMS.includes(name))
         this.settings.push({ path: `${path}[${name}]`, keys: at, value: REDACTED, mark: PRESENT });
+      else if (field.rules.lists.loginKeys !== field.path)
+        this.omitted.push({ reason: 'undeclared_values', path: `${path}[${name}]` });
     }
   }
 
-  #value({ field, path, keys }: Node, live: Json): void {
-    const value = this.#watchedPart(live, field);
+  #value(node: Node, live: Json): void {
+    const { field, path, keys } = node;
+    const value = this.#watchedPart(live, node);
     // `false` and `0` are kept, so that a change can say what was there before.
     const isBlank = isAbsent(value, field) && !['boolean', 'number'].includes(typeof value);
-    if (!isBlank) this.settings.push({ path, keys, value, mark: markOf(value, field) });
+    const others = field.rules.lists.shared?.[field.path] === true ? [] : listOf(live);
+    const ofOthers = others
+      .filter((item) => this.#isTheirs(item, field))
+      .map((item) => markOf(this.#watchedPart(item, { field: field.item, path }), field.item));
+    if (!isBlank) this.settings.push({ path, keys, value, mark: markOf(value, field), ofOthers });
+    else if (ofOthers.length > 0) this.settings.push({ path, keys, value: null, mark: null, ofOthers });
   }
 
-  #watchedPart(value: Json, field: Field): Json {
-    if (Array.isArray(value)) {
-      const isTheirs = field.rules.lists.shared?.[field.path];
-      const own = value.filter((item: Json) => isTheirs !== true && !isTheirs?.(item, this.#input.declared));
-      return own.map((item: Json) => this.#watchedPart(item, field.item));
-    }
-    if (!isJsonObject(value)) return value;
-    const members = Object.entries(value).filter(([key]) => field.has(key) && this.#isWatched(field.at(key)));
-    const parts = members.map(([key, item]) => [key, this.#watchedPart(item, field.at(key))] as const);
-    return Object.fromEntries(parts.filter(([key, item]) => !isAbsent(item, field.at(key))));
+  #isTheirs(element: Json, field: Field): boolean {
+    const isTheirs = field.rules.lists.shared?.[field.path];
+    return isTheirs === true || isTheirs?.(element, this.#input.declared) === true;
   }
+
+  /** Counts the other elements as left out. */
+  #ownElements({ field, path }: Omit<Node, 'keys'>, elements: readonly Json[]): readonly Json[] {
+    const own = elements.filter((item) => !this.#isTheirs(item, field));
+    for (let left = elements.length; left > own.length; left--) this.omitted.push({ reason: 'shared_elements', path });
+    return own;
+  }
+
+  #watchedPart(value: Json, node: Omit<Node, 'keys'>): Json {
+    if (Array.isArray(value))
+      return this.#ownElements(node, value).map((item) => this.#watchedPart(item, { ...node, field: node.field.item }));
+    if (!isJsonObject(value)) return value;
+    const members = this.#knownMembers(node, value).filter((member) => this.#watches(member, value[member.key]));
+    const parts = members.map((member) => [member.key, this.#watchedPart(value[member.key] ?? null, member)] as const);
+    return Object.fromEntries(parts.filter(([key, item]) => !isAbsent(item, node.field.at(key))));
+  }
+}
+
+/** Whether people set the field: it is neither Google's report, nor the resource's identity, nor an etag. */
+function isSetting(field: Field): boolean {
+  const isTimestamp = field.type === 'time' && !CHOSEN_TIME.test(field.path);
+  const isIdentity = !field.isEntry && IDENTITY.test(field.path);
+  return isSentBack(field) && !isGuard(field) && !isReported(field) && !isTimestamp && !isIdentity;
 }
 
 /** JSON spells these as text. */

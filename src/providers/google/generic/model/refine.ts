@@ -117,6 +117,8 @@ interface ListRules {
   readonly keyed?: ByPath<string>;
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
   readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
+  /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
+  readonly loginKeys?: string;
   /** The lists that grant steps add to, as `shared` has them. `grants` are those of all resources. */
   readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['lists']['shared'];
 }

@@ -5,7 +5,7 @@ import { isFreeText } from '../merge/scalars.ts';
 import { valueAt } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Decided, writeOnlyFields } from '../write/edit.ts';
-import { failureIn } from './failed-state.ts';
+import { ailmentIn } from './failed-state.ts';
 
 /** The warnings and notes about a live resource. None of them blocks its step. */
 export function remarksOn(
@@ -14,7 +14,7 @@ export function remarksOn(
   comparedSecrets: Iterable<string>,
 ): Diagnostic[] {
   return [
-    ...failureWarning(failureIn(resource, input.live)),
+    ...failureWarning(ailmentIn(resource, input.live)),
     ...ofKind(findings, 'dropped').flatMap(droppedWarning),
     ...ofKind(findings, 'yielded').flatMap(movedNote),
     ...unlistedWarning(findings),

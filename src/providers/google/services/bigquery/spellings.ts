@@ -1,5 +1,5 @@
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { type AuditEntry, BUILT_IN, type Spellings } from '../../definition/spellings.ts';
+import { type AuditEntry, BUILT_IN, mayBeOfProject, type Spellings } from '../../definition/spellings.ts';
 import { isDataset, policyOfDataset } from './dataset-access.ts';
 
 /** The access of a new dataset. */
@@ -10,12 +10,15 @@ export const spellings: Spellings = {
   rolesInFields: /./,
   // Hidden datasets hold the results of queries.
   madeBy: ({ name }) => (name.includes('/datasets/_') ? BUILT_IN : null),
-  coversGrant: ({ resource, role, member }, fields) => {
+  declaresGrant: ({ resource, role, member }, fields) => {
     if (!isDataset(resource)) return false;
     const declared = listOf(policyOfDataset(fields, resource)['bindings']).map(objectOf);
-    const isDeclared = declared.some((one) => one['role'] === role && listOf(one['members']).includes(member));
-    return isDeclared || DEFAULT_GRANT.test(`${role} ${member}`);
+    return declared.some((one) => one['role'] === role && listOf(one['members']).includes(member));
   },
+  isDefaultGrant: ({ resource, role, member }) =>
+    isDataset(resource) &&
+    DEFAULT_GRANT.test(`${role} ${member}`) &&
+    mayBeOfProject(member, resource.split('/').at(-3) ?? ''),
 };
 
 /** In the old format a create names the collection. */

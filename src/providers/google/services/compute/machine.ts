@@ -173,6 +173,7 @@ const machine = refine('compute.instances', {
     keyed: { 'metadata.items': 'key', disks: 'source' },
     // The console and gcloud add `ssh-keys`.
     shared: { 'metadata.items': true },
+    loginKeys: 'metadata.items',
     ordered: ORDERED,
     sets: SETS,
   },

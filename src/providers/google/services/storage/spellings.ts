@@ -1,4 +1,5 @@
-import { OF_FUNCTIONS, type Spellings } from '../../definition/spellings.ts';
+import { mapAt, textAt } from '../../../../core/values/value.ts';
+import { lastId, mayBeOfProject, OF_FUNCTIONS, type Spellings } from '../../definition/spellings.ts';
 
 export const spellings: Spellings = {
   namesIn: ({ name }) => [name.replace(/^projects\/_\/buckets\//, 'b/').replace(/^(b\/[^/]+)\/objects\//, '$1/o/')],
@@ -9,7 +10,8 @@ export const spellings: Spellings = {
   notInInventory: ['storage.buckets.objects'],
   contents: ['storage.buckets.objects'],
   // A new bucket gives these roles to the basic roles of its project.
-  coversGrant: ({ role, member }) =>
+  isDefaultGrant: ({ role, member }, fields) =>
+    mayBeOfProject(member, lastId(textAt(mapAt(fields, '@options'), 'project'))) &&
     /^roles\/storage\.legacy\w+Owner project(Owner|Editor):|^roles\/storage\.legacy\w+Reader projectViewer:/.test(
       `${role} ${member}`,
     ),

@@ -1,0 +1,66 @@
+// The metadata items that let people into a machine. No key, user or comment leaves this file.
+import { asSet, fingerprint, isAtOrBelow, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import type { Omission } from '../../../../core/changes/omissions.ts';
+import { memberAt } from '../../../../core/secrets/secret.ts';
+import { type Json, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { MergeInput } from './field-node.ts';
+
+/** `sshKeys` is the older name, which guests still read. */
+const SSH_ITEMS = ['ssh-keys', 'sshKeys'];
+/** Each line asks for a new Windows password, once. */
+const WINDOWS_ITEM = 'windows-keys';
+
+/** The console and gcloud write these whenever somebody logs in. */
+export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
+
+/** `USER:TYPE KEY google-ssh {"userName":…,"expireOn":…}` */
+const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
+
+/** Adds a machine's lasting SSH keys, and names the keys of logins as left out. */
+export function withLoginKeys(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
+  const list = schema.rules.lists.loginKeys;
+  if (list === undefined) return fields;
+  const items = listOf(memberAt(live, list.split('.')) as Json).map(objectOf);
+  const watched = LOGIN_ITEMS.map((name) => ({ name, path: `${list}[${name}]` }))
+    .filter(({ path }) => ![...fields.skipped].some((outer) => isAtOrBelow(path, outer)))
+    .map(({ name, path }) => {
+      const lines = items.filter(({ key }) => key === name).flatMap((item) => linesOf(textAt(item, 'value')));
+      return { name, path, keys: lines.map((line) => ({ line, expiresAt: expiryOf(line) })) };
+    });
+  const settings = watched
+    .filter(({ name }) => name !== WINDOWS_ITEM)
+    .map(({ path, keys }) => {
+      const marks = [...new Set(keys.filter(({ expiresAt }) => expiresAt === null).map(({ line }) => markOf(line)))];
+      const mark = marks.length === 0 ? 0 : asSet(marks);
+      return { path, keys: list.split('.'), value: marks.length, mark, isKeyRing: true };
+    });
+  const logins = watched.flatMap(({ name, path, keys }) =>
+    keys.flatMap(({ expiresAt }): Omission | [] => {
+      if (expiresAt !== null) return { reason: 'login_keys', path, expiresAt };
+      return name === WINDOWS_ITEM ? { reason: 'login_keys', path } : [];
+    }),
+  );
+  return { ...fields, settings: [...fields.settings, ...settings], omitted: [...fields.omitted, ...logins] };
+}
+
+function linesOf(value: string): readonly string[] {
+  return value
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+}
+
+/** Null unless the line says when it ends, in the form that guests read. */
+function expiryOf(line: string): number | null {
+  try {
+    const time = Date.parse(textAt(objectOf(JSON.parse(EXPIRING.exec(line)?.[1] ?? '{}')), 'expireOn'));
+    return Number.isNaN(time) ? null : time;
+  } catch {
+    return null;
+  }
+}
+
+/** Options may stand before the key, so the whole line counts. */
+function markOf(line: string): string {
+  return fingerprint(line.replace(/\s+/g, ' '));
+}

@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { omit } from '../../../src/core/values/value.ts';
+import type { Cloud } from '../../support/e2e/cloud.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps } from '../../support/e2e/resources.ts';
+import { rewinding } from '../shared-set-up.ts';
+import { adopt, byHand, machine, openShop, report, rewriteMemory, SHOP, setMetadata } from './support.ts';
+
+const [KEYS, OLD_KEYS] = ['metadata.items[ssh-keys]', 'metadata.items[sshKeys]'];
+const [ADA, EVE] = ['ada:ssh-ed25519 AAAAcanary1 ada@canary', 'canary:ssh-ed25519 AAAAcanary2'];
+const MINUTE = 60_000;
+
+const standing = rewinding(() => openShop([machine()]));
+
+function login(lastsMs: number): string {
+  const expireOn = new Date(Date.now() + lastsMs).toISOString().replace(/\.\d+Z/, '+0000');
+  return `bob:ssh-rsa AAAAcanary${lastsMs} google-ssh ${JSON.stringify({ userName: 'canary@acme.example', expireOn })}`;
+}
+
+async function drift(cloud: Cloud) {
+  const { code, resources, not_checked, left_out, diagnostics } = await report(
+    cloud,
+    'drift playbook.yaml --strict --grants',
+  );
+  return { code, fields: resources[0].unmanaged_fields, not_checked, left_out, diagnostics };
+}
+
+const QUIET = { code: 0, fields: [], not_checked: [], diagnostics: [] };
+const gained = (before: number, actual: number, path = KEYS) => ({
+  code: 2,
+  fields: [{ path, before, actual, danger: 'public-access' }],
+});
+
+test.each([
+  ['ssh-keys', KEYS, EVE],
+  ['sshKeys', OLD_KEYS, EVE],
+  ['ssh-keys', KEYS, `${EVE} google-ssh {"userName":"eve"}`],
+  ['ssh-keys', KEYS, `${EVE} google-ssh {"expireOn":"never"}`],
+  ['ssh-keys', KEYS, `${EVE} google-ssh {"expireOn"}`],
+])('a lasting key that is added to %s is dangerous, case %#', async (item, path, line) => {
+  const cloud = await standing();
+  expect(await drift(cloud)).toMatchObject(QUIET);
+  await setMetadata(cloud, { [item]: `${login(MINUTE)}\n${line}\n` });
+  expect(await drift(cloud)).toMatchObject(gained(0, 1, path));
+});
+
+test('an exchanged key is dangerous, a removed one harmless, and another order no change', async () => {
+  const cloud = await standing();
+  await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
+  await adopt(cloud);
+  await setMetadata(cloud, { 'ssh-keys': `${EVE}\r\n\n ${ADA}` });
+  expect(await drift(cloud)).toMatchObject(QUIET);
+  await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}3` });
+  expect(await drift(cloud)).toMatchObject(gained(2, 2));
+  await setMetadata(cloud, {});
+  expect((await drift(cloud)).fields).toEqual([{ path: KEYS, before: 2, actual: 0, danger: null }]);
+});
+
+test("the keys of Google's logins are counted, and one with a distant end spoils the all-clear", async () => {
+  const cloud = await standing();
+  await setMetadata(cloud, { 'ssh-keys': `${login(-MINUTE)}\n${login(5 * MINUTE)}` });
+  expect(await drift(cloud)).toMatchObject({
+    ...QUIET,
+    left_out: [{ reason: expect.stringContaining('SSH'), count: 2 }],
+  });
+  await setMetadata(cloud, { 'ssh-keys': login(1e6 * MINUTE) });
+  expect(await drift(cloud)).toMatchObject({ ...QUIET, not_checked: [{ reason: 'expiring_keys', count: 1 }] });
+});
+
+test('an apply accepts no key, also beside declared items, and no output or file has any part of it', async () => {
+  const cloud = await standing();
+  await setMetadata(cloud, { 'ssh-keys': `${EVE}\n${login(MINUTE)}` });
+  const { plan } = await applySteps(cloud, [machine({ metadata: { items: [{ key: 'role', value: 'web' }] } })]);
+  expect(await drift(cloud)).toMatchObject(gained(0, 1));
+  const printed: unknown[] = [plan];
+  for (const format of ['human', 'json', 'markdown', 'html', 'sarif', 'junit'])
+    printed.push(await cloud.run(['drift', 'playbook.yaml', '-v', '--format', format]));
+  printed.push(await adopt(cloud));
+  expect(await drift(cloud)).toMatchObject(QUIET);
+  expect(JSON.stringify([printed, cloud.rows])).not.toContain('canary');
+});
+
+test('a baseline from before keys were watched raises no alarm, and names them until they are recorded', async () => {
+  const cloud = await standing();
+  rewriteMemory(cloud, ({ baseline = {} }) => ({ baseline: omit(baseline, [KEYS, OLD_KEYS]) }));
+  expect(await drift(cloud)).toMatchObject(QUIET);
+  await setMetadata(cloud, { 'ssh-keys': ADA });
+  const unknown = { ...QUIET, not_checked: [{ reason: 'unrecorded_keys', count: 1 }] };
+  expect(await drift(cloud)).toMatchObject(unknown);
+  await applySteps(cloud, [machine({ labels: { team: 'web' } })]);
+  expect(await drift(cloud)).toMatchObject(unknown);
+  const { steps } = await adopt(cloud, '--baseline');
+  expect(steps[0].unmanaged_fields).toEqual([{ path: KEYS, before: null, actual: 1, danger: 'public-access' }]);
+  expect(await drift(cloud)).toMatchObject(QUIET);
+  await setMetadata(cloud, { 'ssh-keys': `${ADA}\n${EVE}` });
+  expect(await drift(cloud)).toMatchObject(gained(1, 2));
+});
+
+test("a key beside the declared ones of a machine or a project is drift, and isn't shown", async () => {
+  const ours = { key: 'ssh-keys', value: 'ops:ssh-ed25519 AAAAours' };
+  const cloud = await openShop([
+    machine({ metadata: { items: [ours] } }),
+    google('keys', 'compute.projects.metadata.ensure', { project: 'acme-shop', ...ours }),
+  ]);
+  const value = `${ours.value}\n${EVE}`;
+  await setMetadata(cloud, { 'ssh-keys': value });
+  await byHand(cloud, 'ann', `POST compute compute/v1/${SHOP}/setCommonInstanceMetadata`, {
+    items: [{ ...ours, value }],
+  });
+  const found = await report(cloud, 'drift playbook.yaml');
+  expect(found.resources).toMatchObject(Array(2).fill({ drift: 'modified', unmanaged_fields: [] }));
+  expect(JSON.stringify(found)).not.toContain('canary');
+});
