@@ -109,6 +109,8 @@ export interface Mark extends Claims {
   readonly asserted: boolean;
   /** Whether ownership ended in this log, which overrides older logs. */
   readonly ended: boolean;
+  /** Whether a stack created it in this log although others claimed it. Their claims may be in an older log. */
+  readonly remade: boolean;
   /** Stacks that forgot the resource before this log knew an owner. An older log may name one of them as the owner. */
   readonly forgottenBy: readonly string[];
   /** The facts that gave up one stack's claim. That claim may be in an older log. */

@@ -230,7 +230,15 @@ export class Ownership {
     const claims = this.model.isEphemeral === undefined ? [] : this.ownedAs(urn).flatMap(claimsOn);
     const stack = claims[0]?.stack;
     if (stack === undefined || !this.model.isEphemeral?.(stack)) return false;
-    return claims.every((one) => one.stack === stack && one.isEphemeral && isMade(one));
+    const isOwnAlone = claims.every((one) => one.stack === stack && one.isEphemeral && isMade(one));
+    return isOwnAlone && !this.#wasForgottenByOther(urn, stack);
+  }
+
+  /** `forget` ends a claim under its own URN, so the entries under other spellings never learn of that claim. */
+  #wasForgottenByOther(urn: string, stack: string): boolean {
+    for (const fact of this.model.tombstones.values())
+      if (fact.forgotten && fact.stack !== stack && this.canonicalUrn(fact.urn) === this.canonicalUrn(urn)) return true;
+    return false;
   }
 
   /** The field that has the cloud's deletion protection on, in the facts or in the `live` resource. */

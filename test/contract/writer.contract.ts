@@ -49,7 +49,7 @@ export async function applyIt(house: House, steps: readonly StepMaker[], afterPl
   return { outcome, codes: codesOf(diagnostics.filter(({ severity }) => severity === 'error')) };
 }
 
-function afterFirstRead(pool: ProviderPool, act: Act): ProviderPool {
+export function afterFirstRead(pool: ProviderPool, act: Act): ProviderPool {
   const acts = [act];
   const watched = (session: ReadSession): ReadSession => ({
     ...session,

@@ -113,6 +113,7 @@ function packMark(mark: Mark) {
     claims,
     contested,
     mark.left,
+    mark.remade,
   ] as const;
 }
 
@@ -128,6 +129,7 @@ function unpackMark(fields: ReturnType<typeof packMark>): Mark {
     claims: shared(fields[7]),
     contested: shared(fields[8]),
     left: shared(fields[9]),
+    remade: fields[10],
   };
 }
 

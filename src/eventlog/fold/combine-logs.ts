@@ -10,6 +10,7 @@ import {
   withClaims,
   withOwnProtection,
   withoutClaim,
+  withoutMakers,
 } from '../../core/log/fold.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { InspectableLog } from '../history.ts';
@@ -109,7 +110,7 @@ function compose(older: Statement, newer: Statement): Statement {
   const { ownedSince, decidedAt } = older.mark;
   const standing = newer.mark.left.reduce<Owned | undefined>(
     (one, left) => one && withoutClaim(one, left),
-    older.owned,
+    newer.mark.remade ? withoutMakers(older.owned) : older.owned,
   );
   if (newer.owned === undefined)
     return { owned: standing, tombstone: newer.tombstone, mark: { ...mark, ownedSince, decidedAt } };
@@ -128,6 +129,7 @@ function composeMarks(older: Mark, newer: Mark): Mark {
     ...contest({ claims: union(standing, newer.claims), contested: union(older.contested, newer.contested) }),
     asserted: older.asserted || newer.asserted,
     ended: older.ended || newer.ended,
+    remade: older.remade || newer.remade,
     left: [...older.left, ...newer.left],
     forgottenBy: older.asserted || older.ended ? older.forgottenBy : union(older.forgottenBy, newer.forgottenBy),
   };

@@ -201,6 +201,7 @@ export const NO_MARK: Mark = {
   protectedAt: null,
   asserted: false,
   ended: false,
+  remade: false,
   forgottenBy: [],
   left: [],
   protectedLike: [],
@@ -243,6 +244,7 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
     foldFact(model, fact);
     const known = marks.get(fact.urn) ?? NO_MARK;
     const mark = { ...known, ...foldClaims(known, fact) };
+    mark.remade ||= fact.remade === true;
     const isOfOwner = before?.stack === fact.stack;
     if (assertsOwnership(fact)) markAsserted(mark, at, isOfOwner ? mark.ownedSince : firstAt);
     else if (endsOwnership(fact) && !endsOneClaim(fact, before)) markEnded(mark, fact, at);

@@ -1,5 +1,6 @@
 import type { Change, Leaf } from '../../core/changes/change.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type CreationMark, isOtherMark } from '../../core/steps/creation-mark.ts';
 import type { ChangeContext, ComparedResource } from '../../core/steps/resource.ts';
 import { isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
 
@@ -10,6 +11,8 @@ export interface Departure {
   /** The top-level fields with a value that nobody reviewed. Empty if the resource as a whole is not the planned one. */
   readonly fields: readonly string[];
 }
+
+const REPLACED = 'another resource has taken its place';
 
 type LiveValue = Pick<Leaf, 'field' | 'path' | 'actual'>;
 
@@ -33,7 +36,7 @@ export function departureFrom(
   const ofWhole = (words: string) => ({ words, fields: [] });
   if (now === null) return planned === null || change === 'delete' ? null : ofWhole('it is gone');
   if (planned === null) return ofWhole('it exists by now');
-  if (now.id !== planned.id) return ofWhole('another resource has taken its place');
+  if (now.id !== planned.id || isOtherMark(planned.creationMark, now.creationMark)) return ofWhole(REPLACED);
   if (now.softDeleted === true && planned.softDeleted !== true) return ofWhole('it is being deleted');
   const fields =
     change === 'delete' ? editedFields(planned.change, now.change) : unplannedFields(planned.change, now.change, own);
@@ -47,6 +50,14 @@ export function departureFrom(
 export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
   const detail = `Somebody changed the resource after the plan read it: ${words}.`;
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
+}
+
+/** The check just before a delete or an emptying, also without a wait. Null unless the live mark is a namesake's. */
+export function whyNamesake(
+  { observation }: Partial<Pick<ChangeContext, 'observation'>>,
+  live: CreationMark | undefined,
+): Diagnostic | null {
+  return isOtherMark(observation?.creationMark, live) ? staleBecause({ words: REPLACED }) : null;
 }
 
 /** The fields in which a write would now overwrite a value that the plan did not show. */

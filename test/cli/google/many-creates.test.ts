@@ -190,6 +190,7 @@ describe('the answer of a create stands for the read after it', () => {
         ...fact,
         execution_id: expect.any(Number),
         digest: many.report.digest,
+        creation_mark: fact?.creation_mark && expect.any(String),
       });
   });
 

@@ -1,7 +1,17 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import type { YcCloud } from '../../support/e2e/yandex.ts';
-import { applied, census, changes, declare, openCloud, SERVICE, stored, theOne } from '../yandex/services/support.ts';
+import {
+  applied,
+  census,
+  changes,
+  declare,
+  intercepted,
+  openCloud,
+  SERVICE,
+  stored,
+  theOne,
+} from '../yandex/services/support.ts';
 
 const CREDENTIAL = 'credentials: { sandbox: { type: yc_profile } }\nstacks: { shop: { credential: sandbox } }\n';
 const configOf = (ephemeral: boolean) =>
@@ -17,6 +27,14 @@ async function openPreview(ephemeral = true): Promise<YcCloud> {
 function fillBuckets(cloud: YcCloud): void {
   cloud.fake.change(({ services }) => {
     for (const { parts } of Object.values(services['storage bucket'] ?? {})) parts['objects'] = [{ key: 'data.csv' }];
+  });
+}
+
+const LATER = '2031-01-01T00:00:00.000001Z';
+
+function changeBuckets(cloud: YcCloud, fields: object): void {
+  cloud.fake.change(({ services }) => {
+    for (const { row } of Object.values(services['storage bucket'] ?? {})) Object.assign(row, fields);
   });
 }
 
@@ -77,14 +95,27 @@ test('an empty bucket goes also where yc fails to empty it', async () => {
 
 test('a bucket that somebody made again is not emptied, even after an apply has labelled it', async () => {
   const cloud = await withFilledBucket();
-  cloud.fake.change(({ services }) => {
-    for (const { row } of Object.values(services['storage bucket'] ?? {}))
-      Object.assign(row, { created_at: '2031-01-01T00:00:00.000001Z', tags: [] });
-  });
+  changeBuckets(cloud, { created_at: LATER, tags: [] });
   await applied(cloud);
   cloud.fake.clearCommands();
   const destroyed = await destroy(cloud);
   expect(destroyed.planned).toContain('NAMESAKE');
   expectExit(destroyed, 0);
+  expect(cloud.writes).toEqual([]);
+});
+
+test('a bucket that is made again just before its emptying stays, even with the same tags', async () => {
+  const cloud = await withFilledBucket();
+  const line = ['destroy', '--stack', 'shop', '--format', 'json'];
+  const { digest } = JSON.parse((await cloud.run(line)).stdout);
+  const reads = () => cloud.fake.commands().filter(({ argv }) => argv.join(' ').includes('bucket get')).length;
+  const ofPlan = reads();
+  cloud.fake.clearCommands();
+  const racing = intercepted(cloud, (run) => async (...command) => {
+    const answer = await run(...command);
+    if (reads() === ofPlan) changeBuckets(cloud, { created_at: LATER });
+    return answer;
+  });
+  expect((await racing.run([...line, '--confirm', digest])).stdout).toContain('another resource has taken its place');
   expect(cloud.writes).toEqual([]);
 });

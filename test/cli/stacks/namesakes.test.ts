@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { ORG } from '../../support/e2e/cloud.ts';
 import { bucket, openStacks, STACKS, type Stacks, topic } from '../../support/stacks.ts';
 import { rewinding } from '../shared-set-up.ts';
 
@@ -249,3 +250,23 @@ test("a later create ends the first maker's claim to have made a topic", async (
   await stacks.confirm(`forget ${urn} --stack prod`);
   await expectNoWrite(stacks, 'destroy --stack dev', 2);
 });
+
+test.each(['forget', 'destroy'])(
+  "a preview's secret is not disposable after prod's %s under its other URN",
+  async (verb) => {
+    const secret = (project: string) => ({
+      step: 'secret',
+      action: 'google.secretmanager.secrets.ensure',
+      input: { name: `projects/${project}/secrets/key`, replication: { automatic: {} } },
+    });
+    const project = { step: 'project', action: 'google.cloudresourcemanager.projects.ensure' };
+    const stacks = await applied('pr-1', [secret('acme-dev')]);
+    stacks.write([{ ...project, input: { project_id: 'acme-dev', parent: ORG } }], {}, 'project.yaml');
+    await stacks.confirm('apply project.yaml --stack dev');
+    stacks.write([secret(stacks.cloud.projectOf('acme-dev').name.replace('projects/', ''))], {}, 'prod.yaml');
+    await stacks.confirm('apply prod.yaml --stack prod');
+    const { owned } = await stacks.json('log owned --stack prod');
+    await stacks.confirm(`${verb} ${verb === 'forget' ? owned[0].urn : 'prod.yaml'} --stack prod`);
+    await expectNoWrite(stacks, 'destroy --stack pr-1', 2);
+  },
+);

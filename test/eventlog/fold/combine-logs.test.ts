@@ -242,3 +242,13 @@ test('ownership dates from when the winning stack first owned the resource', () 
     Date.parse(EARLY),
   );
 });
+
+test("a create in a newer log ends the claim of an older log's maker to have made the resource", () => {
+  const first = factOf('a', { stack: 'dev', origin: 'created', ephemeral: true, creation_mark: 'uid=1' });
+  const again = factOf('a', { stack: 'prod', origin: 'created', shared: true, remade: true, creation_mark: 'uid=2' });
+  const { model } = combineModels([folded([[first, EARLY]]), folded([[again, LATE]])]);
+  expect(claimsOn(model.owned.get(first.urn))).toMatchObject([
+    { stack: 'dev', origin: 'found', isEphemeral: undefined, creationMark: 'uid=2' },
+    { stack: 'prod', origin: 'created', creationMark: 'uid=2' },
+  ]);
+});

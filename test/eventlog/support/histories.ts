@@ -35,6 +35,7 @@ export const facts: fc.Arbitrary<ProviderFact> = fc
       resource_id: fc.constantFrom('projects/1', 'projects/2'),
       origin: fc.constantFrom('created' as const, 'adopted' as const, 'found' as const),
       protect: fc.boolean(),
+      creation_mark: fc.constantFrom('uid=1', 'uid=2'),
       credential: fc.constantFrom('admin', 'other'),
       forgotten: fc.constant(true),
       renamed_from: fc.constantFrom(factOf('a').urn, factOf('b').urn),

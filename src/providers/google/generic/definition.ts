@@ -22,7 +22,6 @@ import type { Answer, Reads } from '../reads/reads.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { creationMarkIn } from './deletion/creation-marks.ts';
 import { withDataLoss } from './deletion/data-loss.ts';
 import { GUARD_IS_ON } from './deletion/data-state.ts';
 import { explainRefusedDelete, withOccupants } from './deletion/occupants.ts';
@@ -179,7 +178,6 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       const { freshReads } = await import('../writes/writing.ts');
       const resource = of(operation.desired);
       const result = await applyChange(resource, operation, writing);
-      if (result.kind === 'done') return { ...result, creationMark: creationMarkIn(objectOf(result.resource), rules) };
       if (operation.change !== 'delete') return result;
       return explainRefusedDelete(resource, operation.observation?.id ?? resource.name, result, freshReads(writing));
     },

@@ -1,4 +1,5 @@
 import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
+import { whyNamesake } from '../../kit/as-planned.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import { emptyingWords } from '../emptying.ts';
@@ -24,6 +25,8 @@ export async function remove(write: Write): Promise<WriteResult> {
   if (live === null)
     return write.isResumed ? { kind: 'done', id, resource: null, warnings: [] } : { kind: 'noop', id, resource: null };
 
+  const stale = whyNamesake(write.operation, live.creationMark);
+  if (stale !== null) throw new DiagnosticError([stale]);
   const subject = `The ${live.kind} ${live.id}`;
   if (standingOf(live.labels, owner) !== 'ours')
     throw failure('NOT_OURS', `${subject} lacks the ownership labels of this step; nothing was deleted.`);

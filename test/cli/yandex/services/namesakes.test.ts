@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { copyOf, type YcCloud } from '../../../support/e2e/yandex.ts';
-import { census, cloudWith, declare, EVERYTHING, only, theOne, writesOf } from './support.ts';
+import { applied, census, cloudWith, declare, EVERYTHING, only, theOne, writesOf } from './support.ts';
 
 const CLUSTER = {
   ...only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'),
@@ -60,3 +60,17 @@ test.each([
     expect(census(cloud)['grants'] ?? 0).toBe(left);
   },
 );
+
+test("a database in a colleague's new cluster of the same name counts as found", async () => {
+  const steps = { ...CLUSTER, ...only(EVERYTHING, 'db') };
+  withDatabase ??= cloudWith(steps, { operationPolls: 0 });
+  const cloud = copyOf(await withDatabase);
+  cloud.fake.change(({ services }) => {
+    const [old] = Object.values(services['managed-postgresql cluster'] ?? {});
+    const id = 'c9qsomebodyelses0001';
+    if (old) services['managed-postgresql cluster'] = { [id]: { ...old, id, row: { ...old.row, id, labels: {} } } };
+  });
+  await applied(cloud);
+  const { steps: planned } = JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  expect(planned).toContainEqual(expect.objectContaining({ address: 'db', held: expect.stringMatching(/^found/) }));
+});

@@ -7,7 +7,10 @@ const FIELDS = ['uid', 'uuid', 'clusterUuid', 'createTime', 'timeCreated', 'crea
 
 /** Undefined unless a delete of the kind loses data, and Google answers a mark. */
 export function creationMarkIn(live: JsonObject, { deletion }: Rules): CreationMark | undefined {
-  if (deletion.holdsData !== true && deletion.takesAlong === undefined) return undefined;
+  return deletion.holdsData === true || deletion.takesAlong !== undefined ? answeredMark(live) : undefined;
+}
+
+export function answeredMark(live: JsonObject): CreationMark | undefined {
   // Compute's `id` is a number. Other APIs repeat the name there.
   const field = FIELDS.find((key) => textAt(live, key) !== '') ?? (/^\d+$/.test(textAt(live, 'id')) ? 'id' : null);
   return field === null ? undefined : creationMark(field, textAt(live, field));

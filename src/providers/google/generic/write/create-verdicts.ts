@@ -25,8 +25,8 @@ export async function confirmByAnswer(
   if (answer === null || resource.nameOf(answer) !== name) return null;
   const seen = await compareLive(resource, { name, body: answer }, mergeHistory, reads);
   if (isPending(seen) || seen.failure !== undefined) return null;
-  const { id, change, undeclared } = seen;
-  return { kind: 'done', id, resource: seen.resource, warnings: [], memory: change.memory, undeclared };
+  const { id, change, undeclared, creationMark } = seen;
+  return { kind: 'done', id, resource: seen.resource, warnings: [], memory: change.memory, undeclared, creationMark };
 }
 
 /** The plan showed a create, so a resource that somebody else has made is not changed. */

@@ -1,11 +1,13 @@
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
+import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { departureFrom, staleBecause } from '../../../kit/as-planned.ts';
+import { departureFrom, staleBecause, whyNamesake } from '../../../kit/as-planned.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { looksWithin } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { freshReads, patientReads, sleep } from '../../writes/writing.ts';
+import { creationMarkIn } from '../deletion/creation-marks.ts';
 import { compareLive, mergeBehind } from '../merge/comparison.ts';
 import { SpellingLearner } from '../merge/spelling-learner.ts';
 import type { Live } from '../model/requests.ts';
@@ -23,6 +25,8 @@ export class LiveReader {
   /** '' until Google has given a name. */
   name: string;
   lastSeen: ComparedResource | null;
+  /** Of the first read that found the resource. A later one may find a namesake. */
+  creationMark: CreationMark | undefined;
   readonly #resource: Resource;
   readonly #operation: WriteOperation;
   readonly #writing: Writing;
@@ -60,6 +64,7 @@ export class LiveReader {
     this.name = live.name;
     const compare = () => compareLive(this.#resource, live, this.spellings.mergeHistory, this.reads());
     const seen = await compare();
+    this.creationMark ??= seen.creationMark;
     this.lastSeen = this.spellings.learnFrom(mergeBehind(seen).merged.findings) ? await compare() : seen;
     return { kind: 'found', live, seen: this.lastSeen };
   }
@@ -73,6 +78,16 @@ export class LiveReader {
       if (isEnough(read)) break;
     }
     return read ?? this.read();
+  }
+
+  /** Compares only the creation mark, so that a delete still carries the etag that the plan read. */
+  async whyNotDeletable(): Promise<Diagnostic | null> {
+    if (this.#operation.change !== 'delete' || this.lastSeen?.creationMark === undefined) return null;
+    const now = await lookUp(this.#resource, this.reads(), this.name);
+    if (now.kind === 'failed') return now.why;
+    return now.kind === 'found'
+      ? whyNamesake(this.#operation, creationMarkIn(now.live.body, this.#resource.rules))
+      : null;
   }
 
   /** The resource to build a request from after a wait, or why the request must not be sent any more. */

@@ -1,10 +1,11 @@
 import { backoff } from '../../../../core/backoff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
 import { departureFrom, type OwnEffects, staleBecause } from '../../../kit/as-planned.ts';
 import { about } from '../../../kit/linking.ts';
-import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { LOOKS_MS } from '../../reads/observing.ts';
 import type { Unfinished } from '../../transport/operations.ts';
@@ -12,6 +13,7 @@ import { scrub } from '../../transport/vendor-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
 import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
+import { answeredMark } from '../deletion/creation-marks.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import { isFoundByFact } from '../model/collections.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
@@ -71,6 +73,8 @@ class Writer {
   readonly #toSend: Resource;
   readonly #reader: LiveReader;
   readonly #startedAt = Date.now();
+  /** The create has restored a resource, or met one that no answer names. */
+  #isUnproven = false;
 
   constructor(resource: Resource, operation: WriteOperation, writing: Writing, secrets: OpenSecrets) {
     this.#secrets = secrets;
@@ -91,7 +95,8 @@ class Writer {
       send: (write) => this.#sender.send(write, { name: this.#reader.name, body: {} }),
       read: () => this.#reader.read().then((now) => (now.kind === 'found' ? now.seen : null)),
     });
-    if (result.kind === 'done' || result.kind === 'noop') return result;
+    if (result.kind === 'noop') return result;
+    if (result.kind === 'done') return { ...this.#creation(), ...result };
     const { declaration, change, observation } = this.#operation;
     const { done: succeeded, hasFailedOperation } = this.#sender;
     const left = hasFailedOperation && change !== 'delete' ? await this.#reader.read() : null;
@@ -104,7 +109,12 @@ class Writer {
     const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
     if (succeeded.length === 0 && !wasKept) return stopped;
     // The stack owns a resource that it has half made.
-    return { ...partlyDone(stopped, succeeded, normalized), id: seen.id, memory, undeclared: seen.undeclared };
+    const { id, undeclared } = seen;
+    return { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
+  }
+
+  #creation(): Creation {
+    return { creationMark: this.#reader.creationMark, isUnproven: this.#isUnproven };
   }
 
   #scrub(why: Diagnostic): Diagnostic {
@@ -134,7 +144,7 @@ class Writer {
     // The delete is done, so a resource that is still there lags or is a new one.
     if (change === 'delete' && resumed?.kind === 'ok' && read.kind === 'found')
       return this.#confirmDelete(read.live, null);
-    const stale = isEnough ? null : this.#whyStale(observation, read);
+    const stale = isEnough ? await this.#reader.whyNotDeletable() : this.#whyStale(observation, read);
     if (stale !== null) return notSent(this.#operation, stale);
     if (change === 'delete' || read.kind !== 'found') return this.#delete(read);
     return this.#update(read, { repairs: observation.failure?.isRepairable === true });
@@ -203,6 +213,7 @@ class Writer {
   }
 
   async #restore(live: Live): Promise<WriteResult> {
+    this.#isUnproven = true;
     const undelete = ownWrite(this.#toSend, 'undelete', () => ({ body: {} })) ?? createWrite(this.#toSend);
     const sent = await this.#sender.send(undelete, live);
     return sent.kind === 'ok' || sent.kind === 'lost' ? this.#finishCreate(null) : this.#ended(sent);
@@ -222,6 +233,7 @@ class Writer {
       this.#reader.lastSeen = null;
       return uncertain(this.#operation, mayBeNamesake(found.seen, doubted));
     }
+    this.#isUnproven = true;
     this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create' };
     return this.#update(found);
   }
@@ -240,6 +252,7 @@ class Writer {
     const appearsLate = needed > 1 && this.#operation.reportsAtOnce !== true;
     let read = await this.#reader.readUntil(isSettled, delays, !appearsLate);
     while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#reader.read();
+    this.#isUnproven ||= isOtherMark(answeredMark(answer ?? {}), this.#reader.creationMark);
     if (read.kind === 'found') return this.#update(read, { rounds: 1 });
     // No later run could find this name, so it is recorded on Google's word.
     if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
@@ -352,7 +365,10 @@ class Writer {
   /** Reads until the resource is gone. `lost` says why the delete got no answer. */
   async #confirmDelete(deleted: Live, lost: Diagnostic | null): Promise<WriteResult> {
     // Some APIs answer 403 for a resource that is gone.
-    const isGone = (now: Read) => (now.kind === 'failed' ? now.status === 403 && lost === null : now.kind !== 'found');
+    const isGone = (now: Read) => {
+      if (now.kind === 'failed') return now.status === 403 && lost === null;
+      return now.kind !== 'found' || isOtherMark(this.#operation.observation?.creationMark, now.seen.creationMark);
+    };
     if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#reader.name = this.#resource.name;
     const now = await this.#reader.readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
     return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);

@@ -2,13 +2,15 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { whyNamesake } from '../../../kit/as-planned.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mapSome } from '../../definition/listing.ts';
+import { answeredMark } from '../../generic/deletion/creation-marks.ts';
 import type { BuiltKind } from '../../generic/model/refine.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';
-import { failed, unfinished } from '../../writes/results.ts';
+import { failed, notSent, unfinished } from '../../writes/results.ts';
 
 const EMPTIED = diagnostic(
   'CONTENTS_GO',
@@ -73,6 +75,12 @@ async function deleteListed(bucket: ApiRequest, operation: WriteOperation, writi
   for await (const page of freshReads(writing).pages(list, 'items', {})) {
     if (page.kind === 'failed') return page.status === 404 ? 'was empty' : failed(operation, page.why);
     if (writing.hooks.stop?.aborted) return failed(operation, STILL_FILLED);
+    if (page.value.length === 0) continue;
+    // After the list, so that the listed generations are the planned bucket's. A namesake has none of them.
+    const now = await freshReads(writing).get({ service: bucket.service, path: bucket.path, method: 'GET' });
+    if (now.kind === 'failed') return now.status === 404 ? 'was empty' : failed(operation, now.why);
+    const stale = whyNamesake(operation, answeredMark(now.value));
+    if (stale !== null) return notSent(operation, stale);
     listed += page.value.length;
     const notDone = (await mapSome(page.value, remove)).filter((sent) => sent.kind !== 'ok');
     const stays = notDone.find((sent) => !isGoneAlready(sent));
