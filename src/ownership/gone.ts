@@ -4,7 +4,8 @@ import type { Observation } from '../core/steps/resource.ts';
 import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './identity.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';
-import { type Deletion, type Reason, retainedFrom } from './retention.ts';
+import type { Deletion } from './retention.ts';
+import { type Fates, fatesOf } from './riders.ts';
 
 /** Reads an owned resource. Null if this run has no way to. */
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;
@@ -23,8 +24,7 @@ export function ownedReader(
   };
 }
 
-export interface Remaining {
-  readonly retained: ReadonlyMap<ResourceKey, Reason>;
+export interface Remaining extends Fates {
   /** Resources that the rules would keep, and that no longer exist. They keep nothing, and are recorded as gone. */
   readonly gone: ReadonlySet<ResourceKey>;
 }
@@ -33,13 +33,13 @@ export interface Remaining {
 export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): Promise<Remaining> {
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
-  const retained = retainedFrom(deletion);
+  const { retained, riders } = fatesOf(deletion);
   const ours = candidates.flatMap((one) => (one.isForeign || one.isLeft || one.whyUndeletable ? [] : one.owned));
   const reads = ours
     .filter((owned) => retained.has(keyOf(owned)))
     .map(async (owned) => ({ owned, seen: await read(owned) }));
   const missing = new Map((await Promise.all(reads)).filter(isGone).map((one) => [keyOf(one.owned), one]));
-  if (missing.size === 0) return { retained, gone: new Set() };
+  if (missing.size === 0) return { retained, riders, gone: new Set() };
 
   // A cloud may refuse to answer for the contents of a resource that is gone.
   const wentAlong = (owned: Owned) =>
@@ -51,7 +51,7 @@ export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): P
     ownership: new Ownership(ownership.catalogues, { ...ownership.model, owned }),
     candidates: candidates.filter((one) => !gone.has(keyOf(one.owned))),
   };
-  return { retained: retainedFrom({ ...deletion, ...rest }), gone };
+  return { ...fatesOf({ ...deletion, ...rest }), gone };
 }
 
 interface Read {

@@ -2,6 +2,7 @@ import { append, groupBy } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
 import type { WithLive } from '../core/steps/catalogue.ts';
 import { once } from '../core/values/value.ts';
+import type { Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
 /** A resource that may need others. `dependsOn` has the URNs that its step depends on, or did. */
@@ -26,6 +27,19 @@ export function needsAmong(ownership: Ownership, resources: readonly (Placed & W
     const dependencies = (user.dependsOn ?? []).flatMap((urn) => byDependency.get(ownership.keyOf(urn)) ?? []);
     const keys = new Set([...named, ...dependencies].map((urn) => ownership.keyOf(urn)));
     return [...keys].filter((key) => key !== ownership.keyOf(user.urn));
+  };
+}
+
+/** What stays with a resource that is kept: its needs among `resources`, its further APIs and its way to the network. */
+export function keptNeedsAmong(ownership: Ownership, resources: readonly Placed[]): Uses {
+  const needs = needsAmong(ownership, resources);
+  const finderOf = once((provider) => {
+    const all = [...ownership.model.owned.values()].filter((owned) => owned.provider === provider);
+    return ownership.catalogues.get(provider)?.upkeepAmong?.(all);
+  });
+  return (kept) => {
+    const upkeep = (finderOf(kept.provider)?.(kept) ?? []).map((urn) => ownership.keyOf(urn));
+    return [...needs({ ...kept, dependsOn: [] }), ...upkeep];
   };
 }
 

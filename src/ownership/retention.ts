@@ -1,3 +1,4 @@
+import type { Hint } from '../core/advice.ts';
 import { append } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
@@ -14,7 +15,7 @@ export interface Reason {
   /** Shown as a step's `held`. It is part of digests, so the wording must not change. */
   readonly text: string;
   /** How to release it, where `protect: false` on it would not. */
-  readonly hint?: string;
+  readonly hint?: Hint;
 }
 
 /** The rule behind destroy, prune, clean-up and rollback: a resource that stays keeps everything that it needs. */
@@ -90,6 +91,8 @@ export interface Deletion {
   readonly leftovers?: readonly (Dependant & { readonly resource: Placed })[];
   readonly live?: LiveResources;
   readonly includeFound: boolean;
+  /** Found resources that count as made, because they go with their holders. */
+  readonly riders?: ReadonlyMap<ResourceKey, unknown>;
   /** Whether a container that is not a candidate, and is protected only by default, keeps its own stack's contents. */
   shieldsByDefault(container: Owned): boolean;
 }
@@ -146,7 +149,7 @@ class DeletionRules {
   }
 
   keepProtectedAndFound(): void {
-    const { ownership, candidates, includeFound } = this.#deletion;
+    const { ownership, candidates } = this.#deletion;
     for (const candidate of candidates.filter(({ isForeign }) => !isForeign)) {
       const { owned, isProtected, whyUndeletable } = candidate;
       const key = ownership.keyOf(owned.urn);
@@ -155,7 +158,7 @@ class DeletionRules {
       else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
       else if (this.#rivalsOf(candidate).length > 0)
         this.retention.keep(key, 'undeletable', whyUndeletable ?? this.#claimedBy(candidate));
-      else if (!includeFound && !isMade(owned)) this.retention.keep(key, 'found', FOUND);
+      else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
   }
@@ -201,14 +204,14 @@ class DeletionRules {
 
   /** Bystanders are not being deleted, and must survive: protected, merely found, declared or excluded resources. */
   keepNeedsOfBystanders(): void {
-    const { ownership, containment, candidates, includeFound, declared = [], excluded = [] } = this.#deletion;
+    const { ownership, containment, candidates, declared = [], excluded = [] } = this.#deletion;
     const ours = new Set(candidates.flatMap(({ isForeign, owned }) => (isForeign ? [] : [owned])));
     const stacks = new Set([...ours].map(({ stack }) => stack));
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
-      const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && !isMade(owned);
+      const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && this.#staysAsFound(owned);
       if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is protected`);
-      else if (isFound && !includeFound) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which was ${FOUND}`);
+      else if (isFound) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which was ${FOUND}`);
       else if (!this.#candidates.has(key) && wasShared(owned, stacks))
         this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is claimed by ${stackWords(claimsOn(owned))}`);
     }
@@ -278,6 +281,11 @@ class DeletionRules {
       if (one.isLeft || !(isShield || one.whyUndeletable))
         reasons.set(key, { kind: 'shared', text: this.#claimedBy(one) });
     }
+  }
+
+  #staysAsFound(owned: Owned): boolean {
+    const { ownership, includeFound, riders } = this.#deletion;
+    return !includeFound && !isMade(owned) && !riders?.has(ownership.keyOf(owned.urn));
   }
 
   #goesAlong(resource: Placed): boolean {

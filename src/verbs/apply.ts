@@ -3,6 +3,7 @@ import { ended, startExecution, unfinishedInTime } from '../apply/execution.ts';
 import { guardPlan, newPlaces } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { withKnownValues } from '../apply/known-values.ts';
+import { predecessorsInTheWay } from '../apply/predecessors.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { hasErrors } from '../core/diagnostics.ts';
@@ -107,7 +108,14 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     command: plan.command === 'plan' ? 'apply' : plan.command,
     // A partial apply is resumed with the confirmed digest, whatever is left of its plan.
     digest: confirm,
-    diagnostics: [...plan.diagnostics, ...log.diagnostics, ...incomplete, ...unfinishedInTime(runs), ...newWarnings],
+    diagnostics: [
+      ...plan.diagnostics,
+      ...log.diagnostics,
+      ...incomplete,
+      ...predecessorsInTheWay(execution, plan.undeclared),
+      ...unfinishedInTime(runs),
+      ...newWarnings,
+    ],
     outputs,
     steps: applied,
     summary: summarizeOutcomes(applied),

@@ -8,7 +8,7 @@ import { Containment, usesAmong } from '../ownership/containment.ts';
 import { type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
 import type { LiveResources } from '../ownership/live-guards.ts';
-import { needsAmong } from '../ownership/needs.ts';
+import { keptNeedsAmong, needsAmong } from '../ownership/needs.ts';
 import { refusedByLogGap } from '../plan/deletion/deletion-guards.ts';
 import type { OutdatedUser } from '../plan/deletion/former-users.ts';
 import { DEFAULT_OPTIONS } from '../plan/ports.ts';
@@ -45,6 +45,8 @@ export interface CleanUp {
   readonly kept: readonly { readonly urn: string; readonly why: string }[];
 }
 
+const RIDER = 'found as declared; it goes with its container, and the next clean-up records that';
+
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   const { catalogues, ownership, orphans, endpointOf, logGap } = request;
@@ -56,15 +58,18 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   const needs = needsAmong(ownership, orphans);
   const rules = {
     uses: usesAmong(ownership, orphans),
-    needs: (user: Placed) => needs({ ...user, dependsOn: [] }),
+    needs: keptNeedsAmong(ownership, orphans),
     users: request.outdated.map(({ user, name }) => ({ name, needs: needs(user) })),
     shieldsByDefault: () => false,
   };
-  const { retained } = await retainedUnlessGone({ ...request, containment, candidates, ...rules }, request.read);
-  const going = removals.filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)));
+  const deletion = { ...request, containment, candidates, ...rules };
+  const { retained, riders } = await retainedUnlessGone(deletion, request.read);
+  const withoutStep = new Map([...retained].map(([key, { text }]) => [key, text]));
+  for (const key of orphans.map(({ urn }) => ownership.keyOf(urn))) if (riders.has(key)) withoutStep.set(key, RIDER);
+  const going = removals.filter(({ owned }) => !withoutStep.has(ownership.keyOf(owned.urn)));
   return {
     steps: namedInOrder(going, containment),
-    kept: [...retained].flatMap(([key, { text }]) => ownership.urnsOf(key).map((urn) => ({ urn, why: text }))),
+    kept: [...withoutStep].flatMap(([key, why]) => ownership.urnsOf(key).map((urn) => ({ urn, why }))),
   };
 }
 

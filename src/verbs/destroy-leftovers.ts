@@ -8,13 +8,13 @@ import { displayObject, once, textAt } from '../core/values/value.ts';
 import { type Containment, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, ResourceKey } from '../ownership/identity.ts';
 import { readOwned } from '../ownership/live-guards.ts';
-import { needsAmong } from '../ownership/needs.ts';
+import { keptNeedsAmong } from '../ownership/needs.ts';
 import type { Deletion } from '../ownership/retention.ts';
 import { isTargeted } from '../ownership/selection.ts';
 import type { Planning } from '../plan/context.ts';
 import { fulfilledFact } from '../plan/decide/open-intents.ts';
 import { carrierOf, removalsOf } from '../plan/deletion/removals.ts';
-import { findUndeclared, recordedBy, type Undeclared } from '../plan/deletion/undeclared.ts';
+import { findUndeclared, recordedBy, stacksOfPlaybooks, type Undeclared } from '../plan/deletion/undeclared.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
 import { prunesUndeclared } from '../plan/prepare/prepare.ts';
 import { ownedOnes, type Teardown, type Teardowns } from './destroy-steps.ts';
@@ -38,10 +38,11 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   const undeclared = await findUndeclared(planning.ports, planning.ownership, query);
   const { ownership, pruned, diagnostics } = await prunedResources(planning, undeclared);
   const withStep = new Set(ownedOnes(ensured).map(({ owned }) => ownership.keyOf(owned.urn)));
+  const hasNoStep = ({ urn }: Owned) => !withStep.has(ownership.keyOf(urn));
   // A targeted destroy is meant to leave things.
   const [inactive, interrupted] = isTargeted(options)
     ? [[], []]
-    : [undeclared.declared.filter(({ urn }) => !withStep.has(ownership.keyOf(urn))), interruptedCreates(planning)];
+    : [undeclared.declared.filter(hasNoStep), interruptedCreates(planning)];
   const unpruned = undeclared.all.filter(({ urn }) => !pruned.has(urn));
   return {
     ownership,
@@ -51,6 +52,9 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
       ...unpruned.map((resource) => ({ resource, why: 'is no longer declared and stays' })),
       ...inactive.map((resource) => ({ resource, why: 'this destroy skips' })),
       ...interrupted.map((resource) => ({ resource, why: 'an interrupted run may have created' })),
+      ...protectedElsewhere(planning, undeclared)
+        .filter(hasNoStep)
+        .map((resource) => ({ resource, why: 'is protected' })),
     ],
     diagnostics: [...diagnostics, ...inactive.map(skippedWarning), ...interrupted.map(interruptedWarning)],
   };
@@ -91,6 +95,15 @@ function interruptedCreates({ prepared, ownership, openIntents, settledBefore }:
   return [...foldFacts(facts).owned.values()].filter(recordedBy([prepared.playbook], prepared.options));
 }
 
+/** The protected resources that the stacks have from their other playbooks. */
+function protectedElsewhere({ prepared, ownership }: Planning, { all, declared }: Undeclared): readonly Owned[] {
+  const stacks = stacksOfPlaybooks([prepared.playbook], prepared.options);
+  const here = new Set([...all, ...declared].map(({ urn }) => urn));
+  return [...ownership.model.owned.values()].filter(
+    (owned) => stacks.has(owned.stack) && !here.has(owned.urn) && ownership.isProtected(owned),
+  );
+}
+
 function skippedWarning({ urn }: Owned): Diagnostic {
   const detail = `The stack still owns ${urn}. Its step is held, is skipped or is no ensure step, so destroy leaves it.`;
   const hint = advice`Let the step run under reconcile: enforce, or remove it and destroy with --prune. To keep the resource unmanaged: ${infra('forget', urn)}`;
@@ -114,14 +127,14 @@ export async function needsOfTheRest(
   containment: Containment,
 ): Promise<Pick<Deletion, 'leftovers' | 'users'>> {
   const resources = ownedOnes(all).map(({ owned }) => owned);
-  const [uses, needs] = [usesAmong(ownership, resources), needsAmong(ownership, resources)];
+  const [uses, needs] = [usesAmong(ownership, resources), keptNeedsAmong(ownership, resources)];
   const named = (resource: Owned) => [...containment.around(resource), ...uses(resource)];
   const blocks = obstacleTest({ ...planning, ownership }, all);
   const leftovers = await Promise.all(
     staying
       .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant'))
       .map(async ({ resource, why }) => {
-        const needed = [...named(resource), ...needs({ ...resource, dependsOn: [] })];
+        const needed = [...named(resource), ...needs(resource)];
         const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
         // Those stay in any case, and their steps say what is in the way.
         const safe = new Set(blocked.flat().flatMap((key) => [key, ...containment.ancestorsOf(key)]));

@@ -1,4 +1,4 @@
-import { advice, type Hint, infra } from '../core/advice.ts';
+import { advice, type Hint, hintText, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
@@ -17,6 +17,7 @@ import { Containment, usesAmong } from '../ownership/containment.ts';
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
+import { keptNeedsAmong } from '../ownership/needs.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Reason } from '../ownership/retention.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
@@ -173,11 +174,20 @@ async function holdRetained(planning: Planning, all: Teardowns, leftovers: Lefto
   const resources = candidates.map(({ owned }) => owned);
   const uses = usesAmong(ownership, resources);
   const rest = await needsOfTheRest(planning, leftovers, all, containment);
-  const rules = { uses, ...rest, includeFound, shieldsByDefault: () => true };
+  const rules = {
+    uses,
+    needs: keptNeedsAmong(ownership, resources),
+    ...rest,
+    includeFound,
+    shieldsByDefault: () => true,
+  };
   const read = underBothNames(planning, all, ownedReader(ownership, readers, sessionOf, planning.openIntents));
-  const { retained, gone } = await retainedUnlessGone({ ownership, containment, candidates, live, ...rules }, read);
+  const deletion = { ownership, containment, candidates, live, ...rules };
+  const { retained, riders, gone } = await retainedUnlessGone(deletion, read);
+  const addresses = new Map(candidates.map(({ owned, name }) => [ownership.keyOf(owned.urn), name]));
   for (const one of ownedOnes(all)) {
-    const kept = retained.get(ownership.keyOf(one.owned.urn));
+    const key = ownership.keyOf(one.owned.urn);
+    const [kept, holder] = [retained.get(key), riders.get(key)];
     if (kept?.kind === 'shared')
       one.verdict ??= {
         kind: 'shared',
@@ -187,14 +197,16 @@ async function holdRetained(planning: Planning, all: Teardowns, leftovers: Lefto
     else if (kept !== undefined)
       one.held = { reason: 'retained', text: kept.text, isProtected: kept.kind === 'protected' };
     one.remark = kept && one.held !== null ? remarkOn(one, kept) : undefined;
-    if (gone.has(ownership.keyOf(one.owned.urn))) one.verdict ??= { kind: 'gone' };
+    if (gone.has(key)) one.verdict ??= { kind: 'gone' };
+    const container = holder && addresses.get(holder);
+    if (container !== undefined) one.verdict ??= { kind: 'within', container };
   }
   return gone;
 }
 
 function remarkOn({ item, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
   if (item.isPruned) return notPruned(item, kept, whyUndeletable);
-  return kept.hint === undefined ? undefined : diagnostic('PROTECTED', kept.hint, { severity: 'warning' });
+  return kept.hint === undefined ? undefined : diagnostic('PROTECTED', hintText(kept.hint), { severity: 'warning' });
 }
 
 /** A resource that the playbook spells in another way than the log is absent only if both spellings find nothing. */

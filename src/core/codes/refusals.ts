@@ -108,6 +108,10 @@ export const REFUSALS = {
     'A former resource of this step stays',
     'The step takes its name from a read, and now means another resource than the one that it recorded. `destroy` leaves the recorded one, which the stack still owns.',
   ),
+  PREDECESSOR_STAYS: warn(
+    'The old resource may be in the way of the new one',
+    'A prune deletes a resource only once its successor exists, and a cloud refuses some resources beside their predecessors. Then the old one has to go in a plan of its own.',
+  ),
   STILL_OWNED: warn(
     'This destroy leaves a resource behind',
     'The stack owns the resource, or was interrupted while creating it, and no step of the destroy deletes it. The confirmed destroy exits 2.',

@@ -94,6 +94,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OTHER_PLAYBOOK_INVALID: 'Plan that playbook with `--offline`, and fix its errors.',
   NOT_PRUNED: 'Follow the hint to release the resource, or keep it with `infra forget <urn>`.',
   MAYBE_RENAMED: 'If it is a rename, add the `was:` from the hint to the input.',
+  PREDECESSOR_STAYS: 'Plan with `--prune --target <urn>`, apply that, and plan again.',
   STILL_OWNED: 'Follow the hint and destroy again, or keep the resource with `infra forget <urn>`.',
   FORMER_RESOURCE: 'Delete the former resource with `--prune`, or keep it with `infra forget <urn>`.',
   OTHER_STACK: 'Leave the resource to one stack. To move it to this one, pass `--take-over <stack>`.',

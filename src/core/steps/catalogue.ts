@@ -85,6 +85,8 @@ export interface OwnershipCatalogue {
   usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
   /** Like `usesAmong`, with all that a resource needs without naming it. `live` is the cloud's JSON, if it was read. */
   needsAmong?(candidates: readonly (Placed & WithLive)[]): (user: Placed & WithLive) => readonly string[];
+  /** Indexes all owned resources. The result gives the URNs of those that only a kept resource needs, such as its routes. */
+  upkeepAmong?(all: readonly Identified[]): (kept: Placed) => readonly string[];
   /** Whether the cloud is still carrying out a change that the live fields show already. */
   isRollingOut?(live: Json): boolean;
   /**

@@ -1,8 +1,10 @@
+import { type Advice, infra, PLAYBOOK } from '../../core/advice.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { displayObject, type Json, objectOf } from '../../core/values/value.ts';
+import type { VerbOptions } from '../ports.ts';
 import { graphOf } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -45,6 +47,15 @@ export function warnOfClashes(runs: readonly StepRun[], undeclared: readonly Own
       const hint = 'With --prune, the old resource is deleted first, unless the plan says that it stays.';
       run.note(diagnostic('CONFLICT', detail, { severity: 'warning', hint }));
     }
+}
+
+/** The plan that deletes only these undeclared resources. It selects no successor, so they wait for none. */
+export function pruneAlone(urns: readonly string[], { reconcile, includeFound }: VerbOptions): Advice {
+  const permits = [
+    ...(reconcile === null ? [] : ['--reconcile', reconcile]),
+    ...(includeFound ? ['--include-found'] : []),
+  ];
+  return infra('plan', PLAYBOOK, '--prune', ...urns.flatMap((urn) => ['--target', urn]), ...permits);
 }
 
 function writesByType(runs: readonly StepRun[]): ReadonlyMap<string, readonly StepRun[]> {

@@ -1,3 +1,4 @@
+import { advice } from '../../core/advice.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -8,14 +9,16 @@ import { Containment, type Uses, usesAmong } from '../../ownership/containment.t
 import { ownedReader, type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
-import { needsAmong } from '../../ownership/needs.ts';
+import { keptNeedsAmong, needsAmong } from '../../ownership/needs.ts';
 import type { Deletion, Reason } from '../../ownership/retention.ts';
+import type { Fates } from '../../ownership/riders.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
 import { fullStepName, graphOf, orderOf, type PreparedStep, type Removal } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 import type { StepRun } from '../step-run.ts';
+import { pruneAlone } from './delete-first.ts';
 import { leftoversOf, outdatedUsers, pinnedUsers } from './former-users.ts';
 import { uniqueName } from './obstacles.ts';
 import { carrierOf, notPruned, removalsOf } from './removals.ts';
@@ -40,7 +43,6 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
-  const needs = needsAmong(ownership, undeclared.selected);
   const leftovers = planned
     .flatMap(leftoversOf)
     .map((user) => ({ name: `${user.urn}, ${LEFTOVER}`, needs: uses(user) }));
@@ -53,7 +55,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     excluded: undeclared.all.filter((owned) => !selected.has(owned)),
     whyExcluded: 'this run does not prune',
     uses: (user) => (updated.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses(user)),
-    needs: (user) => needs({ ...user, dependsOn: [] }),
+    needs: keptNeedsAmong(ownership, undeclared.selected),
     users: [
       ...(await outdatedNeeds({ ...context, ownership }, planned, undeclared.selected, read)),
       ...leftovers,
@@ -62,14 +64,21 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     includeFound: context.prepared.options.includeFound,
     shieldsByDefault: (container) => unlisted.has(container),
   };
-  const { retained, gone } = await retainedUnlessGone(deletion, read);
+  const { retained, riders, gone } = await retainedUnlessGone(deletion, read);
+  const stuck = stuckSuccessors(context.prepared, undeclared.selected, planned);
+  const withRemedy = ({ urn }: Owned, reason: Reason): Reason => {
+    const successor = stuck.get(urn);
+    if (reason.kind !== 'undeletable' || successor?.change !== 'blocked' || successor.held !== null) return reason;
+    const hint = advice`Fix ${successor.address}. If this resource is in its way, delete it first: ${pruneAlone([urn], context.prepared.options)}`;
+    return { ...reason, hint };
+  };
   const kept = pruned.flatMap(({ owned, item }) => {
     const reason = retained.get(ownership.keyOf(owned.urn));
     if (reason?.kind === 'shared' && item.held === null)
       return [
         { ...item, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: reason.text } } as const,
       ];
-    return reason === undefined ? [] : [keptStep(item, reason, undeletable.get(owned.urn))];
+    return reason === undefined ? [] : [keptStep(item, withRemedy(owned, reason), undeletable.get(owned.urn))];
   });
   const going = pruned
     .filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)))
@@ -77,7 +86,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
       const verdict = gone.has(ownership.keyOf(one.owned.urn)) ? GONE : null;
       return { ...one, item: { ...one.item, gone, verdict } };
     });
-  const deletions = withSuccessors(dependantsFirst(ownership, going, leaving, uses), planned);
+  const deletions = withSuccessors(dependantsFirst(ownership, going, { leaving, riders }, uses), planned);
   return { steps: [...deletions, ...kept], diagnostics };
 }
 
@@ -135,17 +144,25 @@ function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] 
     );
 }
 
-/** The step that declared the resource is blocked or held, so its new resource may never come. */
 function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
+  return [...stuckSuccessors(prepared, resources, planned)].map(([urn, { held, address }]) => [
+    urn,
+    held ? reasonText(held) : `${address} is blocked`,
+  ]);
+}
+
+/** By URN, the step that declared the resource, if it is blocked or held: its new resource may never come. */
+function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]) {
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
   const isStuck = (run: StepRun) =>
     run.change === 'blocked' || isHeldChange(run) || !active.has(fullStepName(run.item));
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
-  return resources.flatMap((owned) => {
-    const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
-    if (successor === undefined) return [];
-    return [[owned.urn, successor.held ? reasonText(successor.held) : `${successor.address} is blocked`]];
-  });
+  return new Map(
+    resources.flatMap((owned) => {
+      const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
+      return successor === undefined ? [] : [[owned.urn, successor] as const];
+    }),
+  );
 }
 
 /** The steps that take an owned resource out of its container, by moving or deleting it. */
@@ -170,13 +187,19 @@ function keptStep(item: PreparedStep, reason: Reason, whyUndeletable: string | u
 function dependantsFirst(
   ownership: Ownership,
   going: readonly Removal[],
-  leaving: ReadonlyMap<ResourceKey, PreparedStep>,
+  { leaving, riders }: Pick<Fates, 'riders'> & { readonly leaving: ReadonlyMap<ResourceKey, PreparedStep> },
   uses: Uses,
 ): readonly PreparedStep[] {
   const containment = new Containment(ownership);
   const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), item]));
   for (const [key, item] of leaving) removers.set(key, item);
-  const carriers = new Map(going.map((one) => [one.owned.urn, carrierOf(one, ownership, containment, removers)]));
+  const holderOf = ({ owned }: Removal) => {
+    const holder = riders.get(ownership.keyOf(owned.urn));
+    return (holder && removers.get(holder)?.step.address) ?? null;
+  };
+  const carriers = new Map(
+    going.map((one) => [one.owned.urn, carrierOf(one, ownership, containment, removers) ?? holderOf(one)]),
+  );
   const isSent = (address: string) => carriers.get(address) === null;
   const contents = new Map<ResourceKey, string[]>();
   for (const [key, { step }] of removers)

@@ -38,6 +38,7 @@ import { fieldGrants } from './iam/field-grants.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
+import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
@@ -71,6 +72,10 @@ export const googleCatalogue: ProviderCatalogue = {
   needsAmong: (candidates) => {
     const neededBy = needsIndex(candidates.map((one) => ({ ...one, ...readFact(one) })));
     return (user) => neededBy({ ...user, ...readFact(user) }).map(({ urn }) => urn);
+  },
+  upkeepAmong: (all) => {
+    const upkeepOf = upkeepIndex(all.map((one) => ({ ...one, ...readFact(one) })));
+    return (kept) => upkeepOf({ ...kept, ...readFact(kept) }).map(({ urn }) => urn);
   },
   isRollingOut,
   pinsRevision: (resourceType, desired, live, isOutdated) =>

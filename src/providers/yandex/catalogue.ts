@@ -1,8 +1,10 @@
+import { groupBy } from '../../core/graph.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type {
   ChangeContext,
   Declaration,
   InputProblem,
+  Placed,
   PlannedRequest,
   ResourceTraits,
 } from '../../core/steps/resource.ts';
@@ -76,6 +78,8 @@ export const yandexCatalogue: ProviderCatalogue = {
   lookupOf: lookupCommands,
   removalOf,
   containersOf,
+  upkeepAmong,
+  clashOf: (resourceType) => findKind(resourceType)?.clashes,
   uniqueName: ({ resourceType, urn, lastDesired }) => {
     const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
     return owner === null || name === '' || findKind(resourceType)?.child !== undefined
@@ -202,6 +206,19 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
   const lists = definition.fields.filter(({ isListOf }) => isListOf !== undefined);
   const listed = lists.flatMap(({ input }) => listAt(desired, input.key).map(String));
   return [...ids, ...listed, ...peerIds(definition, desired)].filter((found) => found !== '');
+}
+
+/** A kept resource acts with the grants of its service accounts, and names only the accounts. */
+function upkeepAmong(all: readonly Placed[]): (kept: Placed) => readonly string[] {
+  const grants = all.filter(({ resourceType }) => findKind(resourceType)?.isGrant);
+  const byAccount = groupBy(grants, ({ lastDesired }) => {
+    const fields = objectOf(lastDesired);
+    return textAt(fields, 'service_account_id') || textAt(fields, 'subject').replace(/^serviceAccount:/, '');
+  });
+  return ({ resourceType, urn, lastDesired }) => {
+    const named = findKind(resourceType)?.isGrant ? [] : containersOf(resourceType, urn, lastDesired);
+    return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
+  };
 }
 
 /** The session checks the folder's cloud, which needs a read. */

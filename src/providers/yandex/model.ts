@@ -213,6 +213,8 @@ export interface KindTraits {
   readonly checkFiles?: (contents: ReadonlyMap<string, Buffer>, desired: ValueObject) => readonly InputProblem[];
   /** Checks all ensure steps of the kind against each other and against their dependencies. */
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
+  /** Whether the cloud refuses to have two of them at once, although their names differ. */
+  readonly clashes?: (old: JsonObject, next: JsonObject) => boolean;
   /** Flags of `create` that combine several fields. They follow the fields' own flags. */
   readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
   /** For a create that the real `yc` may refuse: what it would then lack, and the command that has it. */

@@ -46,6 +46,8 @@ async function planned(cloud: YcCloud, ...flags: readonly string[]) {
   return toDestroy.parse(JSON.parse(stdout));
 }
 
+const pruned = async (cloud: YcCloud) => cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
+
 function ends({ steps }: Awaited<ReturnType<typeof destroyed>>): Readonly<Record<string, string>> {
   return Object.fromEntries(steps.map(({ address, outcome }) => [address, outcome]));
 }
@@ -174,4 +176,45 @@ it.each([
   const { digest } = await planned(cloud, '--prune');
   expectExit(await cloud.run(['destroy', 'playbook.yaml', '--prune', '--confirm', digest ?? '']), 0);
   expect(cloud.counts).toMatchObject({ network: 0, subnet: 0, disk: 0 });
+});
+
+it('a prune deletes a subnet before it creates another in its range', async () => {
+  const cloud = await made();
+  playbook(cloud, STEPS.replace('suba', 'subb').replace('sub-a', 'sub-b'));
+  expect(stepAt((await cloud.plan()).plan, 'subb').diagnostics).toMatchObject([{ code: 'CONFLICT' }]);
+  expectExit(await pruned(cloud), 0);
+  expect(cloud.writes).toEqual(['vpc subnet delete', 'vpc subnet create']);
+});
+
+it('after a refused create, the report names the plan that deletes its predecessor', async () => {
+  const cloud = await made();
+  playbook(cloud, STEPS.replace('input: { name: net-b }', 'logical_id: netc, input: { name: net-c }'));
+  cloud.fake.addFaults({
+    match: 'vpc network create',
+    action: { kind: 'fail', failure: { code: 'ResourceExhausted', message: 'Quota' } },
+  });
+  const { report } = await pruned(cloud);
+  const hint = report.diagnostics.find(({ code }) => code === 'PREDECESSOR_STAYS')?.hint ?? '';
+  const { stdout } = await cloud.run((/infra (plan [^`]*)/.exec(hint)?.[1] ?? '').split(' '));
+  expectExit(await cloud.run((/infra (apply .*)/.exec(stdout)?.[1] ?? '').split(' ')), 0);
+  expect(cloud.counts).toMatchObject({ network: 1 });
+});
+
+it("a kept resource keeps its service account's grants", async () => {
+  const cloud = await openYcCloudInside();
+  playbook(
+    cloud,
+    `  - step: account
+    tool: { kind: provider, action: yandex.iam.service_account.ensure, input: { name: runner } }
+  - step: secret
+    tool: { kind: provider, action: yandex.lockbox.secret.ensure, protect: false, input: { name: token } }
+  - step: reads
+    tool: { kind: provider, action: yandex.iam.grant.ensure, input: { role: lockbox.payloadViewer, service_account_dependency: account, lockbox_dependency: secret } }
+  - step: app
+    tool: { kind: provider, action: yandex.serverless.container.ensure, protect: true, input: { name: app, image: "cr.yandex/crp0000000000000000a/app:1", service_account_dependency: account } }
+`,
+  );
+  expectExit(await cloud.converge(), 0);
+  const ended = await destroyed(cloud, (await planned(cloud)).digest);
+  expect(ends(ended)).toEqual({ account: 'held', secret: 'held', reads: 'held', app: 'held' });
 });

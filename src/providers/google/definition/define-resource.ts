@@ -92,6 +92,8 @@ export interface OrderRules {
   readonly project?: (desired: ValueObject) => string;
   /** The API that the project needs for this kind: `pubsub.googleapis.com`. */
   readonly api?: string;
+  /** Further APIs through which it is used. They stay enabled while it is kept. */
+  readonly otherApis?: (desired: ValueObject) => readonly string[];
   /** The relative name, by which other steps refer to the resource; '' if it is not known yet. */
   readonly name?: (desired: ValueObject) => string;
   /** Other texts that refer to the resource, such as `serviceAccount:<email>`. */

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { textAt } from '../../../core/values/value.ts';
+import { overlaps } from '../../../core/values/cidr.ts';
+import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ipv4Network, subnetCidrRule } from '../inputs/formats.ts';
@@ -38,6 +39,7 @@ export const subnet = defineKind({
   ],
   updateCommands: detachFirst,
   checkLinks: overlappingRanges,
+  clashes: sharesRange,
   row,
   live: ({ description, zone_id, network_id, v4_cidr_blocks, route_table_id }) => ({
     zoneId: zone_id,
@@ -50,6 +52,12 @@ export const subnet = defineKind({
 function detachFirst({ id: subnetId, changed, actual, update }: Update): readonly Words[] {
   const isSwap = textAt(changed, 'route_table_id') !== '' && textAt(actual, 'route_table_id') !== '';
   return isSwap ? [['vpc', 'subnet', 'update', '--id', subnetId, DETACH], ...update] : update;
+}
+
+/** A range or a network that is not known yet overlaps nothing. */
+function sharesRange(old: JsonObject, next: JsonObject): boolean {
+  const [one, other] = [ipv4Network(textAt(old, 'ipv4_cidr')), ipv4Network(textAt(next, 'ipv4_cidr'))];
+  return old['network_id'] === next['network_id'] && one !== null && other !== null && overlaps(one, other);
 }
 
 /** Sorted by first address, a range can only overlap the last accepted range of its network. */

@@ -45,6 +45,7 @@ const dataset = refine('bigquery.datasets', {
     maxTimeTravelHours: keepsFor,
   },
   grants: { lists: ['access'], member: ['iamMember', 'userByEmail', 'groupByEmail', 'specialGroup', 'domain'] },
+  order: { otherApis: () => ['bigquerystorage.googleapis.com'] },
   deletion: {
     holdsData: true,
     refused: { contents: ['tables', 'models', 'routines'], option: 'deleteContents', isMereContainer: true },

@@ -29,6 +29,7 @@ export const refinement = [
     },
   }),
   refine('bigtableadmin.instances', {
+    order: { otherApis: () => ['bigtable.googleapis.com'] },
     deletion: {
       holdsData: true,
       refused: {

@@ -1,5 +1,5 @@
 import { overlaps, parseCidr } from '../../../../core/values/cidr.ts';
-import { type JsonObject, listAt, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, listAt, objectOf, textAt } from '../../../../core/values/value.ts';
 
 // Google refuses to have these pairs of resources at once, although their names differ.
 
@@ -11,11 +11,14 @@ export function rulesClash(a: JsonObject, b: JsonObject): boolean {
 
 export function subnetsClash(a: JsonObject, b: JsonObject): boolean {
   const projectOf = (subnet: JsonObject) => scopeOf(subnet).split('/')[1];
-  // A range that is not known yet overlaps nothing.
-  const [one, other] = [parseCidr(textAt(a, 'ipCidrRange')), parseCidr(textAt(b, 'ipCidrRange'))];
-  return (
-    projectOf(a) === projectOf(b) && share(a, b, 'network') && one !== null && other !== null && overlaps(one, other)
-  );
+  const sharesRange = rangesOf(a).some((one) => rangesOf(b).some((other) => overlaps(one, other)));
+  return projectOf(a) === projectOf(b) && share(a, b, 'network') && sharesRange;
+}
+
+/** A subnet's primary and secondary ranges. One that is not known yet is left out, so it overlaps nothing. */
+function rangesOf(subnet: JsonObject) {
+  const holders = [subnet, ...listAt(subnet, 'secondaryIpRanges').map(objectOf)];
+  return holders.flatMap((holder) => parseCidr(textAt(holder, 'ipCidrRange')) ?? []);
 }
 
 /** Only internal addresses: a public one can't be reserved again once it is released. */

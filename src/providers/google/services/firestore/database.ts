@@ -9,5 +9,6 @@ export const refinement = refine('firestore.databases', {
   },
   dangers: { pointInTimeRecoveryEnablement: protects('POINT_IN_TIME_RECOVERY_ENABLED') },
   deletion: { holdsData: true, guard: 'deleteProtectionState' },
+  order: { otherApis: ({ type }) => (type === 'DATASTORE_MODE' ? ['datastore.googleapis.com'] : []) },
   replacement: { reservesName: true },
 });

@@ -37,6 +37,8 @@ const PRODUCERS = [
   'sqladmin',
 ];
 
+export const PRIVATE_ACCESS = { api: API, producers: PRODUCERS };
+
 const FIELDS = { network: 'identity', service: 'identity', [RANGES]: 'mutable' } as const;
 
 const PLACE_INPUT = [

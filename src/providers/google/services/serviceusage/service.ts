@@ -61,6 +61,8 @@ export const kind: ResourceDefinition = {
     stage: 'apis',
     project: projectIdIn,
     name: (desired) => nameOf(desired, textAt(desired, 'service')),
+    otherApis: (desired) =>
+      Object.keys(NEEDED_BY).filter((api) => NEEDED_BY[api]?.includes(textAt(desired, 'service'))),
     dependants: (desired) => (NEEDED_BY[textAt(desired, 'service')] ?? []).map((other) => nameOf(desired, other)),
   },
   ...IN_PROJECT,

@@ -114,6 +114,7 @@ const instance = refine('sqladmin.instances', {
     'settings.backupConfiguration.transactionLogRetentionDays': keepsFor,
     'settings.finalBackupConfig.retentionDays': keepsFor,
   },
+  order: { otherApis: () => ['sql-component.googleapis.com'] },
   deletion: {
     holdsData: true,
     guard: 'settings.deletionProtectionEnabled',

@@ -81,6 +81,7 @@ export const refinement = refine('storage.buckets', {
   },
   order: {
     scheme: 'gs://',
+    otherApis: () => ['storage-api.googleapis.com', 'storage-component.googleapis.com'],
     aliases: (desired) => {
       const bucket = textAt(desired, 'name').slice('b/'.length);
       return bucket === '' ? [] : [bucket, `gs://${bucket}`, `projects/_/buckets/${bucket}`];

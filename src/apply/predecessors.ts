@@ -1,0 +1,57 @@
+import { advice } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, faultOf, isError, shortList } from '../core/diagnostics.ts';
+import type { UndeclaredEntry } from '../core/documents/plan.ts';
+import { closureOf } from '../core/graph.ts';
+import { localAddress } from '../core/steps/step.ts';
+import { stepNameOf } from '../ownership/selection.ts';
+import { pruneAlone } from '../plan/deletion/delete-first.ts';
+import type { StepRun } from '../plan/step-run.ts';
+import type { Execution } from './execution.ts';
+
+/**
+ * A prune keeps the old resource until the new one exists. If the cloud refuses to have both, no later apply gets
+ * further. So for each refused create whose predecessor stays, this names the plan that deletes the predecessor first.
+ */
+export function predecessorsInTheWay(execution: Execution, undeclared: readonly UndeclaredEntry[]): Diagnostic[] {
+  const { steps, prepared } = execution;
+  const staying = undeclared.filter(({ urn }) => !steps.get(urn)?.endedAs('deleted', 'absent'));
+  if (staying.length === 0) return [];
+  const pruned = [...steps.values()].filter(({ item }) => item.isPruned);
+  const isPruned = (address: string) => steps.get(address)?.item.isPruned === true;
+  // The pruned users and contents of a resource would keep it.
+  const first = new Map(
+    pruned.map(({ address, item }) => [address, [...item.dependsOn, ...(item.awaits ?? [])].filter(isPruned)]),
+  );
+  const riders = (urns: ReadonlySet<string>) =>
+    pruned.filter(({ item: { verdict } }) => verdict?.kind === 'within' && urns.has(verdict.container));
+  return [...steps.values()].filter(isRefusedCreate).flatMap((run) => {
+    const old = predecessorsOf(run, staying).map(({ urn }) => urn);
+    if (old.length === 0) return [];
+    const needed = closureOf(old, first);
+    const targets = [...needed, ...riders(needed).map(({ address }) => address)];
+    const remaining = targets.filter((urn) => !steps.get(urn)?.endedAs('deleted', 'absent'));
+    const detail = `The create of ${run.address} was refused, and ${shortList(old)} still exists. The cloud may refuse to have both.`;
+    const hint = advice`If so, change the new one, or delete the old one first: run \`${pruneAlone(remaining, prepared.options)}\`, apply that plan, and plan again. Neither serves in between.`;
+    return [run.locate(diagnostic('PREDECESSOR_STAYS', detail, { hint }))];
+  });
+}
+
+/** A write that the cloud answered with one of these may still count as uncertain. */
+const REFUSALS = ['ALREADY_EXISTS', 'FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'RESOURCE_EXHAUSTED'];
+
+/** Grants never exclude each other. A lack of rights and a passing failure have other remedies. */
+function isRefusedCreate(run: StepRun): boolean {
+  if (run.change !== 'create' || run.item.spec.isGrant || !run.endedAs('failed', 'uncertain')) return false;
+  const errors = run.end?.diagnostics.filter(isError) ?? [];
+  if (run.endedAs('uncertain')) return errors.some(({ answer }) => REFUSALS.some((code) => answer?.startsWith(code)));
+  return errors.some((why) => faultOf(why) === 'provider' && why.retryable !== true);
+}
+
+/** The resources of its kind that the step declared before; in a loop, those of its own element if it had any. */
+function predecessorsOf({ item, stack }: StepRun, undeclared: readonly UndeclaredEntry[]): readonly UndeclaredEntry[] {
+  const ofStep = undeclared.filter(
+    (one) => one.resource_type === item.spec.resourceType && one.stack === stack && stepNameOf(one) === item.step.name,
+  );
+  const ofElement = ofStep.filter(({ step }) => step === localAddress(item.step));
+  return ofElement.length > 0 ? ofElement : ofStep;
+}

@@ -1,0 +1,58 @@
+// What a resource needs only in order to stay in use: its billing, its further APIs and its way to the network.
+// None of that orders any steps.
+import { append } from '../../../core/graph.ts';
+import {
+  appliesTo,
+  networkApisOf,
+  networkServedBy,
+  networksBehind,
+  networksNamedBy,
+  type Recorded,
+  sharedVpcRoles,
+} from '../services/compute/network-access.ts';
+import { projectOf } from '../tables/names.ts';
+import { usageIndex } from './name-index.ts';
+import type { Known } from './needs.ts';
+
+/** Indexes all owned resources. The result gives those that stay with a kept one, beyond those that it uses. */
+export function upkeepIndex(all: readonly Known[]): (kept: Known) => readonly Known[] {
+  const usedBy = usageIndex(all);
+  const index = new Map<string, Known[]>();
+  for (const one of all) for (const key of keysOf(one)) append(index, key, one);
+  const find = (key: string) => index.get(key) ?? [];
+  return (kept) => {
+    const { order, service = '' } = kept.resource ?? {};
+    const user = recordedOf(kept);
+    const apisIn = (project: string, apis: readonly string[]) =>
+      apis.flatMap((api) => find(`projects/${project}/services/${api}`));
+    const apis = apisIn(user.project, order?.otherApis?.(kept.desired) ?? []);
+    if (order?.stage !== 'resource') return apis;
+    const networks = new Set([...networksNamedBy(user), ...usedBy(kept).map(recordedOf).flatMap(networksBehind)]);
+    const way = [...networks].flatMap((network) => {
+      const carriers = find(`serves ${network}`).filter((carrier) => appliesTo(recordedOf(carrier), user));
+      return [
+        ...[user.project, projectOf(network)].flatMap((project) => apisIn(project, networkApisOf(service))),
+        ...sharedVpcRoles(network, user.project).flatMap(find),
+        ...carriers.flatMap((carrier) => [carrier, ...find(`in ${nameOf(carrier)}`)]),
+      ];
+    });
+    return [...find(`pays ${user.project}`), ...apis, ...way];
+  };
+}
+
+function keysOf(one: Known): readonly string[] {
+  const { resource, urn, desired } = one;
+  const recorded = recordedOf(one);
+  if (resource?.order.stage === 'billing') return [`pays ${recorded.project}`];
+  const network = networkServedBy(recorded);
+  const [container] = resource?.containers(urn, desired) ?? [];
+  return [nameOf(one), ...(network ? [`serves ${network}`] : []), ...(container ? [`in ${container}`] : [])];
+}
+
+function nameOf({ resource, desired }: Known): string {
+  return resource?.order.name?.(desired) ?? '';
+}
+
+function recordedOf({ resource, desired }: Known): Recorded {
+  return { type: resource?.type ?? '', project: resource?.order.project?.(desired) ?? '', desired };
+}

@@ -1,0 +1,59 @@
+// A workload names its network or subnet, but not the resources that carry its traffic.
+import { isJsonObject, type Json, type JsonObject, listAt, listOf, textAt } from '../../../../core/values/value.ts';
+import { projectOf, relativeName } from '../../tables/names.ts';
+import { PRIVATE_ACCESS } from '../servicenetworking/private-connection.ts';
+
+/** The kinds that run inside the network. A managed database is behind a peering, where its rules don't apply. */
+const WORKLOADS =
+  /^(compute\.instance(s|Templates)$|(composer|container|dataproc|notebooks|run|vpcaccess|workstations)\.)/;
+const CARRIERS: readonly string[] = ['compute.firewalls', 'compute.routers', 'compute.routes'];
+const NETWORK = /^(?:projects\/([^/]+)\/)?global\/networks\/([a-z][a-z\d-]*)$/;
+
+/** A resource as its fact has it. */
+export interface Recorded {
+  readonly type: string;
+  readonly project: string;
+  readonly desired: JsonObject;
+}
+
+/** The full names of the networks that a resource links to. A link without a project means its own. */
+export function networksNamedBy({ project, desired }: Recorded): readonly string[] {
+  return textsIn(desired).flatMap((text) => {
+    const [, owner = project, name] = NETWORK.exec(relativeName(text)) ?? [];
+    return name === undefined ? [] : [`projects/${owner}/global/networks/${name}`];
+  });
+}
+
+/** The networks that a resource stands for: a network itself, or that of a subnet. */
+export function networksBehind(used: Recorded): readonly string[] {
+  return used.type === 'compute.networks' || used.type === 'compute.subnetworks' ? networksNamedBy(used) : [];
+}
+
+/** The network whose traffic a firewall rule, a router or a route handles. */
+export function networkServedBy(carrier: Recorded): string | undefined {
+  if (!CARRIERS.includes(carrier.type)) return undefined;
+  return networksNamedBy({ ...carrier, desired: { network: textAt(carrier.desired, 'network') } })[0];
+}
+
+/** Whether a firewall rule, a router or a route of the workload's network applies to it. */
+export function appliesTo(carrier: Recorded, workload: Recorded): boolean {
+  if (!WORKLOADS.test(workload.type)) return false;
+  const targets = ['targetTags', 'targetServiceAccounts', 'tags'].flatMap((field) => listAt(carrier.desired, field));
+  return targets.length === 0 || textsIn(workload.desired).some((text) => targets.includes(text));
+}
+
+/** The APIs by which a resource of this service is on a network. */
+export function networkApisOf(service: string): readonly string[] {
+  return ['compute.googleapis.com', ...(PRIVATE_ACCESS.producers.includes(service) ? [PRIVATE_ACCESS.api] : [])];
+}
+
+/** The names of the Shared VPC roles by which a project uses another one's network. */
+export function sharedVpcRoles(network: string, project: string): readonly string[] {
+  const host = projectOf(network);
+  return host === project ? [] : [`projects/${host}/xpnHost`, `projects/${host}/xpnHost/${project}`];
+}
+
+function textsIn(value: Json): readonly string[] {
+  if (typeof value === 'string') return [value];
+  return (isJsonObject(value) ? Object.values(value) : listOf(value)).flatMap(textsIn);
+}

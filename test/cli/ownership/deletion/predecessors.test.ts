@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest';
+import { type Cloud, expectExit, stepAt } from '../../../support/e2e/cloud.ts';
+import { google, type Step } from '../../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+
+const topic = (name: string) => google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${name}` });
+const reader = google('reader', 'iam.bindings.ensure', {
+  resource: '{{ steps.topic.resource }}',
+  role: 'roles/pubsub.subscriber',
+  member: 'group:team@example.com',
+});
+
+async function renamed(before: readonly Step[], after: readonly Step[]): Promise<Cloud> {
+  const cloud = await openProject();
+  await applySteps(cloud, before);
+  cloud.write({ steps: after, defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  return cloud;
+}
+
+function refuse(cloud: Cloud, method: string, code: number, status: string): void {
+  const body = { error: { code, status, message: 'Refused.' } };
+  cloud.emulator.addFault({ method, path: '/topics/new', action: { kind: 'respond', status: code, body } });
+}
+
+/** Runs the plan that a hint names, and the apply that this plan prints. */
+async function follow(cloud: Cloud, hint: string | null | undefined): Promise<void> {
+  const planned = await cloud.run((/infra (plan [^`]*)/.exec(hint ?? '')?.[1] ?? '').split(' '));
+  expectExit(await cloud.run((/infra (apply .*)/.exec(planned.stdout)?.[1] ?? '').split(' ')), 0);
+}
+
+it.each([[['--prune']], [[]]])('after a refused create under %j, the hint deletes its predecessor', async (flags) => {
+  const steps = flags.length > 0 ? [reader] : [];
+  const cloud = await renamed([topic('old'), ...steps], [topic('new'), ...steps]);
+  refuse(cloud, 'PUT', 400, 'FAILED_PRECONDITION');
+  const { report } = await cloud.converge(...flags);
+  expect(report.diagnostics).toMatchObject([{ code: 'PREDECESSOR_STAYS', address: 'topic' }]);
+  await follow(cloud, report.diagnostics[0]?.hint);
+  expect(Object.keys(cloud.state.resources)).toEqual([]);
+  cloud.emulator.clearFaults();
+  expectExit(await cloud.converge(...flags), 0);
+  expect((await cloud.plan()).plan.undeclared).toEqual([]);
+});
+
+it('suggests no deletion for a missing permission', async () => {
+  const cloud = await renamed([topic('old')], [topic('new')]);
+  refuse(cloud, 'PUT', 403, 'PERMISSION_DENIED');
+  expect((await cloud.converge('--prune')).report.diagnostics).toEqual([]);
+});
+
+it('names the same plan where the successor is blocked', async () => {
+  const cloud = await renamed([topic('old')], [topic('new')]);
+  refuse(cloud, 'GET', 400, 'FAILED_PRECONDITION');
+  const { plan } = await cloud.plan('--prune');
+  await follow(cloud, stepAt(plan, `google:pubsub:topics:${PROJECT}/topics/old`).diagnostics[0]?.hint);
+  expect(Object.keys(cloud.state.resources)).toEqual([]);
+});
+
+it('deletes a subnet first whose secondary range its successor takes', async () => {
+  const network = google('network', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/main` });
+  const subnet = (name: string, ipCidrRange: string) =>
+    google('subnet', 'compute.subnetworks.ensure', {
+      name: `${PROJECT}/regions/us-west2/subnetworks/${name}`,
+      network: 'main',
+      ipCidrRange,
+      secondaryIpRanges: [{ rangeName: 'pods', ipCidrRange: '10.4.0.0/14' }],
+    });
+  const cloud = await renamed([network, subnet('old', '10.0.0.0/24')], [network, subnet('new', '10.1.0.0/24')]);
+  cloud.resetRequests();
+  expectExit(await cloud.converge('--prune'), 0);
+  expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(['DELETE', 'POST']);
+});
