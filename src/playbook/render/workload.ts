@@ -42,16 +42,31 @@ export function ownWorkload({ inputs, workload }: WrittenPlaybook): MapNode {
 /** `workload | tojson` and `workload[iter.name]` may read any key. */
 const READS_ANY_KEY = /\{\{.{0,1024}\bworkload\b(?!\.|\[['"])/s;
 
+/** The texts of a playbook that name `workload`. */
+interface Mentions {
+  readonly texts: readonly string[];
+  readonly words: ReadonlySet<string>;
+  readonly readsAnyKey: boolean;
+}
+
+/** A workload file may have thousands of keys, so a playbook is searched only once. */
+const MENTIONS = new WeakMap<TreeNode, Mentions>();
+
+function findMentions(root: TreeNode): Mentions {
+  const textsIn = (node: TreeNode): readonly string[] =>
+    node.kind === 'scalar' ? [String(node.value)] : childrenOf(node).flatMap(([, item]) => textsIn(item));
+  const texts = textsIn(root).filter((text) => text.includes('workload'));
+  const words = new Set(texts.flatMap((text) => text.split(/\W/)));
+  const mentions = { texts, words, readsAnyKey: texts.some((text) => READS_ANY_KEY.test(text)) };
+  MENTIONS.set(root, mentions);
+  return mentions;
+}
+
 /** Whether a playbook's `workload` has a key, or one of its expressions may read it. */
 export function mentionsKey(root: TreeNode, key: string): boolean {
-  const mentions = (node: TreeNode): boolean => {
-    if (node.kind !== 'scalar') return childrenOf(node).some(([, item]) => mentions(item));
-    const text = String(node.value);
-    if (!text.includes('workload')) return false;
-    const isNamed = /\W/.test(key) ? text.includes(key) : text.split(/\W/).includes(key);
-    return isNamed || READS_ANY_KEY.test(text);
-  };
-  return child(child(root, 'workload'), key) !== null || mentions(root);
+  if (child(child(root, 'workload'), key) !== null) return true;
+  const { texts, words, readsAnyKey } = MENTIONS.get(root) ?? findMentions(root);
+  return readsAnyKey || (/\W/.test(key) ? texts.some((text) => text.includes(key)) : words.has(key));
 }
 
 /** Reports the keys of `--set` and `--workload` that no playbook takes. `defaults` are those of infra.yaml. */
