@@ -86,7 +86,9 @@ export function splicedBytes(bytes: Buffer, text: string, splices: readonly Spli
   const encoding = encodingOf(bytes);
   const raw = new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
   const markLength = raw.length - text.length;
-  const result = raw.slice(0, markLength) + spliced(raw.slice(markLength), splices);
+  const joined = raw.slice(0, markLength) + spliced(raw.slice(markLength), splices);
+  // Decoding has turned lone carriage returns into line feeds, so that is what new lines end in.
+  const result = raw.includes('\r') && !raw.includes('\n') ? joined.replaceAll('\n', '\r') : joined;
   if (encoding === 'utf-8') return Buffer.from(result);
   return encoding === 'utf-16le' ? Buffer.from(result, 'utf16le') : Buffer.from(result, 'utf16le').swap16();
 }

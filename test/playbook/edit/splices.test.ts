@@ -91,7 +91,7 @@ it.each([
   ['UTF-16, big-endian', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ['lines that end in a carriage return', (text: string) => Buffer.from(text.replaceAll('\n', '\r'))],
 ])('keeps %s', (_, encode) => {
-  const text = '# größe\na: old\n';
-  expect(splicedBytes(encode(text), text, splicesFor(text, 'a', 'new'))).toEqual(encode('# größe\na: new\n'));
+  const text = '# größe\na:\n- old\n';
+  expect(splicedBytes(encode(text), text, splicesFor(text, 'a', ['old', 'new']))).toEqual(encode(`${text}- new\n`));
   expect(splicedBytes(encode(`${text}b: 1\n`), text, [])).toBeNull();
 });
