@@ -71,6 +71,7 @@ export function doubtAbout({ change, reconcile, diagnostics }: PlanStep): string
   if (change !== 'none' || reconcile === null) return null;
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
   if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
+  if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
   return diagnostics.some(isAboutIdleEdit) ? 'edited without effect' : null;
 }
 

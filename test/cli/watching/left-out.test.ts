@@ -69,6 +69,14 @@ test('an uploaded object has a baseline, and stays quiet after a further upload'
   expect(await drift(cloud)).toMatchObject({ code: 0, not_checked: [] });
 });
 
+test('the fields that each deployment sets are counted, and are no change', async () => {
+  const [name, template] = [`${SHOP}/locations/us-east1/services/app`, { containers: [{ image: 'app:1' }] }];
+  const cloud = await openShop([google('app', 'run.services.ensure', { name, template })]);
+  await byHand(cloud, 'ann', `PATCH run v2/${name}`, { template, client: 'gcloud', clientVersion: '500.0.0' });
+  const { code, left } = await drift(cloud);
+  expect([code, left]).toEqual([0, { 'fields that Google moves by itself': 2 }]);
+});
+
 test('a value of which the baseline has only the name is not checked', async () => {
   const cloud = await openShop([machine()]);
   await setMetadata(cloud, { 'startup-script': 'true', 'enable-oslogin': 'TRUE' });

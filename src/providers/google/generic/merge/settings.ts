@@ -107,6 +107,7 @@ class SettingsWalk {
       rules.compare.movedByGoogle?.[path] !== undefined ||
       rules.compare.unwatched?.includes(path) ||
       rules.import.omits?.includes(path) ||
+      rules.service.setByRollouts?.test(path) ||
       field.isIn('serverRewritten');
     return isMoved ? 'moved_fields' : null;
   }

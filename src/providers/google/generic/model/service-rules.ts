@@ -28,7 +28,7 @@ export interface ServiceRules {
   readonly agent?: RegExp;
   /** Like a kind's `import.reported`. */
   readonly reported?: readonly string[];
-  /** The paths that `import` leaves out: a user may set them, but each deployment or automatic upgrade moves them. */
+  /** The paths that `import` and baselines leave out: a user may set them, but each deployment or automatic upgrade moves them. */
   readonly setByRollouts?: RegExp;
 
   /** Its names that start outside any project, folder or organisation. A guard reads the owner under `version`. */
