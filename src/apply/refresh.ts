@@ -1,3 +1,4 @@
+import { departureFrom } from '../core/changes/as-planned.ts';
 import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
@@ -8,7 +9,6 @@ import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { forbiddenWrite } from '../plan/policies.ts';
 import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
-import { departureFrom } from '../providers/kit/as-planned.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,

@@ -1,6 +1,6 @@
+import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
-import { staleBecause } from '../../kit/as-planned.ts';
 import { withChange } from '../../kit/change.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';

@@ -1,8 +1,8 @@
+import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { managedFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ComparedObservation } from '../../../core/steps/resource.ts';
 import { display, isJsonObject, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
-import { staleBecause } from '../../kit/as-planned.ts';
 import { withChange } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';

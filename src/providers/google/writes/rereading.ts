@@ -1,6 +1,6 @@
+import { departureFrom, staleBecause } from '../../../core/changes/as-planned.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { ComparedObservation } from '../../../core/steps/resource.ts';
-import { departureFrom, staleBecause } from '../../kit/as-planned.ts';
 import { withChange } from '../../kit/change.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';

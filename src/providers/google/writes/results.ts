@@ -1,8 +1,8 @@
 import { hintOf } from '../../../core/advice.ts';
+import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { PresentObservation } from '../../../core/steps/resource.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
-import { staleBecause } from '../../kit/as-planned.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import type { ApiRequest } from '../transport/client.ts';

@@ -1,5 +1,5 @@
+import { whyNamesake } from '../../../core/changes/as-planned.ts';
 import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
-import { whyNamesake } from '../../kit/as-planned.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import { emptyingWords } from '../emptying.ts';

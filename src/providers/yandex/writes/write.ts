@@ -1,9 +1,9 @@
 import { advice, type Hint, infra, onRealCloud, quoteArgument, SOME_URN, type Word } from '../../../core/advice.ts';
+import { departureFrom, type OwnEffects, staleBecause } from '../../../core/changes/as-planned.ts';
 import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import type { CommandResult } from '../../command-runner.ts';
-import { departureFrom, type OwnEffects, staleBecause } from '../../kit/as-planned.ts';
 import { about } from '../../kit/linking.ts';
 import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';

@@ -1,7 +1,7 @@
+import { departureFrom, staleBecause, whyNamesake } from '../../../../core/changes/as-planned.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { departureFrom, staleBecause, whyNamesake } from '../../../kit/as-planned.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { looksWithin } from '../../reads/observing.ts';

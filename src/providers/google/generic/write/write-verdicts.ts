@@ -1,7 +1,7 @@
+import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import type { Change } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { type Departure, type OwnEffects, staleBecause } from '../../../kit/as-planned.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
 import type { Unfinished } from '../../transport/operations.ts';

@@ -1,9 +1,9 @@
 import { backoff } from '../../../../core/backoff.ts';
+import { departureFrom, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
-import { departureFrom, type OwnEffects, staleBecause } from '../../../kit/as-planned.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';

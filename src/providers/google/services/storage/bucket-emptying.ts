@@ -1,8 +1,9 @@
 // Google deletes only an empty bucket. A disposable one loses its objects first, in every version.
+
+import { whyNamesake } from '../../../../core/changes/as-planned.ts';
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
-import { whyNamesake } from '../../../kit/as-planned.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { mapSome } from '../../definition/listing.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { departureFrom } from '../../../src/core/changes/as-planned.ts';
 import type { ComparedResource, Declaration } from '../../../src/core/steps/resource.ts';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { found } from '../../../src/providers/google/reads/observing.ts';
-import { departureFrom } from '../../../src/providers/kit/as-planned.ts';
 import { changeOfFields } from '../../../src/providers/kit/change.ts';
 
 const fields = { size: 'mutable', note: 'mutable', hosts: 'mutable', labels: 'merged' };

@@ -1,8 +1,8 @@
-import type { Change, Leaf } from '../../core/changes/change.ts';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { type CreationMark, isOtherMark } from '../../core/steps/creation-mark.ts';
-import type { ChangeContext, ComparedResource } from '../../core/steps/resource.ts';
-import { isJsonObject, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { type Diagnostic, diagnostic } from '../diagnostics.ts';
+import { type CreationMark, isOtherMark } from '../steps/creation-mark.ts';
+import type { ChangeContext, ComparedResource } from '../steps/resource.ts';
+import { isJsonObject, type Json, jsonEquals, objectOf } from '../values/value.ts';
+import type { Change, Leaf } from './change.ts';
 
 /** How a new read leaves the plan. */
 export interface Departure {
