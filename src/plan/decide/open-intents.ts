@@ -139,7 +139,25 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
           desired: omit(objectOf(fulfilled.desired), unproven.unreadFields),
         };
   const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
+  if (verdict === 'not_applied')
+    return { open, verdict, facts: unfinishedCreate(author, logged, fulfilled, evidence.seen) };
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
+}
+
+/**
+ * A create may have made a resource that is not as intended: it took several requests, or somebody has edited it since.
+ * Closing the intent must not forget that resource. Unless the create was answered, it only counts as found.
+ */
+function unfinishedCreate(
+  author: Author,
+  open: OpenIntent,
+  fact: ProviderFact,
+  seen: ComparedObservation,
+): readonly ProviderFact[] {
+  const exists = seen.kind === 'present' && seen.softDeleted !== true;
+  if (open.intent.operation !== 'create' || !exists || author.ownership.model.owned.has(fact.urn)) return [];
+  const reached = { ...fact, desired: seen.change.normalized };
+  return [wasAnswered(open) ? reached : { ...asNotCreated(reached), origin: 'found' }];
 }
 
 /** Only an answer can have put the request's success or its operation into the log. */

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { openStacks, topic } from '../../support/stacks.ts';
+
+const URN = 'google:pubsub:topics:projects/acme-dev/topics/news';
+
+/** The create has arrived, its run was killed, and somebody has edited the topic since. */
+async function killedAndEdited() {
+  const stacks = await openStacks();
+  stacks.write([topic('news')]);
+  const { digest } = await stacks.json('plan --stack dev');
+  await stacks.run(`apply --stack dev --confirm ${digest}`);
+  stacks.cutAfterCreateIntent();
+  const edit = { topic: { labels: { of: 'somebody' } }, updateMask: 'labels' };
+  await stacks.cloud.outOfBand('PATCH', '/v1/projects/acme-dev/topics/news', edit, 'pubsub');
+  return { stacks, digest };
+}
+
+test.each([
+  ['recover', () => 'recover --stack dev'],
+  [
+    'an apply that is refused',
+    (digest: string) =>
+      `apply --stack dev --confirm ${digest.replace(/^./, (first) => (first === '0' ? '1' : '0'))} app.yaml`,
+  ],
+])('%s closes the intent of a create whose resource differs, and the stack owns that resource', async (_verb, line) => {
+  const { stacks, digest } = await killedAndEdited();
+  await stacks.run(line(digest));
+  expect((await stacks.json('log owned')).owned).toMatchObject([{ urn: URN, stack: 'dev' }]);
+  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update', diagnostics: [] }]);
+});
+
+test('without an answer to its create, that resource only counts as found', async () => {
+  const { stacks } = await killedAndEdited();
+  await stacks.run('recover --stack dev');
+  stacks.cloud.resetRequests();
+  expect(await stacks.confirm('destroy --stack dev', 2)).toContain('held: found');
+  expect(stacks.cloud.writes).toEqual([]);
+});
