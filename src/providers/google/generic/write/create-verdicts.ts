@@ -67,7 +67,7 @@ export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): 
 }
 
 export function mayBeNamesake({ id }: ComparedResource, fields: readonly string[]): Diagnostic {
-  const detail = `The create got no answer, and ${id} exists with other values of ${fields.join(', ')}. Somebody else may have made it, so it was not changed.`;
+  const detail = `It is not known how the create ended, and ${id} exists with other values of ${fields.join(', ')}. Somebody else may have made it, so it was not changed.`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { hint: 'Plan again to see the update.' });
 }
 
