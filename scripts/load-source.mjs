@@ -9,9 +9,9 @@ export const root = fileURLToPath(new URL('..', import.meta.url));
 
 /**
  * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node 20 does not read
- * TypeScript. `besides` has further files for the bundle's folder, by name.
+ * TypeScript. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
  */
-export async function loadSource(text, checkout = root, besides = {}) {
+export async function loadSource(text, checkout = root, besides = {}, alias = {}) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -30,6 +30,7 @@ export async function loadSource(text, checkout = root, besides = {}) {
     cwd: checkout,
     input: entry,
     platform: 'node',
+    resolve: { alias },
     checks: { ineffectiveDynamicImport: false },
     plugins: [virtual, rawImports, viteImportGlobPlugin({ root: checkout })],
   });

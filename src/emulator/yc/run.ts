@@ -48,7 +48,8 @@ async function answerWithFaults(host: FakeYcHost, stateFile: string, hasFaults: 
   return echoed;
 }
 
-function answerOf(invocation: Invocation, state: FakeYcState): Answer {
+/** Runs one command on a state in memory. */
+export function answerOf(invocation: Omit<Invocation, 'stateFile'>, state: FakeYcState): Answer {
   const { line, host } = invocation;
   if (line.words === 'version') {
     const version = state.knobs.version ?? (state.knobs.dialect === '0.x' ? '0.131.1' : '1.40.0');
@@ -72,7 +73,7 @@ function serviceHelp(service: string, { knobs }: FakeYcState): string {
   return `${knobs.movedTrees?.includes(service) ? moved : ''}Usage:\n  yc ${service} <group>\n`;
 }
 
-function runCommand({ host, line, faults }: Invocation, state: FakeYcState): Answer {
+function runCommand({ host, line, faults }: Omit<Invocation, 'stateFile'>, state: FakeYcState): Answer {
   const { command, flags, operands, format } = parseCommand(line, state.knobs);
   // `yc` keeps its profiles under HOME. The real messages for missing ones are not known.
   if (host.env['HOME'] === undefined) throw new FlagFailure('$HOME is not defined');

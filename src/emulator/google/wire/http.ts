@@ -31,9 +31,12 @@ export interface HttpRequest {
 }
 
 export async function readRequest(request: IncomingMessage): Promise<HttpRequest | 'tooLarge'> {
+  const bytes = await readBody(request, UPLOAD_PREFIX.test(request.url ?? '') ? LARGEST_UPLOAD : LARGEST_BODY);
+  return bytes === 'tooLarge' ? bytes : parseRequest(request, bytes);
+}
+
+export function parseRequest(request: Pick<IncomingMessage, 'method' | 'url' | 'headers'>, bytes: Buffer): HttpRequest {
   const isUpload = UPLOAD_PREFIX.test(request.url ?? '');
-  const bytes = await readBody(request, isUpload ? LARGEST_UPLOAD : LARGEST_BODY);
-  if (bytes === 'tooLarge') return bytes;
   const upload = isUpload ? { type: request.headers['content-type'] ?? '', bytes } : undefined;
   const bodyText = bytes.length === 0 || isUpload ? undefined : bytes.toString('utf8');
 

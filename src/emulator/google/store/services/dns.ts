@@ -85,5 +85,6 @@ export const DNS: Host = {
     rrsets: RECORDS,
     changes: { defaults: (_, { id }) => ({ id, status: 'done' }), methods: { create: applyChange } },
     responsePolicies: { id: (policy) => stringAt(policy, 'responsePolicyName') },
+    rules: { id: (rule) => stringAt(rule, 'ruleName') },
   },
 };

@@ -1,0 +1,10 @@
+// Plays seeded lives of stacks against both emulators: npm run simulate -- [--lives N] [--seed S] [--events 0,4,7] [--verbose]
+import { join } from 'node:path';
+import { loadSource, root } from './load-source.mjs';
+
+const simulated = {
+  'undici/lib/dispatcher/agent.js': join(root, 'test/simulation/world/network.ts'),
+  'node:fs/promises': join(root, 'test/simulation/world/disk.ts'),
+};
+const { main } = await loadSource(`export { main } from './test/simulation/main.ts';`, root, {}, simulated);
+process.exitCode = await main(process.argv.slice(2));

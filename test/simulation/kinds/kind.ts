@@ -1,0 +1,88 @@
+import type { Fields } from '../values.ts';
+
+export const LOOPS = [
+  'Google: Writer',
+  'Google: SingleWrite',
+  'Google: CheckedWrite',
+  'Google: IAM',
+  'Google: services',
+  'Yandex: update',
+  'Yandex: child',
+] as const;
+
+/** A field that people change, in the playbook or in the console. */
+export interface Dial {
+  /** Its path in the step's input. */
+  readonly input: string;
+  readonly values: readonly unknown[];
+  /** Its path in the cloud's resource, if that is another. */
+  readonly live?: string;
+  /** The cloud's form of a value, if that is another. */
+  readonly as?: (value: never) => unknown;
+  /** The cloud can't change it in place. */
+  readonly isFixed?: true;
+}
+
+/** What a kind's input is made from. */
+export interface Names {
+  readonly name: string;
+  /** No other resource of the life has it, so ranges made from it don't overlap. */
+  readonly number: number;
+  /** The name of a needed resource, by the id of its kind. */
+  of(kind: string): string;
+  /** The step of a needed resource. */
+  step(kind: string): string;
+}
+
+export interface Kind {
+  /** Letters only. It starts the names of its steps and resources. */
+  readonly id: string;
+  readonly action: string;
+  /** The type of its `Thing`. Null if the cloud shows none. */
+  readonly type: string | null;
+  readonly loop: (typeof LOOPS)[number];
+  readonly input: (names: Names) => Fields;
+  /** The ids of the kinds that it needs. */
+  readonly needs: readonly string[];
+  readonly dials: readonly Dial[];
+  /** It has no name of its own, and is known by that of this needed resource. */
+  readonly namedAfter?: string;
+  /** It is protected by default. */
+  readonly holdsData?: true;
+  /** It holds data, but the cloud answers nothing that tells it from a namesake. */
+  readonly lacksMark?: true;
+  /** A new `revision` makes a new one. */
+  readonly rotates?: true;
+  /** A key of the step that no read shows, such as `options.x`, with values for it. */
+  readonly unseen?: readonly [path: string, ...values: unknown[]];
+  /** Further keys of its steps. */
+  readonly keys?: Fields;
+}
+
+export type Traits = Partial<Omit<Kind, 'id' | 'action' | 'input'>>;
+
+export function dial(input: string, ...values: unknown[]): Dial {
+  return { input, values };
+}
+
+export function fixed(input: string, ...values: unknown[]): Dial {
+  return { input, values, isFixed: true };
+}
+
+export function text(input: string): Dial {
+  return dial(input, 'first', 'second', 'third');
+}
+
+export function labels(path = 'labels'): Dial[] {
+  return [text(`${path}.team`), text(`${path}.tier`)];
+}
+
+export const DESCRIPTION = text('description');
+
+export function livePath({ input, live = input }: Dial): string {
+  return live;
+}
+
+export function liveForm({ as }: Dial, value: unknown): unknown {
+  return as === undefined || value === undefined ? value : as(value as never);
+}

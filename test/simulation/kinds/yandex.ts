@@ -1,0 +1,263 @@
+import { DESCRIPTION, type Dial, dial, fixed, type Kind, labels, type Names, type Traits } from './kind.ts';
+
+export const FOLDER_ID = 'b1gexamplefolder0001';
+
+const GIB = 2 ** 30;
+const zone_id = 'ru-central1-a';
+const SSH_KEYS = ['x', 'y'].map((letter) => {
+  const key = Buffer.concat([Buffer.from('\0\0\0\x0bssh-ed25519\0\0\0\x20'), Buffer.alloc(32, letter)]);
+  return `ssh-ed25519 ${key.toString('base64')}`;
+});
+const COMMON = [DESCRIPTION, ...labels()];
+const DATA = { holdsData: true } as const;
+const CHILD = { loop: 'Yandex: child', dials: [] } as const;
+
+const at = (live: string, one: Dial, as?: Dial['as']): Dial => ({ ...one, live, ...(as && { as }) });
+const gib = (size: number) => size * GIB;
+const inNetwork = (names: Names) => ({ name: names.name, network_dependency: names.step('vpc') });
+const host = (names: Names) => ({ zone_id, subnet_dependency: names.step('segment') });
+const inCluster = (names: Names) => ({ name: names.name, cluster_dependency: names.step('pg') });
+const onlyName = ({ name }: Names) => ({ name });
+
+/** An account's id has twenty characters. */
+export const subjectNamed = (name: string) => `userAccount:aje${name.padStart(17, '0')}`;
+
+function yandex(id: string, type: string, input: Kind['input'], traits: Traits = {}): Kind {
+  return {
+    id,
+    action: `yandex.${type}.ensure`,
+    type,
+    loop: 'Yandex: update',
+    input,
+    needs: [],
+    dials: COMMON,
+    ...traits,
+  };
+}
+
+export const YANDEX_KINDS: readonly Kind[] = [
+  yandex('vpc', 'vpc.network', onlyName),
+  yandex(
+    'segment',
+    'vpc.subnet',
+    (names) => ({ ...inNetwork(names), zone_id, ipv4_cidr: `10.${names.number}.0.0/24` }),
+    {
+      needs: ['vpc'],
+    },
+  ),
+  yandex(
+    'ports',
+    'vpc.security_group',
+    (names) => ({
+      ...inNetwork(names),
+      rules: [{ direction: 'ingress', protocol: 'tcp', port: 22, cidr: '10.0.0.0/8' }],
+    }),
+    {
+      needs: ['vpc'],
+      dials: [
+        ...COMMON,
+        at('rules.0.v4Cidrs', dial('rules.0.cidr', '10.0.0.0/8', '192.0.2.0/24', '0.0.0.0/0'), (cidr) => [cidr]),
+      ],
+    },
+  ),
+  yandex('ip', 'vpc.address', ({ name }) => ({ name, zone_id }), {
+    dials: [...COMMON, at('zoneId', fixed('zone_id', zone_id, 'ru-central1-b'))],
+  }),
+  yandex('gateway', 'vpc.gateway', onlyName),
+  yandex(
+    'routes',
+    'vpc.route_table',
+    (names) => ({
+      ...inNetwork(names),
+      static_routes: [{ destination_prefix: '0.0.0.0/0', gateway_dependency: names.step('gateway') }],
+    }),
+    {
+      needs: ['vpc', 'gateway'],
+      dials: [...COMMON, dial('static_routes.0.destination_prefix', '0.0.0.0/0', '10.200.0.0/16')],
+    },
+  ),
+  yandex('volume', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, blank: true }), {
+    dials: [...COMMON, at('typeId', fixed('type', 'network-ssd', 'network-hdd'))],
+  }),
+  yandex('boot', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, image_id: 'fd8example0000000000' })),
+  yandex(
+    'vm',
+    'compute.instance',
+    (names) => ({
+      name: names.name,
+      ...host(names),
+      cores: 2,
+      memory_gib: 4,
+      boot_disk_dependency: names.step('boot'),
+      ssh_public_key: SSH_KEYS[0],
+    }),
+    {
+      needs: ['segment', 'boot'],
+      keys: { allow_restart: true },
+      dials: [...COMMON, dial('cores', 2, 4), at('memory', dial('memory_gib', 4, 8, 16), gib)],
+      unseen: ['input.ssh_public_key', ...SSH_KEYS],
+    },
+  ),
+  yandex('robot', 'iam.service_account', onlyName),
+  yandex('grant', 'iam.grant', ({ name }) => ({ role: 'viewer', subject: subjectNamed(name), folder_id: FOLDER_ID }), {
+    ...CHILD,
+    type: 'grant',
+  }),
+  yandex(
+    'opener',
+    'iam.grant',
+    (names) => ({
+      role: 'lockbox.payloadViewer',
+      subject: subjectNamed(names.name),
+      lockbox_dependency: names.step('lockbox'),
+    }),
+    { ...CHILD, type: 'grant', needs: ['lockbox'] },
+  ),
+  yandex(
+    'statickey',
+    'iam.access_key',
+    (names) => ({ service_account_dependency: names.step('robot'), lockbox_dependency: names.step('lockbox') }),
+    { ...CHILD, needs: ['robot', 'lockbox'], namedAfter: 'robot', rotates: true },
+  ),
+  yandex('kms', 'kms.key', onlyName, {
+    ...DATA,
+    dials: [
+      ...COMMON,
+      at('rotation_period', dial('rotation_period_hours', 24, 48), (hours: number) => `${hours * 3600}s`),
+    ],
+  }),
+  yandex('lockbox', 'lockbox.secret', onlyName, DATA),
+  yandex(
+    'entry',
+    'lockbox.version',
+    (names) => ({ lockbox_dependency: names.step('lockbox'), key: names.name, generate: {} }),
+    {
+      ...CHILD,
+      needs: ['lockbox'],
+      rotates: true,
+    },
+  ),
+  yandex('domain', 'dns.zone', ({ name }) => ({ name, zone: `${name}.example`, visibility: 'public' })),
+  yandex(
+    'rrset',
+    'dns.record_set',
+    (names) => ({
+      dns_zone_dependency: names.step('domain'),
+      name: `${names.name}.${names.of('domain')}.example`,
+      type: 'A',
+      data: ['192.0.2.1'],
+    }),
+    { ...CHILD, needs: ['domain'], dials: [dial('data', ['192.0.2.1'], ['192.0.2.2', '192.0.2.3'], ['192.0.2.4'])] },
+  ),
+  yandex(
+    'pg',
+    'postgresql.cluster',
+    (names) => ({
+      ...inNetwork(names),
+      hosts: [host(names)],
+      version: 16,
+      resource_preset_id: 's3-c2-m8',
+      disk_size_gib: 10,
+    }),
+    {
+      ...DATA,
+      needs: ['vpc', 'segment'],
+      dials: [
+        ...COMMON,
+        at('config.resources.resource_preset_id', dial('resource_preset_id', 's3-c2-m8', 's3-c4-m16', 's3-c8-m32')),
+        at('config.backup_retain_period_days', dial('backup_retain_period_days', 7, 14, 21)),
+      ],
+    },
+  ),
+  yandex('pguser', 'postgresql.user', (names) => ({ ...inCluster(names), password: '{{ env.SIMULATED_SECRET }}' }), {
+    ...CHILD,
+    needs: ['pg'],
+    dials: [dial('conn_limit', 20, 30, 40), dial('login', true, false)],
+  }),
+  yandex('pgdb', 'postgresql.database', (names) => ({ ...inCluster(names), owner: names.of('pguser') }), {
+    ...CHILD,
+    ...DATA,
+    lacksMark: true,
+    needs: ['pg', 'pguser'],
+    dials: [fixed('lc_collate', 'C', 'en_US.UTF-8')],
+  }),
+  yandex('store', 'storage.bucket', onlyName, {
+    ...DATA,
+    dials: [dial('default_storage_class', 'STANDARD', 'COLD'), at('max_size', dial('max_size_gib', 5, 6, 7), gib)],
+  }),
+  yandex('registry', 'cloudregistry.registry', ({ name }) => ({ name, registry_kind: 'docker' }), DATA),
+  yandex('cert', 'certificatemanager.certificate', ({ name }) => ({ name, domains: ['acme.example'] }), {
+    dials: [...COMMON, fixed('domains', ['acme.example'], ['shop.acme.example'])],
+  }),
+  yandex('container', 'serverless.container', ({ name }) => ({ name, image: 'cr.yandex/x/app:1' }), {
+    dials: [
+      ...COMMON,
+      at('deployed.image.image_url', dial('image', 'cr.yandex/x/app:1', 'cr.yandex/x/app:2', 'cr.yandex/x/app:3')),
+      at('deployed.concurrency', dial('concurrency', 2, 3)),
+    ],
+  }),
+  yandex(
+    'lambda',
+    'serverless.function',
+    ({ name }) => ({
+      name,
+      runtime: 'nodejs22',
+      entrypoint: 'index.a',
+      package_bucket_name: 'code',
+      package_object_name: 'job.zip',
+      package_sha256: 'a'.repeat(64),
+    }),
+    { dials: [...COMMON, at('deployed.entrypoint', dial('entrypoint', 'index.a', 'index.b', 'index.c'))] },
+  ),
+  yandex(
+    'kube',
+    'kubernetes.cluster',
+    (names) => ({
+      ...inNetwork(names),
+      master_locations: [host(names)],
+      service_account_dependency: names.step('robot'),
+      node_service_account_dependency: names.step('robot'),
+    }),
+    { ...DATA, needs: ['vpc', 'segment', 'robot', 'admin'] },
+  ),
+  yandex(
+    'admin',
+    'iam.grant',
+    (names) => ({ role: 'editor', service_account_dependency: names.step('robot'), folder_id: FOLDER_ID }),
+    {
+      ...CHILD,
+      type: 'grant',
+      needs: ['robot'],
+      namedAfter: 'robot',
+    },
+  ),
+  yandex(
+    'nodes',
+    'kubernetes.node_group',
+    (names) => ({
+      name: names.name,
+      cluster_dependency: names.step('kube'),
+      ...host(names),
+      cores: 2,
+      memory_gib: 4,
+      fixed_size: 1,
+    }),
+    {
+      needs: ['segment', 'kube'],
+      dials: [...COMMON, at('scale_policy.fixed_scale.size', dial('fixed_size', 1, 2, 3))],
+    },
+  ),
+  yandex('targets', 'loadbalancer.target_group', onlyName),
+  yandex(
+    'balancer',
+    'loadbalancer.network_balancer',
+    (names) => ({
+      name: names.name,
+      type: 'external',
+      listeners: [{ name: 'http', port: 80 }],
+      target_groups: [{ target_group_dependency: names.step('targets'), health_check_port: 80 }],
+    }),
+    { needs: ['targets'] },
+  ),
+  yandex('yfolder', 'resourcemanager.folder', onlyName, DATA),
+];

@@ -1,0 +1,277 @@
+import type { Plan } from '../../types/library.d.ts';
+import { Dice } from './dice.ts';
+import { isYandex, KINDS, kindWithId } from './kinds/catalogue.ts';
+import type { Kind } from './kinds/kind.ts';
+import { ACTS } from './people/console.ts';
+import { EDITS } from './people/editor.ts';
+import { COMMANDS } from './people/operator.ts';
+import { getOn } from './people/remedies.ts';
+import { Terminal } from './people/terminal.ts';
+import { type Meddler, Storm } from './people/weather.ts';
+import { configuration, Playbook, type Resource, STACKS, type Stack } from './playbooks.ts';
+import type { Exception } from './referee/exceptions.ts';
+import { Breach, type Command, stepsOf } from './referee/seen.ts';
+import { Story } from './story.ts';
+import { Machine } from './world/machine.ts';
+import { CALM, type Weather } from './world/scheduler.ts';
+import { type Handle, labelOf } from './world/things.ts';
+import { World } from './world/world.ts';
+
+type EventName = keyof typeof EDITS | keyof typeof ACTS | keyof typeof COMMANDS | 'get on';
+
+/** An event makes its choices from its own seed, so it still means something when earlier ones are left out. */
+export interface LifeEvent {
+  readonly index: number;
+  readonly name: EventName;
+  readonly stack: Stack;
+  readonly seed: number;
+}
+
+const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on'>, number>> = {
+  add: 3,
+  remove: 4,
+  restore: 1,
+  share: 4,
+  rename: 2,
+  'rename step': 1,
+  'edit field': 9,
+  'edit fixed field': 1,
+  'edit protection': 3,
+  'edit unseen': 2,
+  'only report': 1,
+  'break policy': 1,
+  'edit by hand': 6,
+  'delete by hand': 3,
+  'make again': 3,
+  'make first': 2,
+  fill: 3,
+  grant: 2,
+  apply: 12,
+  prune: 5,
+  target: 1,
+  replace: 2,
+  review: 2,
+  'apply later': 2,
+  adopt: 1,
+  'adopt --write': 2,
+  'take over': 1,
+  forget: 1,
+  drift: 4,
+  destroy: 4,
+  recover: 1,
+};
+const EVENTS = 40;
+/** Most promises meet at these kinds, so lives draw them more often. */
+const FAVOURITES = [
+  'bucket',
+  'bucket',
+  'reader',
+  'sql',
+  'redis',
+  'version',
+  'topic',
+  'pgdb',
+  'pg',
+  'store',
+  'store',
+  'vpc',
+  'vm',
+  'entry',
+  'rrset',
+];
+
+/** A life starts with an apply in each stack, and ends with the faults stopping. Each life leaves out some kinds of event. */
+export function eventsOf(seed: number): LifeEvent[] {
+  const dice = new Dice(seed ^ 0x5eed);
+  const weights = Object.fromEntries(
+    Object.entries(WEIGHTS).map(([name, weight]) => [name, name !== 'apply' && dice.chance(0.2) ? 0 : weight]),
+  );
+  const planned: [EventName, Stack][] = STACKS.flatMap((stack): [EventName, Stack][] => [
+    ['add', stack],
+    [dice.pick(['add', 'share']), stack],
+    ['apply', stack],
+  ]);
+  let stack = dice.pick(STACKS);
+  while (planned.length < EVENTS) {
+    if (dice.chance(0.3)) stack = dice.pick(STACKS);
+    planned.push([dice.weighted(weights) as EventName, stack]);
+  }
+  for (const each of STACKS) planned.push(['get on', each]);
+  planned.push(['drift', stack], ['destroy', dice.pick(STACKS)]);
+  return planned.map(([name, actor], index) => ({ index, name, stack: actor, seed: dice.seed() }));
+}
+
+export interface Outcome {
+  readonly breach: Breach | null;
+  /** The events up to the breach. */
+  readonly played: readonly LifeEvent[];
+  readonly story: string;
+  readonly reached: ReadonlySet<Kind>;
+  readonly excused: ReadonlyMap<Exception, number>;
+  readonly commands: number;
+}
+
+export async function live(seed: number, events: readonly LifeEvent[], isVerbose = false): Promise<Outcome> {
+  const life = new Life(new Dice(seed), new Story(isVerbose));
+  const restoreDate = life.world.takeOverDate();
+  const { referee } = life.terminal;
+  const played: LifeEvent[] = [];
+  let breach: Breach | null = null;
+  try {
+    for (const event of events) {
+      played.push(event);
+      await life.play(event);
+    }
+    await referee.judgeMemory('dev');
+    referee.judgeFiles();
+  } catch (error) {
+    breach = error instanceof Breach ? error : new Breach(0, 'the simulation failed', String((error as Error).stack));
+  } finally {
+    restoreDate();
+    life.machine.close();
+  }
+  const { reached, ledger } = referee;
+  return {
+    breach,
+    played,
+    story: life.story.text(),
+    reached,
+    excused: ledger.excused,
+    commands: life.terminal.commands,
+  };
+}
+
+class Life {
+  readonly world: World;
+  readonly machine: Machine;
+  readonly terminal: Terminal;
+  readonly story: Story;
+  readonly #playbooks: readonly Playbook[];
+  readonly #cast: readonly Kind[];
+  readonly #removed = new Map<Playbook, Resource[]>();
+  readonly #reviewed: Command<Plan>[] = [];
+  #numbers = 0;
+
+  constructor(dice: Dice, story: Story) {
+    this.story = story;
+    this.world = new World(dice);
+    this.machine = new Machine(this.world);
+    this.#playbooks = dice.chance(0.35)
+      ? [new Playbook('app.yaml', STACKS)]
+      : STACKS.map((stack) => new Playbook(`${stack}.yaml`, [stack]));
+    this.#cast = castOf(dice);
+    this.terminal = new Terminal(
+      this.world,
+      this.machine,
+      (stack) => this.#playbookOf(stack),
+      (command, isAsked) => story.tellCommand(command, isAsked),
+    );
+    for (const [file, text] of Object.entries(configuration(this.#playbooks))) this.machine.write(file, text);
+    for (const playbook of this.#playbooks) this.machine.write(playbook.file, playbook.text());
+  }
+
+  async play({ name, stack, seed }: LifeEvent): Promise<void> {
+    const dice = new Dice(seed);
+    const { terminal } = this;
+    terminal.dice = new Dice(dice.seed());
+    terminal.waitMinutes(dice.pick([0.1, 2, 30]));
+    this.world.yandex.lag(name !== 'get on' && dice.chance(0.1) ? 1 : 0);
+    if (name === 'get on') return await this.#getOn(stack);
+    if (name in EDITS) return this.#edit(name as keyof typeof EDITS, stack, dice);
+    if (name in ACTS)
+      return this.#meddle(
+        name as keyof typeof ACTS,
+        dice,
+        (thing) => thing.name.endsWith(stack) || thing.name.endsWith('all'),
+      );
+    const playbook = this.#playbookOf(stack);
+    const weatherFor = (plan: Command<Plan> | null) => this.#weather(dice, plan);
+    await COMMANDS[name as keyof typeof COMMANDS]({
+      dice,
+      stack,
+      playbook,
+      terminal,
+      reviewed: this.#reviewed,
+      weatherFor,
+    });
+  }
+
+  /** A step that only reports keeps its dependants from ever being made, so the team enforces all again. */
+  async #getOn(stack: Stack): Promise<void> {
+    const playbook = this.#playbookOf(stack);
+    for (const { edits } of playbook.resources) edits['reconcile'] = undefined;
+    this.machine.write(playbook.file, playbook.text());
+    await getOn(this.terminal, stack);
+  }
+
+  #playbookOf(stack: Stack): Playbook {
+    const playbook = this.#playbooks.find(({ stacks }) => stacks.includes(stack));
+    if (playbook === undefined) throw new RangeError(`${stack} has no playbook`);
+    return playbook;
+  }
+
+  readonly #nextNumber = (): number => {
+    this.#numbers += 1;
+    return this.#numbers;
+  };
+
+  #edit(name: keyof typeof EDITS, stack: Stack, dice: Dice): void {
+    const playbook = this.#playbookOf(stack);
+    const removed = this.#removed.get(playbook) ?? [];
+    this.#removed.set(playbook, removed);
+    const done = EDITS[name]({
+      dice,
+      playbook,
+      playbooks: this.#playbooks,
+      cast: this.#cast,
+      removed,
+      nextNumber: this.#nextNumber,
+    });
+    if (done === null) return;
+    this.machine.write(playbook.file, playbook.text());
+    this.story.tell(`${playbook.file}: the team ${done}`);
+  }
+
+  #meddle(name: keyof typeof ACTS, dice: Dice, isWanted: (thing: Handle) => boolean, when = ''): void {
+    const { world } = this;
+    const kindOf = (thing: Handle) => this.terminal.referee.ledger.kindOf(thing);
+    const things = [...world.things().values()].filter((thing) => kindOf(thing) !== undefined && isWanted(thing));
+    const done = ACTS[name]({ dice, world, things, kindOf: kindOf as never, nextNumber: this.#nextNumber });
+    if (done !== null) this.story.tell(`${when}somebody ${done}`);
+  }
+
+  /** The console and the cloud aim at the things that the plan is about to write. */
+  #weather(dice: Dice, plan: Command<Plan> | null): Weather {
+    if (dice.chance(0.45)) return CALM;
+    const { ledger } = this.terminal.referee;
+    const steps = stepsOf(plan?.document ?? null).filter(({ change }) => change !== 'none');
+    const isPlanned = (thing: Handle) => steps.some((step) => ledger.isStepOf(thing, step, plan?.declared ?? []));
+    const anyAct = () =>
+      dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, 'make first': 1, fill: 1, grant: 2 });
+    if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ');
+    for (const thing of this.world.things().values())
+      if (isPlanned(thing) && dice.chance(0.5) && this.world.yandex.occupy(thing, 3 + dice.below(5)))
+        this.story.tell(`another operation starts on ${labelOf(thing)}`);
+    const meddle: Meddler = (moment, latestWrite) => {
+      const isLatest = (thing: Handle) => latestWrite.includes(thing.name) || latestWrite.includes(thing.key);
+      if (moment === 'race') {
+        const isPolicy = /setIamPolicy|\/iam /.test(latestWrite);
+        this.#meddle(isPolicy ? 'grant' : 'edit by hand', dice, isLatest, '  just before a write, ');
+        return;
+      }
+      const prefersLatest = dice.chance(0.6) && [...this.world.things().values()].some(isLatest);
+      this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ');
+    };
+    return new Storm(dice, (line) => this.story.tell(`  ${line}`), meddle);
+  }
+}
+
+function castOf(dice: Dice): Kind[] {
+  const cloud = dice.weighted({ google: 5, yandex: 4, both: 1 });
+  const isInCloud = (kind: Kind) => cloud === 'both' || isYandex(kind) === (cloud === 'yandex');
+  const [all, favourites] = [KINDS, FAVOURITES.map(kindWithId)].map((kinds) => kinds.filter(isInCloud)) as [
+    Kind[],
+    Kind[],
+  ];
+  return [dice.pick(favourites), ...Array.from({ length: 1 + dice.below(3) }, () => dice.pick(all))];
+}

@@ -1,0 +1,107 @@
+import { parseArgs } from 'node:util';
+import { KINDS } from './kinds/catalogue.ts';
+import { type Kind, LOOPS } from './kinds/kind.ts';
+import { eventsOf, type LifeEvent, live, type Outcome } from './life.ts';
+
+const USAGE = `npm run simulate -- [--lives N] [--seed S] [--events 0,4,7] [--verbose] [--keep-going]
+  --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
+  --seed        the first seed (default: a random one)
+  --events      play only these events of each life, and print its story
+  --verbose     add each write and diagnostic to a story
+  --keep-going  go on after a breach, and shrink none; only the first of each sort gets its story
+`;
+
+const OPTIONS = {
+  lives: { type: 'string', default: '100' },
+  seed: { type: 'string', default: String(Math.floor(Math.random() * 1e9)) },
+  events: { type: 'string' },
+  verbose: { type: 'boolean', default: false },
+  'keep-going': { type: 'boolean', default: false },
+} as const;
+
+const print = (text: string) => process.stdout.write(`${text}\n`);
+
+function parse(args: string[]) {
+  try {
+    const { values } = parseArgs({ args, options: OPTIONS });
+    const numbers = [values.lives, values.seed, ...(values.events?.split(',') ?? [])];
+    return numbers.every((text) => /^\d{1,9}$/.test(text)) && Number(values.lives) > 0 ? values : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the exit code: 1 after a breach, 3 for bad usage. */
+export async function main(args: string[]): Promise<number> {
+  const flags = parse(args);
+  if (flags === null) {
+    process.stderr.write(USAGE);
+    return 3;
+  }
+  const chosen = flags.events?.split(',').map(Number);
+  const first = Number(flags.seed);
+  const outcomes: Outcome[] = [];
+  const startedAt = performance.now();
+  for (let seed = first; seed < first + Number(flags.lives); seed += 1) {
+    const events = eventsOf(seed).filter(({ index }) => chosen?.includes(index) ?? true);
+    const outcome = await live(seed, events, flags.verbose);
+    const isNew = outcomes.every(({ breach }) => breach?.summary !== outcome.breach?.summary);
+    outcomes.push({ ...outcome, story: '' });
+    if (outcome.breach === null) {
+      if (chosen !== undefined || flags.verbose) print(outcome.story);
+      continue;
+    }
+    if (!isNew) print(`Seed ${seed}: ${outcome.breach.message.slice(0, 300)}`);
+    else
+      report(seed, chosen === undefined && !flags['keep-going'] ? await shrink(seed, outcome, flags.verbose) : outcome);
+    if (!flags['keep-going']) break;
+  }
+  summarise(outcomes, first, (performance.now() - startedAt) / 1000);
+  return outcomes.some(({ breach }) => breach !== null) ? 1 : 0;
+}
+
+/** Leaves out ever smaller runs of events, as long as the same breach remains. */
+async function shrink(seed: number, failed: Outcome, isVerbose: boolean): Promise<Outcome> {
+  let smallest = failed;
+  for (let size = Math.ceil(failed.played.length / 4); size >= 1; size = Math.floor(size / 2))
+    for (let end = smallest.played.length; end > 0; end -= size) {
+      const events: LifeEvent[] = smallest.played.filter((_, at) => at < end - size || at >= end);
+      if (events.length === smallest.played.length) continue;
+      const tried = await live(seed, events, isVerbose);
+      if (tried.breach?.summary === failed.breach?.summary) smallest = tried;
+    }
+  return smallest;
+}
+
+function report(seed: number, { breach, story, played }: Outcome): void {
+  print(`\nSeed ${seed}:\n${story}${breach?.message}`);
+  print(
+    `Repeat it with: npm run simulate -- --lives 1 --seed ${seed} --events ${played.map(({ index }) => index).join()}\n`,
+  );
+}
+
+function summarise(outcomes: readonly Outcome[], first: number, seconds: number): void {
+  const reached = new Set<Kind>(outcomes.flatMap((outcome) => [...outcome.reached]));
+  const isReached = (action: string) => [...reached].some((kind) => kind.action === action);
+  const actions = [...new Set(KINDS.map(({ action }) => action))];
+  const missed = actions.filter((action) => !isReached(action));
+  const loops = LOOPS.map((loop) => [
+    loop,
+    outcomes.filter((one) => [...one.reached].some((kind) => kind.loop === loop)).length,
+  ]);
+  const excused = new Map<string, number>();
+  for (const [name, count] of outcomes.flatMap((outcome) => [...outcome.excused]))
+    excused.set(name, (excused.get(name) ?? 0) + count);
+  const counted = (counts: Iterable<readonly unknown[]>) =>
+    [...counts].map(([name, count]) => `${name} (${count})`).join(', ') || 'none';
+  const failed = outcomes.filter(({ breach }) => breach !== null).length;
+  const commands = outcomes.reduce((sum, outcome) => sum + outcome.commands, 0);
+  print(`Write loops, with the lives that reached each: ${counted(loops)}`);
+  print(
+    `Kinds written: ${actions.length - missed.length} of ${actions.length}${missed.length > 0 && missed.length <= 20 ? `; not ${missed.join(', ')}` : ''}`,
+  );
+  print(`Exceptions used: ${counted(excused)}`);
+  print(
+    `${outcomes.length - failed} of ${outcomes.length} lives passed, from seed ${first}: ${commands} commands in ${seconds.toFixed(0)} s, ${((outcomes.length / seconds) * 60).toFixed(0)} lives a minute`,
+  );
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { simulate } from './simulate.ts';
+
+test('the nine rules hold in forty lives, which reach every write loop', { timeout: 900_000 }, async () => {
+  const { exitCode, output } = await simulate('--lives', '40', '--seed', '100');
+  expect(output).toContain('40 of 40 lives passed');
+  expect(output).not.toContain('(0)');
+  expect(exitCode).toBe(0);
+});
+
+test('a seed tells the same story each time', { timeout: 180_000 }, async () => {
+  // The fake yc gives random ids, and they enter the digests.
+  const story = async () => {
+    const { output } = await simulate('--lives', '1', '--seed', '7', '--events', [...Array(45).keys()].join());
+    return output
+      .split('\n')
+      .filter((line) => line.startsWith('  '))
+      .map((line) => line.replace(/--confirm \S+|: (yc|[A-Z]+ \/).*/, ''));
+  };
+  const first = await story();
+  expect(first.length).toBeGreaterThan(40);
+  expect(await story()).toEqual(first);
+});
+
+test('bad flags get the usage', async () => {
+  expect(await simulate('--lives', 'many')).toMatchObject({ exitCode: 3, output: expect.stringContaining('--seed S') });
+});

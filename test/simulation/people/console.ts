@@ -1,0 +1,118 @@
+// Somebody works in the console. Each act returns its line of the story, or null if there was nothing to do.
+import type { Dice } from '../dice.ts';
+import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
+import { isSame, valueAt } from '../values.ts';
+import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
+import type { World } from '../world/world.ts';
+
+export interface Meddling {
+  readonly dice: Dice;
+  readonly world: World;
+  /** The things to choose from. */
+  readonly things: readonly Handle[];
+  kindOf(thing: Thing): Kind | undefined;
+  nextNumber(): number;
+}
+
+const WITH_GRANTS =
+  /^(storage\.buckets|pubsub\.topics|secretmanager\.secrets|bigquery\.datasets|cloudresourcemanager\.projects|run\.services|lockbox\.secret|kms\.key|serverless\.container|postgresql\.cluster)$/;
+
+function act(world: World, story: string, change: () => void): string {
+  world.byHand(story, change);
+  return story;
+}
+
+function edit({ dice, world, things, kindOf }: Meddling): string | null {
+  const chosen = dice.maybe(
+    things.flatMap((thing) =>
+      (kindOf(thing)?.dials ?? []).filter(({ isFixed }) => !isFixed).map((dial) => ({ thing, dial })),
+    ),
+  );
+  if (chosen === undefined) return null;
+  const { thing, dial } = chosen;
+  const path = livePath(dial);
+  const value = dice.maybe(
+    dial.values.map((one) => liveForm(dial, one)).filter((one) => !isSame(one, valueAt(thing.fields, path))),
+  );
+  const asAnswered = typeof valueAt(thing.fields, path) === 'string' ? String(value) : value;
+  return act(world, `sets ${path} of ${labelOf(thing)} to ${JSON.stringify(value)}`, () =>
+    thing.edit(path, asAnswered),
+  );
+}
+
+/** The clouds refuse to delete what is in use, so the console does not either. */
+function isUnused({ world, kindOf }: Meddling, thing: Thing): boolean {
+  const uses = (other: Thing) => {
+    if (other.parent === thing.key) return !isBucket(thing) && other.type !== 'grant';
+    const isOfItsStack = thing.name.endsWith('all') || other.name.slice(-3) === thing.name.slice(-3);
+    return isOfItsStack && kindOf(other)?.needs.includes(kindOf(thing)?.id ?? '');
+  };
+  return ![...world.things().values()].some(uses);
+}
+
+function remove(meddling: Meddling): string | null {
+  const { dice, world, things } = meddling;
+  const thing = dice.maybe(things.filter((one) => isUnused(meddling, one)));
+  return thing === undefined ? null : act(world, `deletes ${labelOf(thing)}`, () => thing.remove());
+}
+
+/** The creates of `infra` that somebody can repeat in the console, newest first. */
+function creates({ world, kindOf }: Meddling) {
+  const isPlain = (kind: Kind | undefined) =>
+    /Writer|Yandex/.test(kind?.loop ?? '') && !kind?.rotates && kind?.id !== 'nat';
+  return world.exchanges
+    .toReversed()
+    .filter(({ by, before, after }) => by === 'infra' && before !== after)
+    .flatMap(({ request, before, after }) =>
+      [...after.values()]
+        .filter((thing) => !before.has(thing.key) && isPlain(kindOf(thing)))
+        .map((thing) => ({ thing, request })),
+    );
+}
+
+function create(world: World, thing: Thing, request: string): string {
+  world.now += 1000;
+  const cloud = request.startsWith('yc ') ? world.yandex : world.google;
+  return act(world, `creates ${labelOf(thing)}`, () => cloud.repeat(request));
+}
+
+function makeAgain(meddling: Meddling): string | null {
+  const { dice, world, things } = meddling;
+  const thing = dice.maybe(things.filter((one) => isUnused(meddling, one)));
+  const made = creates(meddling).find((one) => thing !== undefined && labelOf(one.thing) === labelOf(thing));
+  if (thing === undefined || made === undefined) return null;
+  act(world, `deletes ${labelOf(thing)}`, () => thing.remove());
+  create(world, thing, made.request);
+  return `deletes ${labelOf(thing)}, and makes another of that name`;
+}
+
+/** Takes a name that is free again, before a stack does. */
+function makeFirst(meddling: Meddling): string | null {
+  const { dice, world } = meddling;
+  const taken = new Set([...world.things().values()].map(labelOf));
+  const made = dice.maybe(creates(meddling).filter(({ thing }) => !taken.has(labelOf(thing))));
+  return made === undefined ? null : create(world, made.thing, made.request);
+}
+
+function fill({ dice, world, things, nextNumber }: Meddling): string | null {
+  const holder = dice.maybe(things.filter((thing) => isBucket(thing) || thing.type === 'dns.zone'));
+  if (holder === undefined) return null;
+  return act(world, `fills ${labelOf(holder)}`, () => world.cloudOf(holder).fill(holder, `orders${nextNumber()}hand`));
+}
+
+function grant({ dice, world, things, nextNumber }: Meddling): string | null {
+  const thing = dice.maybe(things.filter(({ type }) => WITH_GRANTS.test(type)));
+  if (thing === undefined) return null;
+  return act(world, `adds a grant to ${labelOf(thing)}`, () =>
+    world.cloudOf(thing).addGrant(thing, `guest${nextNumber()}hand`),
+  );
+}
+
+export const ACTS = {
+  'edit by hand': edit,
+  'delete by hand': remove,
+  'make again': makeAgain,
+  'make first': makeFirst,
+  fill,
+  grant,
+} satisfies Record<string, (meddling: Meddling) => string | null>;

@@ -1,0 +1,151 @@
+// The team edits its playbooks. Each edit returns its line of the story, or null if there was nothing to edit.
+import type { Dice } from '../dice.ts';
+import { isYandex, kindWithId } from '../kinds/catalogue.ts';
+import type { Kind } from '../kinds/kind.ts';
+import { FORBIDDEN, type Playbook, POLICED, type Resource } from '../playbooks.ts';
+import { valueAt } from '../values.ts';
+
+export interface Editing {
+  readonly dice: Dice;
+  readonly playbook: Playbook;
+  readonly playbooks: readonly Playbook[];
+  /** The kinds of this life. */
+  readonly cast: readonly Kind[];
+  /** Steps that were taken out of this playbook. */
+  readonly removed: Resource[];
+  nextNumber(): number;
+}
+
+const MOST_STEPS = 12;
+
+function add(editing: Editing): string | null {
+  const { dice, playbook, cast } = editing;
+  if (playbook.resources.length >= MOST_STEPS) return null;
+  const kind = dice.pick(cast);
+  // Yandex's labels name one stack, so two stacks meet there only by mistake.
+  const isShared = dice.chance(isYandex(kind) ? 0.08 : 0.25);
+  return `adds ${declare(editing, kind, isShared, {}).step}${isShared ? ', with one name for all stacks' : ''}`;
+}
+
+/** Adds a step after those that it needs. `made` keeps the needs of one addition consistent with each other. */
+function declare(editing: Editing, kind: Kind, isShared: boolean, made: Record<string, Resource>): Resource {
+  const { dice, playbook } = editing;
+  const needs = kind.needs.map((id) => {
+    const isPlain = kind.namedAfter === undefined && kind.needs.length === 1 && Object.keys(made).length === 0;
+    const isUsable = (one: Resource) => one.kind.id === id && (one.isShared || !isShared);
+    const existing = isPlain && dice.chance(0.6) ? dice.maybe(playbook.resources.filter(isUsable)) : undefined;
+    made[id] ??= existing ?? declare(editing, kindWithId(id), isShared, made);
+    return [id, made[id]];
+  });
+  const number = editing.nextNumber();
+  const name = `${kind.id}${number}`;
+  const resource: Resource = { step: name, name, number, kind, isShared, needs: Object.fromEntries(needs), edits: {} };
+  for (const { input, values } of kind.dials)
+    if (dice.chance(0.6)) resource.edits[`input.${input}`] = dice.pick(values);
+  if (dice.chance(kind.holdsData ? 0.5 : 0.1)) resource.edits['protect'] = dice.chance(0.2);
+  playbook.resources.push(resource);
+  return resource;
+}
+
+function withNeeds(resource: Resource): Resource[] {
+  return [...new Set([...Object.values(resource.needs).flatMap(withNeeds), resource])];
+}
+
+function remove({ dice, playbook, removed }: Editing): string | null {
+  const target = dice.maybe(playbook.resources);
+  if (target === undefined) return null;
+  const gone = playbook.resources.filter((one) => withNeeds(one).includes(target));
+  // A playbook needs a step.
+  if (gone.length === playbook.resources.length) return null;
+  playbook.resources = playbook.resources.filter((one) => !gone.includes(one));
+  removed.push(...gone);
+  return `removes ${gone.map(({ step }) => step).join(', ')}`;
+}
+
+/** Adds copies of a step and its needs, where the playbook lacks them. */
+function copyInto(playbook: Playbook, resource: Resource): Resource {
+  const present = playbook.resources.find(({ number }) => number === resource.number);
+  if (present !== undefined) return present;
+  const needs = Object.entries(resource.needs).map(([id, needed]) => [id, copyInto(playbook, needed)]);
+  const copy = { ...resource, needs: Object.fromEntries(needs), edits: { ...resource.edits } };
+  playbook.resources.push(copy);
+  return copy;
+}
+
+function restore({ dice, playbook, removed }: Editing): string | null {
+  const resource = dice.maybe(removed.filter((one) => !playbook.resources.some(({ number }) => number === one.number)));
+  return resource === undefined ? null : `brings back ${copyInto(playbook, resource).step}`;
+}
+
+function share({ dice, playbook, playbooks }: Editing): string | null {
+  const isNew = (one: Resource) => one.isShared && !playbook.resources.some(({ number }) => number === one.number);
+  const resource = dice.maybe(playbooks.flatMap(({ resources }) => resources).filter(isNew));
+  return resource === undefined ? null : `also declares ${copyInto(playbook, resource).step}`;
+}
+
+function rename({ dice, playbook, nextNumber }: Editing): string | null {
+  const isNeeded = (one: Resource) => playbook.resources.some(({ needs }) => Object.values(needs).includes(one));
+  const resource = dice.maybe(playbook.resources.filter((one) => !isNeeded(one) && one.kind.namedAfter === undefined));
+  if (resource === undefined) return null;
+  resource.name = `${resource.kind.id}${nextNumber()}`;
+  return `renames the resource of ${resource.step} to ${resource.name}`;
+}
+
+function renameStep({ dice, playbook, nextNumber }: Editing): string | null {
+  const resource = dice.maybe(playbook.resources);
+  if (resource === undefined) return null;
+  const { step, kind, edits } = resource;
+  // A resource of Yandex belongs to its step's logical id.
+  if (isYandex(kind)) edits['logical_id'] ??= step;
+  resource.step = `${kind.id}${nextNumber()}`;
+  return `renames the step ${step} to ${resource.step}`;
+}
+
+/** An edit that sets one key of a step. `choices` has the keys that it may set, each with its values. */
+function setting(choices: (resource: Resource, dice: Dice) => readonly (readonly [string, ...unknown[]])[]) {
+  return ({ dice, playbook }: Editing): string | null => {
+    const all = playbook.resources.flatMap((resource) =>
+      choices(resource, dice).map((choice) => ({ resource, choice })),
+    );
+    const chosen = dice.maybe(all);
+    if (chosen === undefined) return null;
+    const [path, ...values] = chosen.choice;
+    const { edits, step } = chosen.resource;
+    edits[path] = dice.maybe(values.filter((value) => value !== edits[path]));
+    return edits[path] === undefined
+      ? `removes ${path} from ${step}`
+      : `sets ${path} of ${step} to ${JSON.stringify(edits[path])}`;
+  };
+}
+
+const PLAIN_NAMES = { name: '', number: 0, of: () => '', step: () => '' };
+
+function dials({ kind }: Resource, isFixed: true | undefined) {
+  const isOptional = (input: string) => valueAt(kind.input(PLAIN_NAMES), input) === undefined;
+  return kind.dials
+    .filter((dial) => dial.isFixed === isFixed)
+    .map(({ input, values }) => [`input.${input}`, ...values, ...(isOptional(input) ? [undefined] : [])] as const);
+}
+
+export const EDITS = {
+  add,
+  remove,
+  restore,
+  share,
+  rename,
+  'rename step': renameStep,
+  'edit field': setting((resource) => dials(resource, undefined)),
+  'edit fixed field': setting((resource) => dials(resource, true)),
+  'edit protection': setting(() => [['protect', true, false, false, undefined]]),
+  'edit unseen': setting(({ kind }) => [
+    ...(kind.unseen ? [kind.unseen] : []),
+    ...(kind.rotates ? [['revision', 1, 2, 3] as const] : []),
+    ...(!isYandex(kind) && kind.dials.some(({ input }) => input === 'description')
+      ? [['create_only', ['description']] as const]
+      : []),
+  ]),
+  'only report': setting(() => [['reconcile', 'report', undefined]]),
+  'break policy': setting(({ kind }) =>
+    POLICED.includes(kind.action.replace('.ensure', '')) ? [['input.labels.team', FORBIDDEN, 'first']] : [],
+  ),
+} satisfies Record<string, (editing: Editing) => string | null>;

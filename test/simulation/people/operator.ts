@@ -1,0 +1,125 @@
+// The team runs infra for one of its stacks.
+import type { DriftReport, Plan } from '../../../types/library.d.ts';
+import type { Dice } from '../dice.ts';
+import { type Playbook, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
+import { judgeAcceptedValues } from '../referee/plans.ts';
+import { type Command, stepsOf } from '../referee/seen.ts';
+import type { Weather } from '../world/scheduler.ts';
+import type { Terminal } from './terminal.ts';
+
+export interface Operating {
+  readonly dice: Dice;
+  readonly stack: Stack;
+  readonly playbook: Playbook;
+  readonly terminal: Terminal;
+  /** The plans that wait for their apply. */
+  readonly reviewed: Command<Plan>[];
+  /** Lets somebody act after the plan was shown, and returns the troubles of its run. */
+  weatherFor(plan: Command<Plan> | null): Weather;
+}
+
+async function carryOut(operating: Operating, shown: Command<Plan>): Promise<void> {
+  const { dice, terminal, stack } = operating;
+  const hasWork = stepsOf(shown.document).some(
+    ({ change, record }) => record !== null || !/none|blocked|skipped/.test(change),
+  );
+  // A destroy without work still says, by its exit code, whether anything stays.
+  if (!shown.document?.digest || !(hasWork || shown.argv[0] === 'destroy')) return;
+  const weather = operating.weatherFor(shown);
+  const isStored = dice.chance(0.3);
+  const confirm = async () => {
+    const run = await terminal.confirm(shown, weather, isStored);
+    // A killed or failed run resumes under its digest.
+    if (run.exitCode !== 0 && run.exitCode !== 5 && dice.chance(0.5))
+      await terminal.confirm(shown, operating.weatherFor(null), isStored);
+  };
+  const isWatched = shown.argv.includes('--write') || dice.chance(0.05);
+  await (isWatched ? terminal.referee.judgeNeighbours(stack, confirm) : confirm());
+}
+
+function applying(flags: (operating: Operating) => string[] | undefined) {
+  return async (operating: Operating) => {
+    const chosen = flags(operating);
+    if (chosen !== undefined) await carryOut(operating, await operating.terminal.plan(operating.stack, ...chosen));
+  };
+}
+
+function confirming(verb: string, flags: (operating: Operating) => string[] | undefined) {
+  return async (operating: Operating) => {
+    const { terminal, stack } = operating;
+    const chosen = flags(operating);
+    if (chosen !== undefined)
+      await carryOut(operating, await terminal.type<Plan>(stack, [verb, '--stack', stack, ...chosen]));
+  };
+}
+
+function aimed(flag: string, { dice, playbook }: Operating): string[] | undefined {
+  const resource = dice.maybe(playbook.resources);
+  return resource && [flag, resource.step];
+}
+
+const sometimes = ({ dice }: Operating, chance: number, ...flags: string[]) => (dice.chance(chance) ? flags : []);
+const found = (operating: Operating) => sometimes(operating, 0.3, '--include-found');
+
+async function adoptWrite(operating: Operating): Promise<void> {
+  const { terminal, stack, playbook } = operating;
+  const before = playbook.declaredIn(stack);
+  const applied = new Map(terminal.referee.ledger.applied);
+  await confirming('adopt', () => ['--write'])(operating);
+  judgeAcceptedValues(before, playbook.declaredIn(stack), (label) => applied.get(`${stack} ${label}`));
+}
+
+async function forget(operating: Operating): Promise<void> {
+  const { dice, terminal, stack } = operating;
+  const urn = dice.maybe([...terminal.referee.ledger.applied.values()].filter((one) => one.stack === stack))?.urn;
+  if (urn === undefined) return;
+  const shown = await terminal.type<Plan>(stack, ['forget', urn, '--stack', stack]);
+  if (shown.document?.digest) await terminal.confirm(shown);
+}
+
+async function drift(operating: Operating): Promise<void> {
+  const { terminal, stack } = operating;
+  const words = ['drift', '--stack', stack, '--strict', ...sometimes(operating, 0.4, '--grants')];
+  terminal.referee.judgeDrift(await terminal.type<DriftReport>(stack, words));
+}
+
+async function applyLater(operating: Operating): Promise<void> {
+  const { dice, reviewed } = operating;
+  const [shown] = reviewed.splice(dice.below(reviewed.length), 1);
+  if (shown !== undefined) await carryOut({ ...operating, stack: shown.stack }, shown);
+}
+
+export const COMMANDS = {
+  apply: applying(() => []),
+  prune: applying((operating) => ['--prune', ...found(operating)]),
+  target: applying((operating) => aimed('--target', operating)),
+  replace: applying((operating) => aimed('--replace', operating)?.concat(found(operating))),
+  async review({ terminal, stack, reviewed, dice }) {
+    const plan = await terminal.plan(stack, ...(dice.chance(0.4) ? ['--prune'] : []));
+    if (stepsOf(plan.document).some(({ change }) => change !== 'none')) reviewed.push(plan);
+  },
+  'apply later': applyLater,
+  adopt: confirming('adopt', () => []),
+  'adopt --write': adoptWrite,
+  'take over': confirming('adopt', ({ dice, stack }) => [
+    '--take-over',
+    dice.pick(STACKS.filter((other) => other !== stack)),
+  ]),
+  forget,
+  drift,
+  destroy: confirming('destroy', (operating) => [
+    ...(operating.stack === PREVIEW ? sometimes(operating, 0.3, operating.playbook.file) : []),
+    ...found(operating),
+    ...sometimes(operating, 0.4, '--prune'),
+    ...(operating.dice.chance(0.15) ? (aimed('--target', operating) ?? []) : []),
+  ]),
+  async recover(operating) {
+    const { terminal, stack } = operating;
+    await terminal.type(
+      stack,
+      ['recover', '--stack', stack, ...sometimes(operating, 0.4, '--rollback')],
+      operating.weatherFor(null),
+    );
+    await terminal.referee.judgeMemory(stack);
+  },
+} satisfies Record<string, (operating: Operating) => Promise<void>>;

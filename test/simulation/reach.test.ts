@@ -1,0 +1,43 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { infraInside } from '../support/cli-host.ts';
+import { ROOT } from '../support/cli-process.ts';
+import { KINDS } from './kinds/catalogue.ts';
+import { LOOPS } from './kinds/kind.ts';
+import { EXCEPTIONS } from './referee/exceptions.ts';
+
+/** A DNS change is an event, and no resource that a step could keep. */
+const LEFT_OUT = ['google.dns.managedZones.changes.ensure'];
+
+test('lives draw on each kind that is known in depth, each Yandex kind and each write loop', async () => {
+  const { stdout } = await infraInside(['schema', 'playbook']);
+  const known = new Set(stdout.match(/(?<=")(google|yandex)\.[\w.]+\.(ensure|link|enable|ensure_binding)(?=")/g));
+  expect(known.size).toBeGreaterThan(120);
+  expect([...known].filter((action) => !KINDS.some((kind) => kind.action === action))).toEqual(LEFT_OUT);
+  expect(new Set(KINDS.map(({ loop }) => loop))).toEqual(new Set(LOOPS));
+  expect(new Set(KINDS.map(({ id }) => id)).size).toBe(KINDS.length);
+});
+
+test('of the source, the simulation imports only the emulators and the entry of the command line', () => {
+  const folder = join(ROOT, 'test/simulation');
+  const imports = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap((file) =>
+      (readFileSync(join(folder, file), 'utf8').match(/(?<=from '[./]+)src\/[^']+/g) ?? []).map(
+        (path) => `${file}: ${path}`,
+      ),
+    );
+  expect(imports.filter((line) => !/^world\/[\w-]+\.ts: src\/emulator\//.test(line))).toEqual([
+    'world/machine.ts: src/cli/host/host.ts',
+    'world/machine.ts: src/cli/program.ts',
+    'world/machine.ts: src/providers/command-runner.ts',
+  ]);
+});
+
+test('the safety page lists each exception of the referee as not promised', () => {
+  const [, notPromised = ''] = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8')
+    .toLowerCase()
+    .split('## not promised');
+  expect(Object.keys(EXCEPTIONS).filter((name) => !notPromised.includes(`**${name}**`))).toEqual([]);
+});

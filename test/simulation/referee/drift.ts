@@ -1,0 +1,70 @@
+// Rule 5, judged by a report of `drift --strict`.
+import type { DriftEntry, DriftReport } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import { isSame, valueAt } from '../values.ts';
+import { labelOf, type Thing } from '../world/things.ts';
+import type { Applied, Ledger } from './ledger.ts';
+import { isCreateOnly } from './reports.ts';
+import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from './seen.ts';
+
+export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
+  const { document, stack, things, exitCode } = drift;
+  if (!document?.resources) return;
+  const untouched = new Set<DriftEntry>();
+  for (const applied of [...ledger.applied.values()].filter((one) => one.stack === stack)) {
+    const label = declaredLabel(applied);
+    const entry = document.resources.find(({ urn }) => urn === applied.urn);
+    if (entry === undefined) throw new Breach(5, 'drift leaves out an owned resource', label);
+    if (entry.drift === 'unchecked') continue;
+    const present = thingsLabelled(things, label);
+    const thing = present.find((one) => ledger.biographyOf(one) === applied.biography);
+    if (present.length === 0 && entry.drift === 'in_sync')
+      throw new Breach(5, 'drift does not see a deleted resource', label);
+    if (thing === undefined) continue;
+    judgeFields(applied, thing, entry, document);
+    const { wasTouched, writers } = applied.biography;
+    if (!wasTouched && [...writers].every((writer) => writer === stack)) untouched.add(entry);
+  }
+  const noisy = [...untouched].find((entry) => entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
+  if (noisy !== undefined) throw new Breach(5, 'an untouched resource has drift', JSON.stringify(noisy).slice(0, 700));
+  const hasDrift = document.resources.some(
+    (entry) => ['missing', 'modified'].includes(entry.drift) || entry.unmanaged_fields.length > 0,
+  );
+  if (hasDrift && exitCode === 0) throw new Breach(5, 'drift is found, and the exit code is 0', '');
+  const isQuiet =
+    document.resources.every((entry) => untouched.has(entry)) &&
+    !document.grants?.length &&
+    !document.violations?.length;
+  if (isQuiet && exitCode !== 0) throw new Breach(5, 'an untouched stack is not quiet', `exit ${exitCode}`);
+  if (document.grants !== undefined) judgeGrants(ledger, drift);
+}
+
+function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: DriftReport): void {
+  for (const dial of applied.kind.dials) {
+    const [was, is] = [applied.thing, thing].map(({ fields }) => valueAt(fields, livePath(dial)));
+    if (isSame(was, is) || isCreateOnly(applied.step, dial.input)) continue;
+    const declared = liveForm(dial, valueAt(applied.step, `input.${dial.input}`));
+    // An apply keeps the baseline of a field that it does not declare, so an earlier value may be the one recorded.
+    if (declared === undefined && applied.biography.valuesSeen.has(`${dial.input}=${is}`)) continue;
+    const shown = [...entry.fields, ...entry.unmanaged_fields.map(({ path }) => path)];
+    const isUnchecked =
+      declared === undefined && report.not_checked?.some(({ reason }) => /baseline|undeclared/.test(reason));
+    if (!namesField(shown, dial.input) && !isUnchecked)
+      throw new Breach(
+        5,
+        `drift does not see a changed ${declared === undefined ? 'undeclared ' : ''}field`,
+        `${labelOf(thing)} ${dial.input}`,
+      );
+  }
+}
+
+function judgeGrants(ledger: Ledger, { document, things, stack }: Command<DriftReport>): void {
+  const isUnchecked = document?.not_checked?.some(({ reason }) => /grants|policies|unread$/.test(reason));
+  for (const grant of [...things.values()].filter(({ type, name }) => type === 'grant' && name.endsWith('hand'))) {
+    const holder = things.get(grant.parent ?? '');
+    const applied = holder && ledger.applied.get(`${stack} ${labelOf(holder)}`);
+    if (holder === undefined || applied?.biography !== ledger.biographyOf(holder) || isUnchecked) continue;
+    if (!JSON.stringify([document?.grants, document?.resources]).includes(grant.name))
+      throw new Breach(5, "drift --grants does not see a stranger's grant", `${grant.name} on ${labelOf(holder)}`);
+  }
+}

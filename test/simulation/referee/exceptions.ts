@@ -1,0 +1,13 @@
+/**
+ * Where a rule does not hold, and why. Each line is where the referee lets a breach pass, and `docs/safety.md` has each
+ * under "Not promised".
+ */
+export const EXCEPTIONS = {
+  'an edit just before the write': 'Without an etag, the cloud cannot refuse a write that follows an edit closely.',
+  'an edit during a create': 'A create sends every declared field, also in the requests that complete it.',
+  'a namesake without a mark': 'The cloud answers nothing that tells the two apart, or the resource holds no data.',
+  'a namesake of a found resource': 'Only a create or an adoption records a mark.',
+  'a namesake of an unanswered create': 'Nothing says who made a resource that is exactly as declared.',
+} as const;
+
+export type Exception = keyof typeof EXCEPTIONS;

@@ -1,0 +1,208 @@
+import type { AppliedStep, PlannedStep } from '../../../types/library.d.ts';
+import { type Kind, livePath } from '../kinds/kind.ts';
+import { type Declared, PREVIEW, type Stack } from '../playbooks.ts';
+import { valueAt } from '../values.ts';
+import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Exception } from './exceptions.ts';
+import { type Command, type Confirmed, changesBetween, declaredLabel, stepsOf } from './seen.ts';
+
+/**
+ * One thing from its create to its delete. A killed run leaves no report, so the referee keeps apart what is certain
+ * and what may be so.
+ */
+export class Biography {
+  /** A resource that its only stack has forgotten counts as the console's. */
+  maker: Stack | 'console';
+  /** The write that made it. */
+  readonly request: string;
+  /** The thing that had its name before, if no run of `infra` deleted that one. */
+  readonly predecessor: Biography | undefined;
+  /** These stacks certainly own it. */
+  readonly claims = new Set<Stack>();
+  /** These stacks have confirmed an apply or an adoption with a step for it. */
+  readonly knownTo = new Set<Stack>();
+  /** The values of its dials that a confirmed run may have seen, as `path=value`. */
+  readonly valuesSeen = new Set<string>();
+  /** The labels of the things that its last applied step needed. */
+  needs: readonly string[] = [];
+  mayBeAdopted = false;
+  /** A lasting stack has certainly claimed it at some time. */
+  wasLasting = false;
+  /** Somebody has forgotten or abandoned it. */
+  wasGivenUp = false;
+  isCertainlyProtected = false;
+  /** Somebody in the console has changed it or its parts. */
+  wasTouched = false;
+  /** The stacks whose runs have changed it. */
+  readonly writers = new Set<Stack>();
+
+  constructor(maker: Stack | 'console', request: string, predecessor: Biography | undefined) {
+    this.maker = maker;
+    this.request = request;
+    this.predecessor = predecessor;
+  }
+
+  get isOwn(): boolean {
+    return this.maker !== 'console' || this.mayBeAdopted;
+  }
+
+  get mayBeDisposable(): boolean {
+    return this.maker === PREVIEW && !this.wasLasting;
+  }
+}
+
+/** A step that a stack has certainly recorded. */
+export interface Applied extends Declared {
+  readonly stack: Stack;
+  readonly urn: string;
+  readonly thing: Thing;
+  readonly biography: Biography;
+}
+
+/** What the referee remembers of a life. */
+export class Ledger {
+  /** By stack and label. */
+  readonly applied = new Map<string, Applied>();
+  /** The labels for which a plan with `protect: false` was confirmed. */
+  readonly released = new Set<string>();
+  /** The labels for which a create was sent and not answered. */
+  readonly unanswered = new Set<string>();
+  /** How often each exception was needed. */
+  readonly excused = new Map<Exception, number>();
+  readonly #kinds = new Map<string, Kind>();
+  readonly #labels = new Map<string, Set<string>>();
+  readonly #living = new Map<string, Biography>();
+  readonly #deletedByHand = new Map<string, Biography>();
+
+  /** Learns which things the playbooks name, and which URN stands for each. */
+  learn({ declared, document }: Command): void {
+    for (const one of declared) this.#kinds.set(declaredLabel(one), one.kind);
+    for (const { address, urn } of stepsOf(document as { steps?: PlannedStep[] } | null)) {
+      const step = declared.find((one) => one.address === address);
+      if (step !== undefined && urn) this.#labels.set(urn, this.labelsOf(urn).add(declaredLabel(step)));
+    }
+  }
+
+  kindOf(thing: Thing): Kind | undefined {
+    return this.#kinds.get(labelOf(thing));
+  }
+
+  /** Other things are the cloud's own additions, such as a machine's boot disk. */
+  isKnown(thing: Thing): boolean {
+    return this.#kinds.has(labelOf(thing)) || thing.name.endsWith('hand');
+  }
+
+  /** A URN of Yandex has several labels once its resource was renamed. */
+  labelsOf(urn: string | null): Set<string> {
+    return this.#labels.get(urn ?? '') ?? new Set();
+  }
+
+  isStepOf(thing: Thing, { address, urn }: PlannedStep, declared: readonly Declared[]): boolean {
+    const label = labelOf(thing);
+    return (
+      this.labelsOf(urn).has(label) || declared.some((one) => one.address === address && declaredLabel(one) === label)
+    );
+  }
+
+  biographyOf({ key }: Thing): Biography {
+    const biography = this.#living.get(key) ?? new Biography('console', '', undefined);
+    this.#living.set(key, biography);
+    return biography;
+  }
+
+  excuse(exception: Exception): true {
+    this.excused.set(exception, (this.excused.get(exception) ?? 0) + 1);
+    return true;
+  }
+
+  /** Follows one exchange. `stack` is that of the running command. */
+  follow({ by, request, before, after }: Exchange, stack: Stack | null): void {
+    const actor = by === 'infra' && stack !== null ? stack : 'console';
+    for (const change of changesBetween(before, after)) {
+      const { thing } = change;
+      const label = labelOf(thing);
+      if (change.before === undefined) {
+        this.#living.set(thing.key, new Biography(actor, request, this.#deletedByHand.get(label)));
+        this.#deletedByHand.delete(label);
+      }
+      const biography = this.biographyOf(thing);
+      const parent = after.get(thing.parent ?? '');
+      for (const one of parent === undefined ? [biography] : [biography, this.biographyOf(parent)])
+        if (actor === 'console') one.wasTouched = true;
+        else one.writers.add(actor);
+      if (change.after !== undefined) continue;
+      this.#living.delete(thing.key);
+      if (actor === 'console') this.#deletedByHand.set(label, biography);
+    }
+  }
+
+  /** Notes what a confirmed run may do, whether or not it lives to report it. */
+  expect({ shown, stack, argv, declared }: Confirmed, things: Things): void {
+    for (const step of stepsOf(shown.document)) {
+      const own = [...shown.declared, ...declared].filter(({ address }) => address === step.address);
+      const labels = [...this.labelsOf(step.urn), ...own.map(declaredLabel)];
+      const isReleased = own.some((one) => one.step['protect'] === false);
+      const isRecorded = step.change !== 'none' || step.record !== null;
+      for (const label of labels) {
+        if (isReleased) this.released.add(label);
+        if (isRecorded) this.applied.delete(`${stack} ${label}`);
+      }
+      for (const thing of [...things.values()].filter((one) => labels.includes(labelOf(one)))) {
+        const biography = this.biographyOf(thing);
+        if (argv[0] !== 'destroy' && step.change !== 'delete') biography.knownTo.add(stack);
+        for (const dial of this.kindOf(thing)?.dials ?? [])
+          biography.valuesSeen.add(`${dial.input}=${valueAt(thing.fields, livePath(dial))}`);
+        if (isReleased) biography.isCertainlyProtected = false;
+        if (argv[0] === 'adopt') biography.mayBeAdopted = true;
+        if (
+          step.record === 'release' ||
+          step.record === 'tombstone' ||
+          (step.change === 'delete' && step.held === null)
+        )
+          biography.claims.delete(stack);
+        if (argv.includes('--take-over')) this.#endClaims(biography);
+      }
+    }
+  }
+
+  /** Notes what a report says of a step whose thing nobody else touched during the run. */
+  settle({ shown, stack }: Confirmed, step: AppliedStep, thing: Thing): void {
+    const declared = shown.declared.find(({ address }) => address === step.address);
+    const isRecorded = step.provider_fact !== null && step.provider_fact.verb !== 'delete';
+    if (declared === undefined || step.urn === null || !isRecorded) return;
+    const biography = this.biographyOf(thing);
+    biography.claims.add(stack);
+    biography.needs = declared.needs;
+    biography.wasLasting ||= stack !== PREVIEW;
+    if (declared.step['protect'] === true) biography.isCertainlyProtected = true;
+    this.applied.set(`${stack} ${labelOf(thing)}`, { ...declared, stack, urn: step.urn, thing, biography });
+  }
+
+  /** After `forget` or `recover --abandon`. */
+  giveUp(urn: string, things: Things, isForgotten: boolean): void {
+    const labels = this.labelsOf(urn);
+    for (const label of labels) this.released.add(label);
+    for (const [key, applied] of this.applied) if (applied.urn === urn) this.applied.delete(key);
+    for (const thing of things.values()) {
+      if (!labels.has(labelOf(thing))) continue;
+      const biography = this.biographyOf(thing);
+      if (
+        isForgotten &&
+        biography.knownTo.size === 1 &&
+        biography.claims.size === 1 &&
+        biography.predecessor === undefined
+      ) {
+        Object.assign(biography, { maker: 'console', mayBeAdopted: false });
+        biography.knownTo.clear();
+      }
+      this.#endClaims(biography);
+      biography.wasGivenUp = true;
+      biography.isCertainlyProtected = false;
+    }
+  }
+
+  #endClaims(biography: Biography): void {
+    biography.claims.clear();
+    for (const [key, applied] of this.applied) if (applied.biography === biography) this.applied.delete(key);
+  }
+}

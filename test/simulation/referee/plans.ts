@@ -1,0 +1,113 @@
+// Rules 3, 4 and 7, judged by a plan.
+import type { Plan, PlannedStep } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import type { Applied, Ledger } from './ledger.ts';
+import { isCreateOnly } from './reports.ts';
+import {
+  Breach,
+  type Command,
+  declaredLabel,
+  namesField,
+  shownFields,
+  stepsOf,
+  thingsLabelled,
+  WRITING_CHANGES,
+} from './seen.ts';
+
+/** The first step that keeps a plan from being clean. */
+export function pendingStep(plan: Plan | null): PlannedStep | undefined {
+  return stepsOf(plan).find(
+    ({ change, held }) => change === 'blocked' || (WRITING_CHANGES.includes(change) && held === null),
+  );
+}
+
+/** For a plan without targets, whose reads all succeeded. */
+export function judgeEdits(ledger: Ledger, { argv, document, declared, things, stack }: Command<Plan>): void {
+  if (!document?.steps) return;
+  const isAskedFor = ({ change }: PlannedStep) =>
+    (change !== 'replace' || argv.includes('--replace')) && (change !== 'delete' || argv.includes('--prune'));
+  const unasked = document.steps.find((step) => !isAskedFor(step));
+  if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
+  for (const one of declared) {
+    const step = document.steps.find(({ address }) => address === one.address);
+    if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
+    const [thing] = thingsLabelled(things, declaredLabel(one));
+    if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
+    if (thing === undefined && step.change === 'none')
+      throw new Breach(4, 'a missing resource is called as declared', one.address);
+    for (const dial of thing === undefined ? [] : one.kind.dials) {
+      const wanted = liveForm(dial, valueAt(one.step, `input.${dial.input}`));
+      const differs = wanted !== undefined && !isSame(valueAt(thing?.fields, livePath(dial)), wanted);
+      if (differs && !isCreateOnly(one.step, dial.input) && !namesField(shownFields(step), dial.input))
+        throw new Breach(4, 'the plan does not show a field that differs', `${one.address} ${dial.input}`);
+    }
+    const applied = ledger.applied.get(`${stack} ${declaredLabel(one)}`);
+    if (applied !== undefined && thing !== undefined && applied.biography === ledger.biographyOf(thing))
+      judgeUnseenEdits(one, applied, step);
+  }
+}
+
+/** No read shows these edits, so the playbook that was applied is the only witness. */
+function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep): void {
+  const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
+  const isNamed = step.diagnostics.some(({ severity }) => severity !== 'note');
+  const createOnly = declared.kind.dials.filter(({ input }) =>
+    [declared, applied].every((one) => isCreateOnly(one.step, input)),
+  );
+  const paths = [
+    'revision',
+    ...(declared.kind.unseen?.slice(0, 1) ?? []),
+    ...createOnly.map(({ input }) => `input.${input}`),
+  ];
+  const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
+  if (dropped !== undefined && step.change === 'none' && !isNamed)
+    throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
+  const hasOtherStack = applied.biography.knownTo.size > 1;
+  const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
+  if (wasLifted && step.change === 'none' && step.record === null && step.diagnostics.length === 0)
+    throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
+}
+
+/** `adopt --write` accepts drift. A declared value that was never applied is no drift, so it stays. */
+export function judgeAcceptedValues(
+  before: readonly Declared[],
+  after: readonly Declared[],
+  appliedOf: (label: string) => Applied | undefined,
+): void {
+  for (const [index, one] of before.entries()) {
+    const applied = appliedOf(declaredLabel(one));
+    for (const { input } of applied === undefined ? [] : one.kind.dials) {
+      const [recorded, edited, written] = [applied, one, after[index]].map((each) =>
+        valueAt(each?.step, `input.${input}`),
+      );
+      if (!isSame(recorded, edited) && !isSame(edited, written))
+        throw new Breach(
+          4,
+          'adopt --write has dropped an edit that was never applied',
+          `${one.address} ${input}: ${edited} → ${written}`,
+        );
+    }
+  }
+}
+
+/** Rule 7, for two plans of one stack around a command of another. What it declares never changes. */
+export function judgeBystander(before: Command<Plan>, after: Command<Plan>): void {
+  const sharesAny = after.declared.some(({ name }) => name.endsWith('all'));
+  for (const now of stepsOf(after.document)) {
+    const then = stepsOf(before.document).find(({ address }) => address === now.address);
+    // A read that lags blocks a step for a moment, and hides the results that other steps take from it.
+    if (then === undefined || [then, now].some(({ change, unknown }) => change === 'blocked' || unknown.length > 0))
+      continue;
+    const [was, is] = [then, now].map(({ input, change, diff }) =>
+      JSON.stringify(sharesAny ? input : [input, change, diff]),
+    );
+    if (was !== is)
+      throw new Breach(
+        7,
+        "a command of one stack changed another stack's plan",
+        `${after.stack} ${now.address}: ${was} → ${is}`,
+      );
+  }
+}

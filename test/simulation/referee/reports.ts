@@ -1,0 +1,101 @@
+// Rule 3, judged by the report of a confirmed run.
+import type { AppliedStep } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import { isSame, valueAt } from '../values.ts';
+import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Ledger } from './ledger.ts';
+import { Breach, type Command, type Confirmed, changesBetween, diagnosticsOf, stepsOf } from './seen.ts';
+
+const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
+const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
+
+export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
+  const isUndisturbed = run.exchanges.every(({ by }) => by === 'infra');
+  for (const step of stepsOf(run.document)) {
+    const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, run.shown.declared);
+    const declared = run.shown.declared.find(({ address }) => address === step.address);
+    if (declared?.kind.type === null || step.outcome === undefined) continue;
+    const present = [...things.values()].filter(isOwn);
+    judgeOutcome(step, run, isOwn, history);
+    if (!isUndisturbed) continue;
+    judgeWorld(step, run, present);
+    const [thing] = present;
+    if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
+  }
+  if (
+    run.exitCode === 0 &&
+    stepsOf(run.document).some(({ outcome }) => /failed|uncertain|refused|pending/.test(outcome))
+  )
+    throw new Breach(3, 'a run with a failed step exits with 0', '');
+}
+
+function judgeOutcome(
+  step: AppliedStep,
+  run: Confirmed,
+  isOwn: (thing: Thing) => boolean,
+  history: readonly Exchange[],
+): void {
+  const changes = ({ by, before, after }: Exchange) =>
+    (by === 'infra' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
+  // A resumed operation was sent by an earlier run.
+  const sent = step.diagnostics.length > 0 || run.exchanges.some(isPoll) ? history : run.exchanges;
+  const name = run.shown.declared.find(({ address }) => address === step.address)?.name;
+  const isAbout = (one: Exchange) =>
+    one.isWrite && one.fate === 'answered' && one.request.includes(name ?? step.resource_id ?? '');
+  if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one)))
+    throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
+  const wasMadeOrDeleted = (one: Exchange) =>
+    one.fate === 'answered' &&
+    changes(one).some(({ before, after, thing }) => !before || (!after && one.after.has(thing.parent ?? '')));
+  if (WITHOUT_WRITE.includes(step.outcome) && step.change !== 'create' && run.exchanges.some(wasMadeOrDeleted))
+    throw new Breach(3, `a step is called ${step.outcome}, and the run wrote its resource`, step.address);
+}
+
+function isPoll({ request }: Exchange): boolean {
+  return /\/operations\/|^yc operation /.test(request);
+}
+
+function judgeWorld(step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
+  const declared = run.shown.declared.find(({ address }) => address === step.address);
+  const wasDeleted = (thing: Thing) =>
+    run.things.has(thing.key) &&
+    (step.resource_id === null || thing.key.includes(step.resource_id) || !step.urn?.startsWith('yandex'));
+  const remains = present.find(wasDeleted);
+  if (
+    step.outcome === 'deleted' &&
+    remains !== undefined &&
+    declared?.kind.rotates === undefined &&
+    !remains.type.endsWith('versions')
+  )
+    throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
+  const isEnsured = step.outcome === 'changed' || (step.outcome === 'noop' && step.record !== 'release');
+  if (declared === undefined || run.argv[0] !== 'apply' || !isEnsured) return;
+  const thing = present.find(({ name }) => name === declared.name);
+  if (thing === undefined)
+    throw new Breach(3, `a step is called ${step.outcome}, and its resource is missing`, step.address);
+  for (const dial of declared.kind.dials) {
+    const wanted = liveForm(dial, valueAt(declared.step, `input.${dial.input}`));
+    if (
+      wanted !== undefined &&
+      !isCreateOnly(declared.step, dial.input) &&
+      !isSame(valueAt(thing.fields, livePath(dial)), wanted)
+    )
+      throw new Breach(
+        3,
+        `a step is called ${step.outcome}, and a field is not as declared`,
+        `${step.address} ${dial.input}`,
+      );
+  }
+}
+
+export function isCreateOnly(step: object, field: string): boolean {
+  return (valueAt(step, 'create_only') as string[] | undefined)?.includes(field) === true;
+}
+
+/** `history` has all exchanges of the life, because a later command speaks of an earlier one's write. */
+export function judgeErrors({ document }: Command, history: readonly Exchange[], wasKilled: boolean): void {
+  if (wasKilled || history.some(({ fate }) => fate === 'lost')) return;
+  const said = diagnosticsOf(document as never).find(({ summary, detail }) => SAYS_LOST.test(`${summary} ${detail}`));
+  if (said !== undefined)
+    throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${said.summary} ${said.detail}`);
+}

@@ -1,0 +1,74 @@
+import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Declared, Stack } from '../playbooks.ts';
+import type { Ran } from '../world/machine.ts';
+import { labelOf, type Thing, type Things } from '../world/things.ts';
+
+/** A command of one stack, with its JSON document. A killed command has none. */
+export interface Command<Document = unknown> extends Ran {
+  readonly stack: Stack;
+  /** The stack's steps when the command was typed. */
+  readonly declared: readonly Declared[];
+  readonly document: Document | null;
+  /** The world when it started. */
+  readonly things: Things;
+}
+
+/** A command that carries out a plan. */
+export interface Confirmed extends Command<ApplyReport> {
+  readonly shown: Command<Plan>;
+}
+
+export class Breach extends Error {
+  readonly rule: number;
+  /** Fixed words, by which two breaches are known as the same. */
+  readonly summary: string;
+
+  constructor(rule: number, summary: string, detail: string) {
+    super(`Rule ${rule}: ${summary}: ${detail}`);
+    this.rule = rule;
+    this.summary = summary;
+  }
+}
+
+export const WRITING_CHANGES: readonly string[] = ['create', 'update', 'move', 'undelete', 'replace', 'delete'];
+
+export function stepsOf<Step>(document: { readonly steps?: readonly Step[] } | null): readonly Step[] {
+  return document?.steps ?? [];
+}
+
+export function diagnosticsOf(document: Pick<Plan, 'diagnostics' | 'steps'> | null): Diagnostic[] {
+  return [...(document?.diagnostics ?? []), ...stepsOf(document).flatMap(({ diagnostics }) => diagnostics ?? [])];
+}
+
+export function declaredLabel({ kind, name }: Declared): string {
+  return labelOf({ type: kind.type ?? kind.id, name });
+}
+
+export function thingsLabelled(things: Things, label: string): Thing[] {
+  return [...things.values()].filter((thing) => labelOf(thing) === label);
+}
+
+/** Whether one of the paths is the field, above it or below it. The keys of list elements don't count. */
+export function namesField(paths: readonly string[], field: string): boolean {
+  const plain = (path: string) => `${path.replace(/\[[^\]]*\]|\.\d+(?=\.|$)/g, '')}.`;
+  return paths.some((path) => plain(path).startsWith(plain(field)) || plain(field).startsWith(plain(path)));
+}
+
+/** The fields that a step says it changes. */
+export function shownFields({ leaves, diff, unknown }: PlannedStep): string[] {
+  return [...(leaves.length > 0 ? leaves.map(({ path }) => path) : Object.keys(diff)), ...unknown];
+}
+
+export interface Change {
+  readonly before: Thing | undefined;
+  readonly after: Thing | undefined;
+  /** The thing after the change, or else before it. */
+  readonly thing: Thing;
+}
+
+export function changesBetween(before: Things, after: Things): Change[] {
+  if (before === after) return [];
+  return [...new Map([...before, ...after]).values()]
+    .map((thing) => ({ thing, before: before.get(thing.key), after: after.get(thing.key) }))
+    .filter((change) => JSON.stringify(change.before?.fields) !== JSON.stringify(change.after?.fields));
+}

@@ -1,0 +1,133 @@
+// Rules 1, 7 and 9, judged at each request that changes the world.
+import type { PlannedStep } from '../../../types/library.d.ts';
+import { type Dial, liveForm, livePath } from '../kinds/kind.ts';
+import { FORBIDDEN, POLICED, PREVIEW } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Ledger } from './ledger.ts';
+import {
+  Breach,
+  type Change,
+  type Confirmed,
+  changesBetween,
+  namesField,
+  shownFields,
+  stepsOf,
+  thingsLabelled,
+} from './seen.ts';
+
+/** Google refuses a write of these if it has an old etag. */
+const WITH_ETAG = [
+  'secretmanager.secrets',
+  'run.services',
+  'iam.roles',
+  'bigquery.datasets',
+  'compute.items',
+  'iam.auditConfigs',
+];
+
+/** One write of a confirmed run. */
+export interface Write {
+  readonly ledger: Ledger;
+  readonly run: Confirmed;
+  readonly exchange: Exchange;
+  /** All exchanges of the life. */
+  readonly history: readonly Exchange[];
+}
+
+export function breach({ exchange }: Write, rule: number, summary: string, thing: Thing, field = ''): Breach {
+  return new Breach(rule, summary, `${labelOf(thing)} ${field}, by ${exchange.request.slice(0, 400)}`);
+}
+
+/** The step of the confirmed plan that announces one of these changes for the thing. */
+export function stepFor(
+  { ledger, run: { shown } }: Write,
+  thing: Thing,
+  ...changes: string[]
+): PlannedStep | undefined {
+  const allowed = ledger.kindOf(thing)?.rotates ? [...changes, 'create', 'update'] : changes;
+  const isReportOnly = ({ address }: PlannedStep) =>
+    shown.argv[0] !== 'destroy' &&
+    shown.declared.some((one) => one.address === address && one.step['reconcile'] === 'report');
+  return stepsOf(shown.document).find(
+    (step) =>
+      allowed.includes(step.change) &&
+      step.held === null &&
+      !isReportOnly(step) &&
+      ledger.isStepOf(thing, step, shown.declared),
+  );
+}
+
+export function judgeCreate(write: Write, thing: Thing): void {
+  const { ledger, run, exchange } = write;
+  const { before, after } = exchange;
+  if (thing.parent !== null && !before.has(thing.parent) && after.has(thing.parent)) return;
+  if (stepFor(write, thing, 'create', 'replace', 'undelete', 'unknown') === undefined)
+    throw breach(write, 1, 'a resource was created without a step that showed it', thing);
+  const isTwin = (other: Thing) =>
+    ledger.biographyOf(other).maker === run.stack && !ledger.biographyOf(other).wasGivenUp;
+  if (!ledger.kindOf(thing)?.rotates && thingsLabelled(before, labelOf(thing)).some(isTwin))
+    throw breach(write, 1, 'a resource was made twice', thing);
+}
+
+export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
+  const { ledger, run } = write;
+  const { claims, predecessor } = ledger.biographyOf(before);
+  for (const dial of ledger.kindOf(after)?.dials ?? []) {
+    const [was, is] = [before, after].map(({ fields }) => valueAt(fields, livePath(dial)));
+    if (isSame(was, is)) continue;
+    const complaint = complaintAbout(write, before, dial, is);
+    const isCompleting = run.exchanges.some(({ request }) => request === predecessor?.request);
+    if (complaint !== null && isCompleting) ledger.excuse('an edit during a create');
+    else if (complaint !== null && isUnseenEdit(write, before)) ledger.excuse('an edit just before the write');
+    else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);
+    if (run.stack === PREVIEW && [...claims].some((stack) => stack !== PREVIEW))
+      throw breach(write, 7, "a preview changed a lasting stack's resource", after);
+  }
+}
+
+function complaintAbout(write: Write, thing: Thing, dial: Dial, written: unknown): string | null {
+  const { shown } = write.run;
+  const step = stepFor(write, thing, 'update', 'move', 'create', 'replace', 'undelete', 'unknown');
+  if (step === undefined) return 'a resource was changed without a step that showed it';
+  const declared = valueAt(shown.declared.find(({ address }) => address === step.address)?.step, `input.${dial.input}`);
+  // A list may pass through the union of its old and new elements.
+  if (declared !== undefined && !Array.isArray(written) && !isSame(written, liveForm(dial, declared)))
+    return 'a field got a value that nobody declared';
+  const planned = shown.things.get(thing.key);
+  // Some creates take several requests.
+  if (step.change !== 'update' || planned === undefined)
+    return write.ledger.biographyOf(thing).maker === 'console' && step.change === 'create'
+      ? "a create changed somebody else's resource"
+      : null;
+  if (!namesField(shownFields(step), dial.input)) return 'a field was changed that the plan did not show';
+  const [inPlan, now] = [planned, thing].map(({ fields }) => valueAt(fields, livePath(dial)));
+  return isSame(inPlan, now) || lastEditor(write, thing, dial) === 'infra'
+    ? null
+    : 'a field was overwritten that somebody changed after the plan';
+}
+
+/** Who gave the field the value that the write found. An update may take several requests, or several runs. */
+function lastEditor({ history, exchange }: Write, { key }: Thing, dial: Dial): Exchange['by'] | undefined {
+  const valueIn = (things: Things) => valueAt(things.get(key)?.fields, livePath(dial));
+  const earlier = history.slice(0, history.lastIndexOf(exchange));
+  return earlier.findLast(({ before, after }) => before !== after && !isSame(valueIn(before), valueIn(after)))?.by;
+}
+
+/** Somebody edited the thing while the write was on its way, and its API takes no etag. */
+function isUnseenEdit({ run: { exchanges }, exchange }: Write, { key, type }: Thing): boolean {
+  const raced = exchanges
+    .slice(0, exchanges.indexOf(exchange))
+    .findLast(
+      ({ by, before, after }) =>
+        by === 'console' && changesBetween(before, after).some(({ thing }) => thing.key === key),
+    );
+  return raced?.isRace === true && !WITH_ETAG.includes(type);
+}
+
+export function judgePolicy(write: Write, { before, after }: Change): void {
+  const action = after && write.ledger.kindOf(after)?.action.replace('.ensure', '');
+  if (after === undefined || !POLICED.includes(action ?? '')) return;
+  const [was, is] = [before, after].map((thing) => valueAt(thing?.fields, 'labels.team') === FORBIDDEN);
+  if (is && !was) throw breach(write, 9, 'a write was sent that a policy forbids', after);
+}

@@ -1,0 +1,12 @@
+import { execa } from 'execa';
+import { ROOT } from '../support/cli-process.ts';
+
+/** `npm run simulate`, in a process of its own: a life replaces `Date`, and the bundle the network. */
+export async function simulate(...flags: readonly string[]) {
+  const { exitCode, all } = await execa(process.execPath, ['scripts/simulate.mjs', ...flags], {
+    cwd: ROOT,
+    all: true,
+    reject: false,
+  });
+  return { exitCode, output: all };
+}

@@ -1,0 +1,45 @@
+import type { ApplyReport } from '../../types/library.d.ts';
+import { type Command, diagnosticsOf, stepsOf } from './referee/seen.ts';
+
+/** What happened in a life, a line for each edit, act, trouble and command. */
+export class Story {
+  readonly #lines: string[] = [];
+  readonly #isVerbose: boolean;
+
+  /** A verbose story also has each write and diagnostic, and the commands that the referee asked. */
+  constructor(isVerbose: boolean) {
+    this.#isVerbose = isVerbose;
+  }
+
+  tell(line: string): void {
+    this.#lines.push(line);
+  }
+
+  tellCommand({ argv, exitCode, document, exchanges }: Command, isAsked: boolean): void {
+    if (isAsked && !this.#isVerbose) return;
+    const report = document as ApplyReport | null;
+    const typed = argv
+      .join(' ')
+      .replace(/ --yc \S+/, '')
+      .replace(/(--confirm \w{6})\w+/, '$1…');
+    const steps = stepsOf(report)
+      .filter(({ change, record }) => change !== 'none' || record !== null)
+      .map(
+        ({ address, outcome, change, record, held }) =>
+          `${address} ${outcome ?? (change === 'none' ? record : change)}${held && !outcome ? ' (held)' : ''}`,
+      );
+    this.tell(`$ infra ${typed}: ${[exitCode === null ? 'killed' : `exit ${exitCode}`, ...steps].join(', ')}`);
+    if (!this.#isVerbose) return;
+    for (const { by, isWrite, fate, request, answer } of exchanges)
+      if (isWrite)
+        this.tell(
+          `    ${by}, ${fate}: ${request.slice(0, 300)}${fate === 'failed' ? ` → ${answer.replace(/\s+/g, ' ').slice(0, 200)}` : ''}`,
+        );
+    for (const { severity, code, address, detail, hint } of diagnosticsOf(report))
+      this.tell(`    ${severity} ${code} ${address ?? ''}: ${detail}${hint ? ` Hint: ${hint}` : ''}`);
+  }
+
+  text(): string {
+    return this.#lines.map((line) => `  ${line}\n`).join('');
+  }
+}

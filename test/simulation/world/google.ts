@@ -1,0 +1,121 @@
+import { dispatch } from '../../../src/emulator/google/dispatch.ts';
+import { HOSTS } from '../../../src/emulator/google/store/hosts.ts';
+import { type Answer, jsonAnswer, parseRequest } from '../../../src/emulator/google/wire/http.ts';
+import { applySeed } from '../../../src/emulator/google/world/seed.ts';
+import { World } from '../../../src/emulator/google/world/world.ts';
+import { BILLING_ACCOUNT, ORGANIZATION, PROJECT, PROJECT_ID } from '../kinds/google-kind.ts';
+import { listAt } from '../values.ts';
+import { googleHandles } from './google-things.ts';
+import type { Cloud, CloudRequest, Handle, Mishap, Thing } from './things.ts';
+
+export interface HttpCall {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body: Buffer | string | null;
+}
+
+const READING_POST = /(:getIamPolicy|\/getIamPolicy|[:/]testIamPermissions|\/wait|:list)(\?|$)/;
+const VISIBLE_TABLES = new Set(['resources', 'policies', 'projects', 'folders', 'liens']);
+const APIS = [...Object.keys(HOSTS), 'cloudbilling', 'cloudasset'].map((service) => `${service}.googleapis.com`);
+const READY_PROJECT = { parent: ORGANIZATION, billingAccountName: BILLING_ACCOUNT, services: APIS };
+/** The service project of a Shared VPC. It exists as soon as a request names it. */
+const TENANT = /tenant-\w+/;
+const FAILED_OPERATION = { code: 9, message: 'The simulation fails this operation.' };
+
+const REFUSALS: Readonly<Partial<Record<Mishap, readonly [number, string, string]>>> = {
+  refused: [400, 'FAILED_PRECONDITION', 'The simulation refuses this request.'],
+  unavailable: [503, 'UNAVAILABLE', 'The service is currently unavailable.'],
+  busy: [409, 'ABORTED', 'Operation failed because another operation was already in progress.'],
+};
+
+/** The emulator of Google in its realistic mode, without its HTTP server. */
+export class GoogleCloud implements Cloud {
+  readonly #world: World;
+  readonly #sent = new Map<string, HttpCall>();
+  #handles: readonly Handle[] = [];
+
+  constructor(now: () => number) {
+    const clock = { now, sleep: () => Promise.resolve() };
+    const knobs = { realistic: true, billingProjectCap: 100, diskQuotaGb: 100_000 };
+    this.#world = new World({ knobs, operationPolls: 1, forcedPageSize: undefined, clock });
+    applySeed(this.#world, {
+      organizations: [{ id: ORGANIZATION.split('/')[1] ?? '', displayName: 'acme.example' }],
+      billingAccounts: [{ id: BILLING_ACCOUNT.split('/')[1] ?? '', parent: ORGANIZATION }],
+      projects: [{ ...READY_PROJECT, projectId: PROJECT_ID }],
+    });
+    this.#world.put('resources', `//bigtableadmin/${PROJECT}/instances/shared`, {
+      name: `${PROJECT}/instances/shared`,
+    });
+  }
+
+  request(call: HttpCall): CloudRequest<Answer> {
+    const text = `${call.method} ${call.path} ${call.body ?? ''}`;
+    const isWrite = call.method !== 'GET' && !READING_POST.test(call.path);
+    if (isWrite) this.#sent.set(text, call);
+    const [tenant] = TENANT.exec(text) ?? [];
+    if (tenant !== undefined) applySeed(this.#world, { projects: [{ ...READY_PROJECT, projectId: tenant }] });
+    const serve = (mishap?: Mishap) => {
+      const answer = this.#answer(call, mishap);
+      return { answer, text: String(answer.body), isError: answer.status >= 400 };
+    };
+    return { text, isWrite, serve };
+  }
+
+  #answer({ method, path, headers, body }: HttpCall, mishap?: Mishap): Answer {
+    const refusal = mishap && REFUSALS[mishap];
+    if (refusal !== undefined) {
+      const [code, status, message] = refusal;
+      return jsonAnswer(code, { error: { code, status, message } }, false);
+    }
+    return dispatch(parseRequest({ method, url: path, headers }, Buffer.from(body ?? '')), {
+      world: this.#world,
+      tokens: undefined,
+      lroError: mishap === 'operation fails' ? FAILED_OPERATION : undefined,
+      lroErrorAfter: mishap === 'operation half fails' ? FAILED_OPERATION : undefined,
+    });
+  }
+
+  handles(): readonly Handle[] {
+    const { unsaved } = this.#world;
+    if (unsaved === 'all' || unsaved?.some(([table]) => VISIBLE_TABLES.has(table)))
+      this.#handles = googleHandles(this.#world);
+    this.#world.unsaved = null;
+    return this.#handles;
+  }
+
+  secrets(): readonly string[] {
+    return Object.entries(this.#world.state.resources)
+      .filter(([key]) => key.endsWith('/payload'))
+      .flatMap(([, { data }]) => [String(data), Buffer.from(String(data), 'base64').toString()]);
+  }
+
+  repeat(request: string): void {
+    const call = this.#sent.get(request);
+    if (call !== undefined) this.#answer({ ...call, path: call.path.replace(/\brequestId=[^&]*/, '') });
+  }
+
+  addGrant({ key, type, fields }: Thing, name: string): void {
+    const world = this.#world;
+    const email = `${name}@acme.example`;
+    if (type === 'bigquery.datasets') {
+      const access = [...listAt(fields, 'access'), { role: 'READER', groupByEmail: email }];
+      this.handles()
+        .find((one) => one.key === key)
+        ?.edit('access', access);
+      return;
+    }
+    const { bindings = [], auditConfigs = [] } = world.state.policies[key] ?? {};
+    const added = { role: 'roles/viewer', members: [`group:${email}`] };
+    const [same, ...others] = bindings.filter(({ role }) => role === added.role);
+    const merged = { ...added, members: [...(same?.members ?? []), ...added.members] };
+    const kept = [...others, ...bindings.filter(({ role }) => role !== added.role)];
+    world.put('policies', key, { bindings: [...kept, merged], auditConfigs, micros: world.nextMicros() });
+  }
+
+  fill(bucket: Thing, name: string): void {
+    const path = `/upload/storage/v1/b/${bucket.name}/o?uploadType=media&name=${name}`;
+    const headers = { authorization: 'Bearer console', 'content-type': 'text/plain' };
+    this.#answer({ method: 'POST', path, headers, body: 'Orders' });
+  }
+}

@@ -1,0 +1,83 @@
+import type { Fields } from '../values.ts';
+
+/** A resource as an outsider sees it in either cloud. A grant or a NAT is a thing of its own. */
+export interface Thing {
+  /** Its place in the emulator. A namesake may get the same. */
+  readonly key: string;
+  readonly type: string;
+  /** The name that the life gave it, or that of its parent if it has none. */
+  readonly name: string;
+  readonly fields: Fields;
+  /** The key of the thing that it goes with. */
+  readonly parent: string | null;
+}
+
+export type Things = ReadonlyMap<string, Thing>;
+
+/** A thing as the console can change it. */
+export interface Handle extends Thing {
+  edit(path: string, value: unknown): void;
+  remove(): void;
+}
+
+/** One request of `infra`, or one act in the console, with the world before and after it. */
+export interface Exchange {
+  readonly by: 'infra' | 'console';
+  readonly request: string;
+  readonly isWrite: boolean;
+  /** `failed`: the cloud answered with an error. `lost`: `infra` got no answer. */
+  readonly fate: 'answered' | 'failed' | 'lost';
+  readonly answer: string;
+  /** An act in the console while a write of `infra` was on its way. */
+  readonly isRace?: boolean;
+  readonly before: Things;
+  readonly after: Things;
+}
+
+/** What can go wrong with one request. */
+export type Mishap = 'refused' | 'unavailable' | 'busy' | 'operation fails' | 'operation half fails';
+
+export interface Reply<Answer> {
+  readonly answer: Answer;
+  readonly text: string;
+  readonly isError: boolean;
+}
+
+/** A request that waits for its cloud. */
+export interface CloudRequest<Answer> {
+  readonly text: string;
+  readonly isWrite: boolean;
+  serve(mishap?: Mishap): Reply<Answer>;
+}
+
+export interface Cloud {
+  /** The same object until something changes. */
+  handles(): readonly Handle[];
+  /** Every secret that the cloud holds. */
+  secrets(): readonly string[];
+  /** Sends an earlier create of `infra` again, as somebody in the console. */
+  repeat(request: string): void;
+  addGrant(thing: Thing, name: string): void;
+  /** Puts an object into a bucket, or a record into a DNS zone of Yandex. */
+  fill(holder: Thing, name: string): void;
+}
+
+/** Each name has a kind's id, a number, and the stack. `all` is shared by stacks, and `hand` made in the console. */
+const NAME = /[a-z]+\d+(?:dev|prod|pr1|all|hand)(?![a-z0-9])/g;
+
+/** The first name of the life in one of the texts. */
+export function nameIn(...texts: readonly unknown[]): string | undefined {
+  for (const text of texts) {
+    const name = typeof text === 'string' ? text.match(NAME)?.[0] : undefined;
+    if (name !== undefined) return name;
+  }
+  return undefined;
+}
+
+export function labelOf({ type, name }: Pick<Thing, 'type' | 'name'>): string {
+  return `${type} ${name}`;
+}
+
+export function isBucket({ type }: Thing): boolean {
+  return type === 'storage.buckets' || type === 'storage.bucket';
+}

@@ -1,0 +1,141 @@
+import { readFileSync } from 'node:fs';
+import { RpcFailure } from '../../../src/emulator/yc/cli/failures.ts';
+import { reportFailure } from '../../../src/emulator/yc/cli/report.ts';
+import { findCommand } from '../../../src/emulator/yc/commands.ts';
+import type { Answer, FakeYcHost } from '../../../src/emulator/yc/host.ts';
+import type { FakeYcKnobs } from '../../../src/emulator/yc/options.ts';
+import { answerOf } from '../../../src/emulator/yc/run.ts';
+import { newId, VPC_PREFIX } from '../../../src/emulator/yc/world/ids.ts';
+import { applySeed, emptyState, type Stored } from '../../../src/emulator/yc/world/state.ts';
+import { FOLDER_ID, subjectNamed } from '../kinds/yandex.ts';
+import { listAt } from '../values.ts';
+import type { Cloud, CloudRequest, Handle, Mishap, Thing } from './things.ts';
+import { yandexHandles } from './yandex-things.ts';
+
+const REFUSALS: Readonly<Record<Mishap, readonly [code: string, message: string]>> = {
+  refused: ['ResourceExhausted', 'Quota limit exceeded'],
+  unavailable: ['Unavailable', 'Service is unavailable'],
+  busy: ['FailedPrecondition', 'Conflicting operation detected'],
+  'operation fails': ['Internal', 'Internal error'],
+  'operation half fails': ['DeadlineExceeded', 'context deadline exceeded'],
+};
+const SLOW = ['managed-postgresql cluster', 'managed-kubernetes cluster', 'managed-kubernetes node-group'];
+/** The flags that carry the labels and markers of `infra`. Somebody in the console sets none of them. */
+const MARKS = /^--(labels|tags|description)(=|$)/;
+
+/** The fake `yc`, with its state in memory. */
+export class YandexCloud implements Cloud {
+  #state = emptyState();
+  #handles: readonly Handle[] | null = null;
+  readonly #sent = new Map<string, readonly string[]>();
+  readonly #givenOnce: string[] = [];
+
+  constructor(knobs: FakeYcKnobs) {
+    applySeed(this.#state, { folders: [{ id: FOLDER_ID }], knobs: { ...knobs, anyImage: true } });
+  }
+
+  request(argv: readonly string[], stdin: string | undefined): CloudRequest<Answer> {
+    const text = `yc ${argv.join(' ')}`;
+    const isWrite = findCommand(argv).command?.isChange === true;
+    if (isWrite) this.#sent.set(text, argv);
+    const serve = (mishap?: Mishap) => {
+      const answer = this.#answer(argv, stdin, mishap);
+      return { answer, text: answer.stdout + answer.stderr, isError: answer.exitCode !== 0 };
+    };
+    return { text, isWrite, serve };
+  }
+
+  #answer(argv: readonly string[], stdin: string | undefined, mishap?: Mishap): Answer {
+    const line = findCommand(argv);
+    const run = () => {
+      const answer = answerOf({ host: hostOf(argv, stdin), line, faults: [] }, this.#state);
+      if (line.command?.isChange) this.#changed();
+      this.#givenOnce.push(...(answer.stdout.match(/(?<="secret": ")[^"]+/g) ?? []));
+      return answer;
+    };
+    if (mishap === undefined) return run();
+    if (mishap === 'operation half fails') run();
+    const stderr = reportFailure(new RpcFailure(...REFUSALS[mishap]), line.words, this.#state.knobs);
+    return { stdout: '', stderr, exitCode: 1 };
+  }
+
+  /** The state passes through JSON, as it does through its file. */
+  #changed(): void {
+    this.#state = JSON.parse(JSON.stringify(this.#state));
+    this.#handles = null;
+  }
+
+  handles(): readonly Handle[] {
+    this.#handles ??= yandexHandles(this.#state, () => this.#changed());
+    return this.#handles;
+  }
+
+  secrets(): readonly string[] {
+    const entries = Object.values(this.#state.services['lockbox secret'] ?? {})
+      .flatMap(({ parts }) => listAt(parts, 'versions'))
+      .flatMap((version) => listAt(version, 'entries'))
+      .filter(({ key }) => key !== 'access_key_id');
+    return [...this.#givenOnce, ...entries.map(({ text_value }) => String(text_value))];
+  }
+
+  repeat(request: string): void {
+    const argv = this.#sent.get(request) ?? [];
+    const isMark = (word: string, index: number) => MARKS.test(word) || MARKS.exec(argv[index - 1] ?? '')?.[2] === '';
+    this.#answer(
+      argv.filter((word, index) => !isMark(word, index) && word !== '--async'),
+      'typed in the console',
+    );
+  }
+
+  addGrant({ key }: Thing, name: string): void {
+    this.#state.grants[key] = [...(this.#state.grants[key] ?? []), { role: 'viewer', subject: subjectNamed(name) }];
+    this.#changed();
+  }
+
+  fill({ key, type, fields }: Thing, name: string): void {
+    const { parts = {} } = this.#stored(key) ?? {};
+    const record = { name: `${name}.${fields['zone']}`, type: 'A', ttl: '600', data: ['192.0.2.9'] };
+    const [list, added] = type === 'dns.zone' ? ['records', record] : ['objects', { name }];
+    parts[list] = [...(parts[list] ?? []), added];
+    this.#changed();
+  }
+
+  /** From now on, so many reads still show a changed resource as changing, and a deleted one as there. */
+  lag(reads: number): void {
+    this.#state.knobs = { ...this.#state.knobs, statusLagReads: reads, deleteLagReads: reads };
+  }
+
+  /** Somebody else's operation runs on the thing or its parent, for so many reads. False if it takes no long ones. */
+  occupy({ key, parent }: Thing, reads: number): boolean {
+    const stored = this.#stored(key) ?? this.#stored(parent ?? '');
+    if (stored === undefined || !SLOW.some((words) => this.#state.services[words]?.[stored.id])) return false;
+    const id = newId(VPC_PREFIX);
+    const about = { description: 'Maintenance', resourceId: stored.id, createdBy: 'aje0000000000console' };
+    const running = { metadata: {}, response: {}, pollsLeft: reads, missingReads: 0 };
+    this.#state.operations[id] = { id, createdAt: new Date().toISOString(), ...about, ...running };
+    stored.operation = id;
+    return true;
+  }
+
+  #stored(id: string): Stored | undefined {
+    return Object.values(this.#state.services).find((table) => id in table)?.[id];
+  }
+}
+
+function hostOf(argv: readonly string[], stdin: string | undefined): FakeYcHost {
+  const unused = () => Promise.reject(new Error('the simulation injects its own faults'));
+  return {
+    argv,
+    env: { HOME: '/' },
+    cwd: '/',
+    pid: 1,
+    platform: 'linux/amd64',
+    stdin: stdin === undefined ? 'null' : 'pipe',
+    readStdin: () => stdin ?? '',
+    readFile: (path) => readFileSync(path, 'utf8'),
+    write: unused,
+    wait: unused,
+    hang: unused,
+    die: unused,
+  };
+}
