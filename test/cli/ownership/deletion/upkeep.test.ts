@@ -16,10 +16,11 @@ const subnet = google('subnet', 'compute.subnetworks.ensure', {
   network: NETWORK,
   ipCidrRange: '10.0.0.0/24',
 });
-const firewall = (name: string, targetTags: readonly string[]) =>
+const firewall = (name: string, targetTags: readonly string[], direction = 'EGRESS') =>
   google(name, 'compute.firewalls.ensure', {
     name: `${PROJECT}/global/firewalls/${name}`,
     network: 'main',
+    direction,
     sourceRanges: ['10.0.0.0/8'],
     allowed: [{ IPProtocol: 'tcp' }],
     targetTags,
@@ -119,7 +120,7 @@ const CASES: readonly (readonly [string, Step, readonly Step[], readonly Step[]]
       google('account', 'iam.serviceAccounts.ensure', { name: `${PROJECT}/serviceAccounts/${EMAIL}` }),
       grant('logs', { project_id: 'acme-logs', role: 'roles/logging.logWriter', member: `serviceAccount:${EMAIL}` }),
     ],
-    [firewall('web', ['web'])],
+    [firewall('web', ['web']), firewall('ssh', ['db'], 'INGRESS')],
   ],
   [
     'a machine on a Shared VPC',

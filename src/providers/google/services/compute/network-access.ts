@@ -37,9 +37,14 @@ export function networkServedBy(carrier: Recorded): string | undefined {
 
 /** Whether a firewall rule, a router or a route of the workload's network applies to it. */
 export function appliesTo(carrier: Recorded, workload: Recorded): boolean {
-  if (!WORKLOADS.test(workload.type)) return false;
+  if (!WORKLOADS.test(workload.type) || onlyAdmitsOthers(carrier.desired)) return false;
   const targets = ['targetTags', 'targetServiceAccounts', 'tags'].flatMap((field) => listAt(carrier.desired, field));
   return targets.length === 0 || textsIn(workload.desired).some((text) => targets.includes(text));
+}
+
+/** Such a rule serves the workload's clients. Without it the workload still runs, and is no more exposed. */
+function onlyAdmitsOthers(rule: JsonObject): boolean {
+  return rule['direction'] !== 'EGRESS' && listAt(rule, 'allowed').length > 0;
 }
 
 /** The APIs by which a resource of this service is on a network. */
