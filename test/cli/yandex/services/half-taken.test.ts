@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER } from '../../../support/e2e/yandex.ts';
+import { applied, cloudWith, destroy, theOne } from './support.ts';
+
+test('a namesake stays found if the update that labels it is finished by a later apply', async () => {
+  const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat' }] });
+  await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id);
+  await cloud.yc('vpc', 'gateway', 'create', '--name', 'nat', '--description', 'Made by hand', '--folder-id', FOLDER);
+  cloud.fake.addFaults({ match: 'vpc gateway update', action: { kind: 'fail', failure: 'deadline', when: 'after' } });
+  expectExit(await cloud.apply((await cloud.plan()).plan.digest), 7);
+  cloud.fake.clearFaults();
+  await applied(cloud);
+  expectExit(await destroy(cloud), 2);
+  expect(theOne(cloud, 'vpc gateway').row['description']).toBe('Made by hand');
+});
