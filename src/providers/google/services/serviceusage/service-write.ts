@@ -6,6 +6,7 @@ import type { Writing } from '../../definition/define-resource.ts';
 import { projectUrn, segment } from '../../names.ts';
 import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
 import type { ApiFailure, ApiRequest } from '../../transport/client.ts';
+import { isActivationBusy } from '../../transport/failure-details.ts';
 import type { Sent } from '../../transport/operations.ts';
 import { done, failed, noop, type Results, uncertain, unfinished } from '../../writes/results.ts';
 import {
@@ -98,6 +99,9 @@ export class ServiceWrite {
         ? this.#request(`/${segment(serviceIds[0] ?? '')}:enable`, {})
         : this.#request(':batchEnable', { serviceIds });
     const sent = await sendOnce(this.#writing, batch, request);
+    // The activation in progress may be that of an interrupted run, so the service can still become the stack's.
+    if (sent.kind === 'refused' && isActivationBusy(sent.failure) && batch.some(({ repeat }) => repeat))
+      return this.#conclude(batch, { kind: 'lost', accepted: true, why: sent.failure.diagnostic });
     if (sent.kind === 'refused') return this.#enableOthers(batch, sent.failure);
     // A batch that is done may still list services that it left out.
     const failures = sent.kind === 'ok' ? listAt(sent.body ?? {}, 'failures').map(objectOf) : [];

@@ -211,6 +211,17 @@ describe('a refused service', () => {
     expect(cloud.progress).toEqual([expect.stringContaining('waiting up to 7 min for the new project acme-prod')]);
   });
 
+  it('leaves an enable open if it repeats an interrupted one whose activation may still run', async () => {
+    const busy = refusal(
+      400,
+      'Another activation or deactivation is in progress for the following service(s): dns',
+      99,
+    );
+    const cloud = await cloudOf({ seed: seed(), faults: [busy] });
+    expect(await apply(cloud, enable('dns.googleapis.com'))).toMatchObject({ kind: 'failed' });
+    expect(await apply(cloud, enable('dns.googleapis.com'), { repeat: true })).toMatchObject({ kind: 'uncertain' });
+  });
+
   it('waits for billing only after this run linked an account', async () => {
     const compute = enable('compute.googleapis.com');
     const cloud = await cloudOf({
