@@ -8,7 +8,7 @@ import { COMMANDS } from './people/operator.ts';
 import { getOn } from './people/remedies.ts';
 import { Terminal } from './people/terminal.ts';
 import { type Meddler, Storm } from './people/weather.ts';
-import { configuration, Playbook, type Resource, STACKS, type Stack } from './playbooks.ts';
+import { configuration, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
 import type { Exception } from './referee/exceptions.ts';
 import { Breach, type Command, stepsOf } from './referee/seen.ts';
 import { Story } from './story.ts';
@@ -60,6 +60,26 @@ const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on'>, number>> = {
   destroy: 4,
   recover: 1,
 };
+/** The events that often follow an event in the same stack, because the two can collide. */
+const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
+  add: ['apply'],
+  share: ['apply', 'adopt'],
+  remove: ['prune', 'destroy'],
+  rename: ['prune', 'apply'],
+  'edit field': ['apply', 'apply', 'apply', 'edit by hand'],
+  'edit fixed field': ['replace'],
+  'edit protection': ['apply', 'edit protection'],
+  'edit unseen': ['apply'],
+  'break policy': ['apply'],
+  'edit by hand': ['drift', 'drift', 'adopt --write', 'apply'],
+  'delete by hand': ['drift', 'apply', 'make first'],
+  'make again': ['destroy', 'destroy', 'apply', 'replace'],
+  'make first': ['apply', 'destroy'],
+  fill: ['destroy'],
+  grant: ['drift'],
+  forget: ['apply', 'destroy'],
+  destroy: ['apply'],
+};
 const EVENTS = 40;
 /** Most promises meet at these kinds, so lives draw them more often. */
 const FAVOURITES = [
@@ -68,10 +88,15 @@ const FAVOURITES = [
   'reader',
   'sql',
   'redis',
+  'machine',
+  'service',
+  'sink',
   'version',
   'topic',
   'pgdb',
   'pg',
+  'pg',
+  'container',
   'store',
   'store',
   'vpc',
@@ -93,11 +118,13 @@ export function eventsOf(seed: number): LifeEvent[] {
   ]);
   let stack = dice.pick(STACKS);
   while (planned.length < EVENTS) {
-    if (dice.chance(0.3)) stack = dice.pick(STACKS);
-    planned.push([dice.weighted(weights) as EventName, stack]);
+    const sequels = SEQUELS[planned.at(-1)?.[0] ?? 'get on'];
+    const isSequel = sequels !== undefined && dice.chance(0.6);
+    if (!isSequel && dice.chance(0.4)) stack = dice.pick(STACKS);
+    planned.push([isSequel ? dice.pick(sequels) : (dice.weighted(weights) as EventName), stack]);
   }
   for (const each of STACKS) planned.push(['get on', each]);
-  planned.push(['drift', stack], ['destroy', dice.pick(STACKS)]);
+  planned.push(['drift', stack], ['destroy', dice.pick([PREVIEW, ...STACKS])]);
   return planned.map(([name, actor], index) => ({ index, name, stack: actor, seed: dice.seed() }));
 }
 
@@ -242,16 +269,17 @@ class Life {
 
   /** The console and the cloud aim at the things that the plan is about to write. */
   #weather(dice: Dice, plan: Command<Plan> | null): Weather {
-    if (dice.chance(0.45)) return CALM;
+    if (dice.chance(0.35)) return CALM;
     const { ledger } = this.terminal.referee;
     const steps = stepsOf(plan?.document ?? null).filter(({ change }) => change !== 'none');
     const isPlanned = (thing: Handle) => steps.some((step) => ledger.isStepOf(thing, step, plan?.declared ?? []));
     const anyAct = () =>
       dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, 'make first': 1, fill: 1, grant: 2 });
     if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ');
-    for (const thing of this.world.things().values())
-      if (isPlanned(thing) && dice.chance(0.5) && this.world.yandex.occupy(thing, 3 + dice.below(5)))
-        this.story.tell(`another operation starts on ${labelOf(thing)}`);
+    const isOccupied = (thing: Handle) =>
+      isPlanned(thing) && dice.chance(0.7) && this.world.yandex.occupy(thing, 3 + dice.below(5));
+    const occupied = [...this.world.things().values()].filter(isOccupied);
+    for (const thing of occupied) this.story.tell(`another operation starts on ${labelOf(thing)}`);
     const meddle: Meddler = (moment, latestWrite) => {
       const isLatest = (thing: Handle) => latestWrite.includes(thing.name) || latestWrite.includes(thing.key);
       if (moment === 'race') {
@@ -262,7 +290,9 @@ class Life {
       const prefersLatest = dice.chance(0.6) && [...this.world.things().values()].some(isLatest);
       this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ');
     };
-    return new Storm(dice, (line) => this.story.tell(`  ${line}`), meddle);
+    return Object.assign(new Storm(dice, (line) => this.story.tell(`  ${line}`), meddle), {
+      isBusy: occupied.length > 0,
+    });
   }
 }
 

@@ -29,5 +29,6 @@ export function isSame(one: unknown, other: unknown): boolean {
 
 function spelled(value: unknown): string {
   if (value === undefined || value === null || value === false) return '';
+  if (typeof value === 'object' && !Array.isArray(value)) return JSON.stringify(value);
   return Array.isArray(value) ? value.map(spelled).sort().join() : String(value).replace(/^.*\/machineTypes\//, '');
 }

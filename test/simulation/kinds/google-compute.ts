@@ -1,5 +1,5 @@
 import { google, PROJECT, PROJECT_ID, REGION, ZONE } from './google-kind.ts';
-import { DESCRIPTION, dial, fixed, type Kind, labels, type Names, type Traits, text } from './kind.ts';
+import { byHand, DESCRIPTION, dial, fixed, type Kind, labels, type Names, type Traits, text } from './kind.ts';
 
 const GLOBAL = `${PROJECT}/global`;
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
@@ -178,6 +178,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
         ...labels(),
         dial('machineType', 'e2-small', 'e2-medium', 'e2-micro'),
         dial('tags.items', ['web'], ['web', 'ssh']),
+        byHand('metadata.items', [{ key: 'ssh-keys', value: `guest:ssh-ed25519 ${'A'.repeat(68)} guest` }]),
       ],
     },
   ),

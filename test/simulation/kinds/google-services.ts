@@ -1,6 +1,17 @@
 import { networkOf } from './google-compute.ts';
 import { google, LOCATION, PROJECT, PROJECT_ID, REGION, ZONE } from './google-kind.ts';
-import { DESCRIPTION, dial, fixed, type Kind, labels, type Names, type Traits, text } from './kind.ts';
+import {
+  byHand,
+  DESCRIPTION,
+  dial,
+  fixed,
+  type Kind,
+  labels,
+  type Names,
+  type Traits,
+  TYPED_SECRET,
+  text,
+} from './kind.ts';
 
 const DATA = { holdsData: true } as const;
 const project = PROJECT_ID;
@@ -197,7 +208,12 @@ export const SERVICE_KINDS: readonly Kind[] = [
   ),
 
   named('service', 'run.services', LOCATION, () => ({ template: CONTAINERS }), {
-    dials: [dial('template.containers.0.image', ...IMAGES), DESCRIPTION, ...labels()],
+    dials: [
+      dial('template.containers.0.image', ...IMAGES),
+      byHand('template.containers.0.env', [{ name: 'API_KEY', value: TYPED_SECRET }]),
+      DESCRIPTION,
+      ...labels(),
+    ],
   }),
   named('job', 'run.jobs', LOCATION, () => ({ template: { template: CONTAINERS } }), {
     dials: [dial('template.template.containers.0.image', ...IMAGES), ...labels()],

@@ -21,6 +21,8 @@ export interface Dial {
   readonly as?: (value: never) => unknown;
   /** The cloud can't change it in place. */
   readonly isFixed?: true;
+  /** No playbook declares it. */
+  readonly isByHand?: true;
 }
 
 /** What a kind's input is made from. */
@@ -69,6 +71,10 @@ export function fixed(input: string, ...values: unknown[]): Dial {
   return { input, values, isFixed: true };
 }
 
+export function byHand(input: string, ...values: unknown[]): Dial {
+  return { input, values, isByHand: true };
+}
+
 export function text(input: string): Dial {
   return dial(input, 'first', 'second', 'third');
 }
@@ -76,6 +82,9 @@ export function text(input: string): Dial {
 export function labels(path = 'labels'): Dial[] {
   return [text(`${path}.team`), text(`${path}.tier`)];
 }
+
+/** Somebody types it into the console, so `infra` learns it only from the cloud. */
+export const TYPED_SECRET = 'a-key-that-was-typed-into-the-console';
 
 export const DESCRIPTION = text('description');
 

@@ -34,6 +34,7 @@ function edit({ dice, world, things, kindOf }: Meddling): string | null {
   const value = dice.maybe(
     dial.values.map((one) => liveForm(dial, one)).filter((one) => !isSame(one, valueAt(thing.fields, path))),
   );
+  if (value === undefined) return null;
   const asAnswered = typeof valueAt(thing.fields, path) === 'string' ? String(value) : value;
   return act(world, `sets ${path} of ${labelOf(thing)} to ${JSON.stringify(value)}`, () =>
     thing.edit(path, asAnswered),
@@ -83,7 +84,9 @@ function makeAgain(meddling: Meddling): string | null {
   if (thing === undefined || made === undefined) return null;
   act(world, `deletes ${labelOf(thing)}`, () => thing.remove());
   create(world, thing, made.request);
-  return `deletes ${labelOf(thing)}, and makes another of that name`;
+  const namesakes = [...world.things().values()].filter((one) => labelOf(one) === labelOf(thing));
+  const filled = dice.chance(0.6) ? fill({ ...meddling, things: namesakes }) : null;
+  return `deletes ${labelOf(thing)}, and makes another of that name${filled === null ? '' : ', with contents'}`;
 }
 
 /** Takes a name that is free again, before a stack does. */

@@ -40,8 +40,9 @@ function declare(editing: Editing, kind: Kind, isShared: boolean, made: Record<s
   const number = editing.nextNumber();
   const name = `${kind.id}${number}`;
   const resource: Resource = { step: name, name, number, kind, isShared, needs: Object.fromEntries(needs), edits: {} };
-  for (const { input, values } of kind.dials)
-    if (dice.chance(0.6)) resource.edits[`input.${input}`] = dice.pick(values);
+  for (const { input, values, isByHand } of kind.dials)
+    if (!isByHand && dice.chance(0.6)) resource.edits[`input.${input}`] = dice.pick(values);
+  if (kind.unseen !== undefined) resource.edits[kind.unseen[0]] = kind.unseen[1];
   if (dice.chance(kind.holdsData ? 0.5 : 0.1)) resource.edits['protect'] = dice.chance(0.2);
   playbook.resources.push(resource);
   return resource;
@@ -123,7 +124,7 @@ const PLAIN_NAMES = { name: '', number: 0, of: () => '', step: () => '' };
 function dials({ kind }: Resource, isFixed: true | undefined) {
   const isOptional = (input: string) => valueAt(kind.input(PLAIN_NAMES), input) === undefined;
   return kind.dials
-    .filter((dial) => dial.isFixed === isFixed)
+    .filter((dial) => dial.isFixed === isFixed && !dial.isByHand)
     .map(({ input, values }) => [`input.${input}`, ...values, ...(isOptional(input) ? [undefined] : [])] as const);
 }
 

@@ -11,10 +11,11 @@ const REMEDY = /: (change|keep|set) /;
 const PRINTED =
   /\binfra ((?:plan|apply|adopt|destroy|forget|recover)\b(?: (?:--[\w-]+|'[^']*'|[\w./-]*[\d/:.][^\s,;)`]*|dev|prod|<\w+>))*)/g;
 
-/** The commands in the hints of a document's errors that have no gap to fill in. */
+/** The commands in the hints of a document's errors and unresolved requests that have no gap to fill in. */
 function printedCommands(command: Command): string[][] {
   const errors = diagnosticsOf(command.document as Plan | null).filter(({ severity }) => severity === 'error');
-  return errors
+  const { unresolved = [] } = (command.document ?? {}) as { unresolved?: { hint: string | null }[] };
+  return [...errors, ...unresolved]
     .flatMap(({ hint }) => [...(hint ?? '').matchAll(PRINTED)])
     .map(([, line = '']) =>
       (line.replace(/[.:]$/, '').match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", '')),
@@ -37,18 +38,21 @@ async function obey(terminal: Terminal, stack: Stack, words: readonly string[]):
 export async function getOn(terminal: Terminal, stack: Stack): Promise<void> {
   const obeyed = new Set<string>();
   let latest: Command | undefined;
+  let followUps: string[][] = [];
   for (let round = 0; round < MOST_ROUNDS; round += 1) {
     terminal.waitMinutes(15);
     const plan = await terminal.plan(stack);
     if (plan.exitCode === 0 && pendingStep(plan.document) === undefined) return;
     latest = plan.document?.digest ? await terminal.confirm(plan) : plan;
-    const fresh = [plan, latest].flatMap(printedCommands).filter((words) => !obeyed.has(words.join(' ')));
+    const fresh = [...[plan, latest].flatMap(printedCommands), ...followUps].filter(
+      (words) => !obeyed.has(words.join(' ')),
+    );
     if (fresh.length === 0 && isBlockWithRemedy(plan, latest)) return;
     // Of the commands in one hint, the later ones are for the case that the first does not help.
     for (const words of fresh.slice(0, 1 + (round >> 1) * fresh.length)) {
       if (obeyed.has(words.join(' '))) continue;
       obeyed.add(words.join(' '));
-      await obey(terminal, stack, words);
+      followUps = printedCommands(await obey(terminal, stack, words));
     }
   }
   const [error] = diagnosticsOf(latest?.document as Plan).filter(({ severity }) => severity === 'error');

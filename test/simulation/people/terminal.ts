@@ -1,5 +1,6 @@
 import type { ApplyReport, Plan } from '../../../types/library.d.ts';
 import { Dice } from '../dice.ts';
+import { TYPED_SECRET } from '../kinds/kind.ts';
 import type { Playbook, Stack } from '../playbooks.ts';
 import { Referee, type Witness } from '../referee/referee.ts';
 import type { Command, Confirmed } from '../referee/seen.ts';
@@ -41,7 +42,7 @@ export class Terminal implements Witness {
   }
 
   secrets(): readonly string[] {
-    return [TOKEN, SECRET, ...this.#world.google.secrets(), ...this.#world.yandex.secrets()];
+    return [TOKEN, SECRET, TYPED_SECRET, ...this.#world.google.secrets(), ...this.#world.yandex.secrets()];
   }
 
   storedTexts(): readonly string[] {

@@ -29,7 +29,8 @@ export class Storm implements Weather {
   readonly #readChance: number;
   #actsLeft: number;
   #latestWrite = '';
-  #isBusy = false;
+  /** Somebody else is at work on a resource, and edits it during the next wait. */
+  isBusy = false;
 
   constructor(dice: Dice, tell: (line: string) => void, meddle: Meddler) {
     this.#dice = dice;
@@ -47,15 +48,15 @@ export class Storm implements Weather {
     if (isWrite && this.#actsLeft > 0 && dice.chance(0.25)) this.#act('race');
     if (!dice.chance(isWrite ? this.#writeChance : this.#readChance)) return undefined;
     const trouble = isWrite ? dice.weighted(WRITE_TROUBLES) : dice.pick(READ_TROUBLES);
-    this.#isBusy ||= trouble === 'busy';
+    this.isBusy ||= trouble === 'busy';
     this.#tell(`${trouble}: ${text.slice(0, 110)}`);
     return trouble;
   }
 
   onWait(): void {
-    const isDue = this.#isBusy || (this.#actsLeft > 0 && this.#dice.chance(0.4));
+    const isDue = this.isBusy || (this.#actsLeft > 0 && this.#dice.chance(0.4));
     if (!isDue) return;
-    this.#isBusy = false;
+    this.isBusy = false;
     this.#act('wait');
   }
 

@@ -59,11 +59,12 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
 }
 
 function mayDeleteStrangers({ ledger, run }: Write, thing: Thing, kind: Kind): boolean {
-  const { predecessor, knownTo } = ledger.biographyOf(thing);
+  const { predecessor, knownTo, cameDuringCreate } = ledger.biographyOf(thing);
   const hasId = isYandex(kind) && kind.loop !== 'Yandex: child' && !isBucket(thing);
   const hasMark = kind.holdsData === true && !kind.lacksMark;
   if (ledger.unanswered.has(labelOf(thing))) return ledger.excuse('a namesake of an unanswered create');
   if (predecessor !== undefined && !hasId && !hasMark) return ledger.excuse('a namesake without a mark');
+  if (cameDuringCreate && !hasId) return ledger.excuse('a namesake made during the create');
   if (!run.shown.argv.includes('--include-found')) return false;
   if (predecessor?.isOwn === false && !hasId) return ledger.excuse('a namesake of a found resource');
   // A namesake of a folder or of a resource with an id counts as found once an apply has recorded it.

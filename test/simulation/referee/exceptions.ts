@@ -8,6 +8,7 @@ export const EXCEPTIONS = {
   'a namesake without a mark': 'The cloud answers nothing that tells the two apart, or the resource holds no data.',
   'a namesake of a found resource': 'Only a create or an adoption records a mark.',
   'a namesake of an unanswered create': 'Nothing says who made a resource that is exactly as declared.',
+  'a namesake made during the create': 'The mark comes from the first read after the create.',
 } as const;
 
 export type Exception = keyof typeof EXCEPTIONS;

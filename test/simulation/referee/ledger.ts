@@ -25,6 +25,8 @@ export class Biography {
   readonly valuesSeen = new Set<string>();
   /** The labels of the things that its last applied step needed. */
   needs: readonly string[] = [];
+  /** Somebody put it in the place of a thing whose create was still running. */
+  cameDuringCreate = false;
   mayBeAdopted = false;
   /** A lasting stack has certainly claimed it at some time. */
   wasLasting = false;
@@ -115,14 +117,17 @@ export class Ledger {
     return true;
   }
 
-  /** Follows one exchange. `stack` is that of the running command. */
-  follow({ by, request, before, after }: Exchange, stack: Stack | null): void {
-    const actor = by === 'infra' && stack !== null ? stack : 'console';
+  /** Follows one exchange. `command` is the one that was running. */
+  follow({ by, request, before, after }: Exchange, command: Command | null): void {
+    const actor = by === 'infra' && command !== null ? command.stack : 'console';
     for (const change of changesBetween(before, after)) {
       const { thing } = change;
       const label = labelOf(thing);
       if (change.before === undefined) {
-        this.#living.set(thing.key, new Biography(actor, request, this.#deletedByHand.get(label)));
+        const born = new Biography(actor, request, this.#deletedByHand.get(label));
+        const isMakingIt = (one: Exchange) => one.by === 'infra' && one.request === born.predecessor?.request;
+        born.cameDuringCreate = born.predecessor?.cameDuringCreate || command?.exchanges.some(isMakingIt) === true;
+        this.#living.set(thing.key, born);
         this.#deletedByHand.delete(label);
       }
       const biography = this.biographyOf(thing);

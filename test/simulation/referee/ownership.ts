@@ -19,9 +19,10 @@ export interface Rows {
 
 /** The labels of the things that a stack made and that `log owned` lacks. */
 export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned): string[] {
-  const listed = new Set(owned.flatMap(({ urn }) => [...ledger.labelsOf(urn)]));
   return [...things.values()]
-    .filter((thing) => ledger.kindOf(thing) !== undefined && !listed.has(labelOf(thing)))
+    .filter(
+      (thing) => ledger.kindOf(thing) !== undefined && !owned.some(({ urn }) => mayName(ledger, urn, labelOf(thing))),
+    )
     .filter((thing) => {
       const { maker, wasGivenUp } = ledger.biographyOf(thing);
       return maker !== 'console' && !wasGivenUp && !ledger.kindOf(thing)?.rotates;
@@ -37,10 +38,14 @@ export function judgeUnlisted(ledger: Ledger, labels: readonly string[], { rows 
   const open = rows
     .filter((intent) => intent.type === 'provider.intent' && !rows.some((row) => isClosedBy(intent, row)))
     .map(({ provider_fact }) => provider_fact?.urn ?? '');
-  // A URN with a late value was in no plan, but it ends with the name.
-  const isOpen = (label: string) =>
-    open.some((urn) => ledger.labelsOf(urn).has(label) || urn.includes(label.split(' ')[1] ?? ''));
-  const forgotten = labels.find((label) => !isOpen(label));
+  const forgotten = labels.find((label) => !open.some((urn) => mayName(ledger, urn, label)));
   if (forgotten !== undefined)
     throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', forgotten);
+}
+
+/** A URN with a late value may have been in no document yet. It still names its collection. */
+function mayName(ledger: Ledger, urn: string, label: string): boolean {
+  const labels = ledger.labelsOf(urn);
+  const [, collection = ''] = /(\w+) /.exec(label) ?? [];
+  return labels.size > 0 ? labels.has(label) : urn.includes(collection === 'grant' ? 'binding' : collection);
 }

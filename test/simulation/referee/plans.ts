@@ -9,6 +9,7 @@ import {
   Breach,
   type Command,
   declaredLabel,
+  isWarnedOf,
   namesField,
   shownFields,
   stepsOf,
@@ -35,7 +36,7 @@ export function judgeEdits(ledger: Ledger, { argv, document, declared, things, s
     if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
     const [thing] = thingsLabelled(things, declaredLabel(one));
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
-    if (thing === undefined && step.change === 'none')
+    if (thing === undefined && step.change === 'none' && !isWarnedOf(step))
       throw new Breach(4, 'a missing resource is called as declared', one.address);
     for (const dial of thing === undefined ? [] : one.kind.dials) {
       const wanted = liveForm(dial, valueAt(one.step, `input.${dial.input}`));
@@ -52,7 +53,6 @@ export function judgeEdits(ledger: Ledger, { argv, document, declared, things, s
 /** No read shows these edits, so the playbook that was applied is the only witness. */
 function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep): void {
   const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
-  const isNamed = step.diagnostics.some(({ severity }) => severity !== 'note');
   const createOnly = declared.kind.dials.filter(({ input }) =>
     [declared, applied].every((one) => isCreateOnly(one.step, input)),
   );
@@ -62,7 +62,7 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
     ...createOnly.map(({ input }) => `input.${input}`),
   ];
   const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
-  if (dropped !== undefined && step.change === 'none' && !isNamed)
+  if (dropped !== undefined && step.change === 'none' && !isWarnedOf(step))
     throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
   const hasOtherStack = applied.biography.knownTo.size > 1;
   const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;

@@ -48,7 +48,7 @@ export class Referee {
     if (run !== null) ledger.expect(run, command.things);
     for (const exchange of command.exchanges) {
       if (exchange.by === 'infra') this.#judgeExchange(command, run, exchange);
-      ledger.follow(exchange, command.stack);
+      ledger.follow(exchange, command);
       if (run !== null && exchange.before !== exchange.after) ledger.expect(run, exchange.after);
     }
     this.#followed += command.exchanges.length;

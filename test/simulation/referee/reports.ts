@@ -4,7 +4,7 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
-import { Breach, type Command, type Confirmed, changesBetween, diagnosticsOf, stepsOf } from './seen.ts';
+import { Breach, type Command, type Confirmed, changesBetween, diagnosticsOf, isWarnedOf, stepsOf } from './seen.ts';
 
 const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
 const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
@@ -19,7 +19,8 @@ export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, hist
     judgeOutcome(step, run, isOwn, history);
     if (!isUndisturbed) continue;
     judgeWorld(step, run, present);
-    const [thing] = present;
+    const thing =
+      present.find(({ key }) => key === step.resource_id) ?? present.find(({ name }) => name === declared?.name);
     if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
   }
   if (
@@ -68,7 +69,8 @@ function judgeWorld(step: AppliedStep, run: Confirmed, present: readonly Thing[]
     !remains.type.endsWith('versions')
   )
     throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
-  const isEnsured = step.outcome === 'changed' || (step.outcome === 'noop' && step.record !== 'release');
+  const isEnsured =
+    step.outcome === 'changed' || (step.outcome === 'noop' && step.record !== 'release' && !isWarnedOf(step));
   if (declared === undefined || run.argv[0] !== 'apply' || !isEnsured) return;
   const thing = present.find(({ name }) => name === declared.name);
   if (thing === undefined)

@@ -72,3 +72,7 @@ export function changesBetween(before: Things, after: Things): Change[] {
     .map((thing) => ({ thing, before: before.get(thing.key), after: after.get(thing.key) }))
     .filter((change) => JSON.stringify(change.before?.fields) !== JSON.stringify(change.after?.fields));
 }
+
+export function isWarnedOf({ diagnostics }: PlannedStep): boolean {
+  return diagnostics.some(({ severity }) => severity !== 'note');
+}

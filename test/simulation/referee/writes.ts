@@ -72,12 +72,12 @@ export function judgeCreate(write: Write, thing: Thing): void {
 
 export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
-  const { claims, predecessor } = ledger.biographyOf(before);
+  const { claims, cameDuringCreate } = ledger.biographyOf(before);
   for (const dial of ledger.kindOf(after)?.dials ?? []) {
     const [was, is] = [before, after].map(({ fields }) => valueAt(fields, livePath(dial)));
     if (isSame(was, is)) continue;
     const complaint = complaintAbout(write, before, dial, is);
-    const isCompleting = run.exchanges.some(({ request }) => request === predecessor?.request);
+    const isCompleting = cameDuringCreate && stepFor(write, before, 'create', 'replace') !== undefined;
     if (complaint !== null && isCompleting) ledger.excuse('an edit during a create');
     else if (complaint !== null && isUnseenEdit(write, before)) ledger.excuse('an edit just before the write');
     else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);

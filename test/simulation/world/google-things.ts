@@ -57,7 +57,8 @@ function stored(world: World, key: string, fields: JsonObject): Handle[] {
   const collection = words[0] === 'tagBindings' ? words[0] : (words.at(-depth) ?? '');
   const type = `${service}.${COLLECTIONS[collection] ?? collection}`;
   const [stateField = '', deletedState = null] = DELETED_STATES[type] ?? [];
-  if (words.at(-1) === 'payload' || fields[stateField] === deletedState) return [];
+  const isContent = words.at(-1) === 'payload' || words.at(-3) === 'o';
+  if (isContent || fields[stateField] === deletedState) return [];
   const { shortName, displayName, title, email } = fields;
   const owner = world.projectNamed(String(fields['parent']).replace(/^\/\/[^/]+\//, ''));
   const name = nameIn(
