@@ -29,6 +29,14 @@ const KEPT_CLAIMS: Readonly<Record<string, RegExp>> = {
 /** `actual` has the live link, where the releases repeated the declared name. */
 const LIVE_LINK = /^steps\[\d+\]\.actual\.network: "(.*)" became "https:\/\/www\.googleapis\.com\/compute\/v1\/\1"$/;
 
+/** The report of an apply has the real value, where the releases repeated the plan's placeholder. */
+function isFilledIn(name: string, line: string): boolean {
+  const [, before, after] = /^steps\[\d+\]\.(?:desired|would_call)\S*: (".*") became (".*")$/.exec(line) ?? [];
+  if (!name.startsWith('apply') || before === undefined || after === undefined) return false;
+  const around = before.split(/\(known after apply: [^)]+\)/).map((text) => text.replace(/\W/g, '\\$&'));
+  return new RegExp(`^${around.join('[\\w/]+')}$`).test(after);
+}
+
 function read(text: string): unknown {
   return text.startsWith('{\n') || text.indexOf('\n') === text.length - 1
     ? JSON.parse(text)
@@ -57,7 +65,10 @@ test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])(
       const corrected = CORRECTED[`${release}/${name}`] ?? [];
       const found = differences(released, read(ended.stdout)).filter(
         (line) =>
-          !corrected.some((place) => line.startsWith(place)) && !KEPT_CLAIMS[name]?.test(line) && !LIVE_LINK.test(line),
+          !corrected.some((place) => line.startsWith(place)) &&
+          !KEPT_CLAIMS[name]?.test(line) &&
+          !LIVE_LINK.test(line) &&
+          !isFilledIn(name, line),
       );
       expect.soft({ name, code: ended.code, found }).toEqual({ name, code, found: [] });
     }
