@@ -15,10 +15,10 @@ export async function refusalOf(cloud: Cloud, steps: readonly Step[], ...flags: 
 }
 
 /** Runs `destroy` or `adopt` with its own digest, and returns the writes. */
-export async function confirmed(cloud: Cloud, verb: 'destroy' | 'adopt'): Promise<readonly string[]> {
+export async function confirmed(cloud: Cloud, verb: 'destroy' | 'adopt', code = 0): Promise<readonly string[]> {
   const { digest } = JSON.parse((await cloud.run([verb, 'playbook.yaml', '--format', 'json'])).stdout);
   cloud.resetRequests();
-  expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', digest]), 0);
+  expectExit(await cloud.run([verb, 'playbook.yaml', '--confirm', digest]), code);
   return cloud.writes;
 }
 

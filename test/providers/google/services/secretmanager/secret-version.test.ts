@@ -112,8 +112,9 @@ it('does not repeat the request after a 503', async () => {
 it('is disabled by destroy, and then starts afresh instead of taking an older version', async () => {
   const cloud = await openWith(version());
   await applySteps(cloud, [version({ revision: 2 })]);
-  expect(await confirmed(cloud, 'destroy')).toEqual([`POST /v1/${SECRET}/versions/2:disable`]);
-  expect(await confirmed(cloud, 'destroy')).toEqual([]);
+  // The secret has left the playbook, and stays.
+  expect(await confirmed(cloud, 'destroy', 2)).toEqual([`POST /v1/${SECRET}/versions/2:disable`]);
+  expect(await confirmed(cloud, 'destroy', 2)).toEqual([]);
   await applySteps(cloud, [version()]);
   expect(await idInUse(cloud)).toBe(`${SECRET}/versions/3`);
 });
