@@ -290,7 +290,13 @@ describe('a delete', () => {
     const { cloud, again } = await lose(APP, 'storage bucket delete', 'after', without(APP.steps, 'files'));
     await cloud.yc('storage', 'bucket', 'create', '--name', 'files');
     expectExit(await again(), 5);
-    expect(Object.values(await changes(cloud, '--prune'))).toEqual(['blocked']);
+    const { plan } = await cloud.plan('--prune');
+    expect(plan.steps.filter(({ record }) => record !== null)).toMatchObject([
+      { change: 'none', record: 'tombstone', diagnostics: [{ code: 'NAMESAKE' }] },
+    ]);
+    cloud.fake.clearCommands();
+    expectExit(await cloud.apply(plan.digest, '--prune'), 0);
+    expect(writesOf(cloud)).toEqual([]);
     expect(census(cloud)['storage bucket']).toBe(1);
   });
 });
