@@ -5,7 +5,7 @@ import { applied, cloudWith, destroy, theOne } from './support.ts';
 
 test('a namesake stays found if the update that labels it is finished by a later apply', async () => {
   const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat' }] });
-  await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id);
+  await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id, '--async');
   await cloud.yc('vpc', 'gateway', 'create', '--name', 'nat', '--description', 'Made by hand', '--folder-id', FOLDER);
   cloud.fake.addFaults({ match: 'vpc gateway update', action: { kind: 'fail', failure: 'deadline', when: 'after' } });
   expectExit(await cloud.apply((await cloud.plan()).plan.digest), 7);
