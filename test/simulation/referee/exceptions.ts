@@ -9,6 +9,7 @@ export const EXCEPTIONS = {
   'a namesake of a found resource': 'Only a create or an adoption records a mark.',
   'a namesake of an unanswered create': 'Nothing says who made a resource that is exactly as declared.',
   'a namesake made during the create': 'The mark comes from the first read after the create.',
+  'an unanswered create that differs': "Its resource counts as found, and a preview's destroy gives those up.",
 } as const;
 
 export type Exception = keyof typeof EXCEPTIONS;

@@ -15,7 +15,7 @@ export class Biography {
   maker: Stack | 'console';
   /** The write that made it. */
   readonly request: string;
-  /** The thing that had its name before, if no run of `infra` deleted that one. */
+  /** The thing that had its name before, unless a run of `infra` has reported that one as gone. */
   readonly predecessor: Biography | undefined;
   /** These stacks certainly own it. */
   readonly claims = new Set<Stack>();
@@ -69,12 +69,14 @@ export class Ledger {
   readonly released = new Set<string>();
   /** The labels for which a create was sent and not answered. */
   readonly unanswered = new Set<string>();
+  /** The labels whose claim the preview's destroy has ended without a delete. */
+  readonly givenUpByPreview = new Set<string>();
   /** How often each exception was needed. */
   readonly excused = new Map<Exception, number>();
   readonly #kinds = new Map<string, Kind>();
   readonly #labels = new Map<string, Set<string>>();
   readonly #living = new Map<string, Biography>();
-  readonly #deletedByHand = new Map<string, Biography>();
+  readonly #goneUnnoticed = new Map<string, Biography>();
 
   /** Learns which things the playbooks name, and which URN stands for each. */
   learn({ declared, document }: Command): void {
@@ -101,9 +103,15 @@ export class Ledger {
 
   isStepOf(thing: Thing, { address, urn }: PlannedStep, declared: readonly Declared[]): boolean {
     const label = labelOf(thing);
-    return (
-      this.labelsOf(urn).has(label) || declared.some((one) => one.address === address && declaredLabel(one) === label)
-    );
+    return this.mayName(urn, label) || declared.some((one) => one.address === address && declaredLabel(one) === label);
+  }
+
+  /** A URN with a late value was in no document, if its run was killed. It still has its collection and mostly its name. */
+  mayName(urn: string | null, label: string): boolean {
+    const labels = this.labelsOf(urn);
+    if (urn === null || labels.size > 0) return labels.has(label);
+    const [, collection = '', name = ''] = /(\w+) (.*)/.exec(label) ?? [];
+    return collection === 'tagBindings' ? urn.includes(collection) : urn.includes(name);
   }
 
   biographyOf({ key }: Thing): Biography {
@@ -124,11 +132,12 @@ export class Ledger {
       const { thing } = change;
       const label = labelOf(thing);
       if (change.before === undefined) {
-        const born = new Biography(actor, request, this.#deletedByHand.get(label));
+        const born = new Biography(actor, request, this.#goneUnnoticed.get(label));
         const isMakingIt = (one: Exchange) => one.by === 'infra' && one.request === born.predecessor?.request;
-        born.cameDuringCreate = born.predecessor?.cameDuringCreate || command?.exchanges.some(isMakingIt) === true;
+        born.cameDuringCreate =
+          actor === 'console' && (born.predecessor?.cameDuringCreate || command?.exchanges.some(isMakingIt) === true);
         this.#living.set(thing.key, born);
-        this.#deletedByHand.delete(label);
+        this.#goneUnnoticed.delete(label);
       }
       const biography = this.biographyOf(thing);
       const parent = after.get(thing.parent ?? '');
@@ -137,7 +146,7 @@ export class Ledger {
         else one.writers.add(actor);
       if (change.after !== undefined) continue;
       this.#living.delete(thing.key);
-      if (actor === 'console') this.#deletedByHand.set(label, biography);
+      this.#goneUnnoticed.set(label, biography);
     }
   }
 
@@ -150,6 +159,7 @@ export class Ledger {
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
         if (isReleased) this.released.add(label);
+        if (stack === PREVIEW && step.record === 'release') this.givenUpByPreview.add(label);
         if (isRecorded) this.applied.delete(`${stack} ${label}`);
       }
       for (const thing of [...things.values()].filter((one) => labels.includes(labelOf(one)))) {
@@ -181,6 +191,11 @@ export class Ledger {
     biography.wasLasting ||= stack !== PREVIEW;
     if (declared.step['protect'] === true) biography.isCertainlyProtected = true;
     this.applied.set(`${stack} ${labelOf(thing)}`, { ...declared, stack, urn: step.urn, thing, biography });
+  }
+
+  /** A report says that the step's resource is gone, so a later one of its name is no namesake. */
+  noticeGone(urn: string | null): void {
+    for (const label of this.labelsOf(urn)) this.#goneUnnoticed.delete(label);
   }
 
   /** After `forget` or `recover --abandon`. */

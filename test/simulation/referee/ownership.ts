@@ -21,7 +21,7 @@ export interface Rows {
 export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned): string[] {
   return [...things.values()]
     .filter(
-      (thing) => ledger.kindOf(thing) !== undefined && !owned.some(({ urn }) => mayName(ledger, urn, labelOf(thing))),
+      (thing) => ledger.kindOf(thing) !== undefined && !owned.some(({ urn }) => ledger.mayName(urn, labelOf(thing))),
     )
     .filter((thing) => {
       const { maker, wasGivenUp } = ledger.biographyOf(thing);
@@ -38,14 +38,13 @@ export function judgeUnlisted(ledger: Ledger, labels: readonly string[], { rows 
   const open = rows
     .filter((intent) => intent.type === 'provider.intent' && !rows.some((row) => isClosedBy(intent, row)))
     .map(({ provider_fact }) => provider_fact?.urn ?? '');
-  const forgotten = labels.find((label) => !open.some((urn) => mayName(ledger, urn, label)));
+  const isGivenUpAsFound = (label: string) =>
+    ledger.unanswered.has(label) &&
+    ledger.givenUpByPreview.has(label) &&
+    ledger.excuse('an unanswered create that differs');
+  const forgotten = labels
+    .filter((label) => !open.some((urn) => ledger.mayName(urn, label)))
+    .find((label) => !isGivenUpAsFound(label));
   if (forgotten !== undefined)
     throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', forgotten);
-}
-
-/** A URN with a late value may have been in no document yet. It still names its collection. */
-function mayName(ledger: Ledger, urn: string, label: string): boolean {
-  const labels = ledger.labelsOf(urn);
-  const [, collection = ''] = /(\w+) /.exec(label) ?? [];
-  return labels.size > 0 ? labels.has(label) : urn.includes(collection === 'grant' ? 'binding' : collection);
 }

@@ -99,7 +99,8 @@ export class Referee {
       if (declared && mayBeOpen && change !== 'none' && change !== 'update')
         ledger.unanswered.add(declaredLabel(declared));
     }
-    for (const { address, outcome } of stepsOf(run.document)) {
+    for (const { address, outcome, urn } of stepsOf(run.document)) {
+      if (outcome === 'deleted' || outcome === 'absent') ledger.noticeGone(urn);
       const kind = run.shown.declared.find((one) => one.address === address)?.kind;
       if (kind?.type === null && outcome === 'changed') this.reached.add(kind);
     }

@@ -7,7 +7,11 @@ test('a namesake stays found if the update that labels it is finished by a later
   const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat' }] });
   await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id, '--async');
   await cloud.yc('vpc', 'gateway', 'create', '--name', 'nat', '--description', 'Made by hand', '--folder-id', FOLDER);
-  cloud.fake.addFaults({ match: 'vpc gateway update', action: { kind: 'fail', failure: 'deadline', when: 'after' } });
+  cloud.fake.addFaults({
+    match: 'vpc gateway',
+    argv: '--labels',
+    action: { kind: 'fail', failure: 'deadline', when: 'after' },
+  });
   expectExit(await cloud.apply((await cloud.plan()).plan.digest), 7);
   cloud.fake.clearFaults();
   await applied(cloud);
