@@ -87,8 +87,8 @@ export interface Deletion {
   readonly needs?: Uses;
   /** Further resources that stay, each with what it needs and a name that completes "needed by ...". */
   readonly users?: readonly Dependant[];
-  /** The same, but each needs nothing while a container that is deleted takes it along. */
-  readonly leftovers?: readonly (Dependant & { readonly resource: Placed })[];
+  /** The same, but each needs nothing while a container that is deleted takes it along, unless it blocks that delete. */
+  readonly leftovers?: readonly (Dependant & { readonly resource: Placed; readonly isInTheWay: boolean })[];
   readonly live?: LiveResources;
   readonly includeFound: boolean;
   /** Found resources that count as made, because they go with their holders. */
@@ -259,7 +259,8 @@ class DeletionRules {
     const { reasons } = this.retention;
     const before = reasons.size;
     for (const user of users) this.retention.keepNeeded(user.needs, user.name);
-    for (const one of leftovers) if (!this.#goesAlong(one.resource)) this.retention.keepNeeded(one.needs, one.name);
+    for (const one of leftovers)
+      if (one.isInTheWay || !this.#goesAlong(one.resource)) this.retention.keepNeeded(one.needs, one.name);
     for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed));
     // The iterator also visits the reasons that this loop adds.
     for (const key of reasons.keys()) {

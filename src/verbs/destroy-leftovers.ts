@@ -138,7 +138,13 @@ export async function needsOfTheRest(
         const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
         // Those stay in any case, and their steps say what is in the way.
         const safe = new Set(blocked.flat().flatMap((key) => [key, ...containment.ancestorsOf(key)]));
-        return { resource, name: `${resource.urn}, which ${why}`, needs: needed.filter((key) => !safe.has(key)) };
+        const isInTheWay = containment.around(resource).some((key) => safe.has(key));
+        return {
+          resource,
+          isInTheWay,
+          name: `${resource.urn}, which ${why}`,
+          needs: needed.filter((key) => !safe.has(key)),
+        };
       }),
   );
   if (pruned.size === 0) return { leftovers };

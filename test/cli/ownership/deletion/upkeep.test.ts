@@ -165,3 +165,17 @@ it("keeps the API of a protected resource in the stack's other playbook", async 
   expectExit(await cloud.run(['apply', 'data.yaml', '--confirm', plan.digest ?? '']), 0);
   expect(deletedBy((await confirmed(cloud, 'destroy', 'playbook.yaml')).done.document)).toEqual(['topic']);
 });
+
+it('keeps the far network of an undeclared peering that blocks the delete of its own network', async () => {
+  const far = google('far', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/far` });
+  const peering = google('peering', 'compute.networks.peerings.ensure', {
+    from: NETWORK,
+    name: 'to-far',
+    network: 'far',
+  });
+  const cloud = await applied([network, far, peering]);
+  cloud.write({ steps: [network, far], defaults: { stack: 'prod' } });
+  cloud.resetRequests();
+  await confirmed(cloud, 'destroy', 'playbook.yaml');
+  expect(cloud.writes).toEqual([]);
+});
