@@ -1,6 +1,6 @@
 import type { AppliedStep, PlannedStep } from '../../../types/library.d.ts';
 import { type Kind, livePath } from '../kinds/kind.ts';
-import { type Declared, PREVIEW, type Stack } from '../playbooks.ts';
+import { type Declared, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Exception } from './exceptions.ts';
@@ -160,7 +160,9 @@ export class Ledger {
       for (const label of labels) {
         if (isReleased) this.released.add(label);
         if (stack === PREVIEW && step.record === 'release') this.givenUpByPreview.add(label);
-        if (isRecorded) this.applied.delete(`${stack} ${label}`);
+        // A tombstone ends the claims of all stacks.
+        for (const each of step.record === 'tombstone' ? STACKS : isRecorded ? [stack] : [])
+          this.applied.delete(`${each} ${label}`);
       }
       for (const thing of [...things.values()].filter((one) => labels.includes(labelOf(one)))) {
         const biography = this.biographyOf(thing);
@@ -175,7 +177,7 @@ export class Ledger {
           (step.change === 'delete' && step.held === null)
         )
           biography.claims.delete(stack);
-        if (argv.includes('--take-over')) this.#endClaims(biography);
+        if (argv.includes('--take-over') || step.record === 'tombstone') this.#endClaims(biography);
       }
     }
   }
