@@ -13,6 +13,7 @@ import {
   type JsonObject,
   jsonEquals,
   objectOf,
+  omit,
 } from '../../core/values/value.ts';
 import { hasOtherId, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
@@ -290,7 +291,10 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
 
 /** An adoption takes on the declared keys of a merged map, and leaves other people's alone. */
 function adoptedDesired(run: ObservedStep): JsonObject {
-  const live = liveValues(run);
+  const { normalized = {}, diff = {} } = run.live?.change ?? {};
+  // A field that the step declares and the resource lacks was never applied, so its absence is no drift.
+  const unset = Object.keys(run.desired).filter((field) => normalized[field] === null && field in diff);
+  const live = omit(liveValues(run), unset);
   if (run.item.catalogue.marks !== undefined) return live;
   const { desired, fields } = run.item.declaration;
   const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
