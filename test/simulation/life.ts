@@ -27,7 +27,7 @@ export interface LifeEvent {
   readonly seed: number;
 }
 
-const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on'>, number>> = {
+const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on' | 'forestall'>, number>> = {
   add: 3,
   remove: 4,
   restore: 1,
@@ -259,11 +259,17 @@ class Life {
     this.story.tell(`${playbook.file}: the team ${done}`);
   }
 
-  #meddle(name: keyof typeof ACTS, dice: Dice, isWanted: (thing: Handle) => boolean, when = ''): void {
+  #meddle(
+    name: keyof typeof ACTS,
+    dice: Dice,
+    isWanted: (thing: Handle) => boolean,
+    when = '',
+    plan: Command<Plan> | null = null,
+  ): void {
     const { world } = this;
     const kindOf = (thing: Handle) => this.terminal.referee.ledger.kindOf(thing);
     const things = [...world.things().values()].filter((thing) => kindOf(thing) !== undefined && isWanted(thing));
-    const done = ACTS[name]({ dice, world, things, kindOf: kindOf as never, nextNumber: this.#nextNumber });
+    const done = ACTS[name]({ dice, world, things, plan, kindOf: kindOf as never, nextNumber: this.#nextNumber });
     if (done !== null) this.story.tell(`${when}somebody ${done}`);
   }
 
@@ -274,21 +280,25 @@ class Life {
     const steps = stepsOf(plan?.document ?? null).filter(({ change }) => change !== 'none');
     const isPlanned = (thing: Handle) => steps.some((step) => ledger.isStepOf(thing, step, plan?.declared ?? []));
     const anyAct = () =>
-      dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, 'make first': 1, fill: 1, grant: 2 });
-    if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ');
+      dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, forestall: 2, fill: 1, grant: 2 });
+    if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ', plan);
     const isOccupied = (thing: Handle) =>
       isPlanned(thing) && dice.chance(0.7) && this.world.yandex.occupy(thing, 3 + dice.below(5));
     const occupied = [...this.world.things().values()].filter(isOccupied);
     for (const thing of occupied) this.story.tell(`another operation starts on ${labelOf(thing)}`);
     const meddle: Meddler = (moment, latestWrite) => {
       const isLatest = (thing: Handle) => latestWrite.includes(thing.name) || latestWrite.includes(thing.key);
+      if (moment === 'read') {
+        this.#meddle('forestall', dice, isPlanned, '  between two reads, ', plan);
+        return;
+      }
       if (moment === 'race') {
         const isPolicy = /setIamPolicy|\/iam /.test(latestWrite);
         this.#meddle(isPolicy ? 'grant' : 'edit by hand', dice, isLatest, '  just before a write, ');
         return;
       }
       const prefersLatest = dice.chance(0.6) && [...this.world.things().values()].some(isLatest);
-      this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ');
+      this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ', plan);
     };
     return Object.assign(new Storm(dice, (line) => this.story.tell(`  ${line}`), meddle), {
       isBusy: occupied.length > 0,

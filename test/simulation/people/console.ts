@@ -1,6 +1,8 @@
 // Somebody works in the console. Each act returns its line of the story, or null if there was nothing to do.
+import type { Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
+import { type Command, declaredLabel, stepsOf, thingsLabelled } from '../referee/seen.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
@@ -10,6 +12,8 @@ export interface Meddling {
   readonly world: World;
   /** The things to choose from. */
   readonly things: readonly Handle[];
+  /** The plan that is about to be applied, or is being applied. */
+  readonly plan: Command<Plan> | null;
   kindOf(thing: Thing): Kind | undefined;
   nextNumber(): number;
 }
@@ -57,10 +61,13 @@ function remove(meddling: Meddling): string | null {
   return thing === undefined ? null : act(world, `deletes ${labelOf(thing)}`, () => thing.remove());
 }
 
+/** One request makes it, and that request carries nothing else. */
+function isPlain(kind: Kind | undefined): boolean {
+  return /Writer|Yandex/.test(kind?.loop ?? '') && !kind?.rotates && kind?.id !== 'nat';
+}
+
 /** The creates of `infra` that somebody can repeat in the console, newest first. */
 function creates({ world, kindOf }: Meddling) {
-  const isPlain = (kind: Kind | undefined) =>
-    /Writer|Yandex/.test(kind?.loop ?? '') && !kind?.rotates && kind?.id !== 'nat';
   return world.exchanges
     .toReversed()
     .filter(({ by, before, after }) => by === 'infra' && before !== after)
@@ -97,6 +104,26 @@ function makeFirst(meddling: Meddling): string | null {
   return made === undefined ? null : create(world, made.thing, made.request);
 }
 
+/** Makes what a plan is about to create. */
+function forestall({ dice, world, plan }: Meddling): string | null {
+  const step = dice.maybe(stepsOf(plan?.document ?? null).filter(({ change }) => change === 'create'));
+  const declared = plan?.declared.find(({ address }) => address === step?.address);
+  if (
+    step === undefined ||
+    declared === undefined ||
+    thingsLabelled(world.things(), declaredLabel(declared)).length > 0
+  )
+    return null;
+  const { kind, name, needs } = declared;
+  const story = `creates ${declaredLabel(declared)}`;
+  const [holder] = thingsLabelled(world.things(), needs[0] ?? '');
+  if (kind.loop === 'Google: IAM' && holder !== undefined)
+    return act(world, story, () => world.google.addGrant(holder, name, String(step.input['role'])));
+  const [call] = step.would_call;
+  if (call === undefined || !isPlain(kind) || /known after|secret from|<[a-z]/.test(JSON.stringify(call))) return null;
+  return act(world, story, () => ('argv' in call ? world.yandex : world.google).send(call));
+}
+
 function fill({ dice, world, things, nextNumber }: Meddling): string | null {
   const holder = dice.maybe(things.filter((thing) => isBucket(thing) || thing.type === 'dns.zone'));
   if (holder === undefined) return null;
@@ -116,6 +143,7 @@ export const ACTS = {
   'delete by hand': remove,
   'make again': makeAgain,
   'make first': makeFirst,
+  forestall,
   fill,
   grant,
 } satisfies Record<string, (meddling: Meddling) => string | null>;

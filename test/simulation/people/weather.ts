@@ -16,8 +16,11 @@ const WRITE_TROUBLES: Readonly<Record<Trouble, number>> = {
 };
 const READ_TROUBLES: readonly Trouble[] = ['refused', 'unavailable', 'late', 'dropped', 'kill before'];
 
-/** Lets somebody act in the console: during a wait, or in a race with the latest write. */
-export type Meddler = (moment: 'wait' | 'race', latestWrite: string) => void;
+/** `race`: while the latest write is on its way. `read`: before a read is served. */
+type Moment = 'wait' | 'race' | 'read';
+
+/** Lets somebody act in the console. */
+export type Meddler = (moment: Moment, latestWrite: string) => void;
 
 /** The troubles of one command. */
 export class Storm implements Weather {
@@ -46,6 +49,7 @@ export class Storm implements Weather {
     const dice = this.#dice;
     if (isWrite) this.#latestWrite = text;
     if (isWrite && this.#actsLeft > 0 && dice.chance(0.25)) this.#act('race');
+    if (!isWrite && this.#actsLeft > 1 && dice.chance(0.08)) this.#act('read');
     if (!dice.chance(isWrite ? this.#writeChance : this.#readChance)) return undefined;
     const trouble = isWrite ? dice.weighted(WRITE_TROUBLES) : dice.pick(READ_TROUBLES);
     this.isBusy ||= trouble === 'busy';
@@ -60,7 +64,7 @@ export class Storm implements Weather {
     this.#act('wait');
   }
 
-  #act(moment: 'wait' | 'race'): void {
+  #act(moment: Moment): void {
     this.#actsLeft -= 1;
     this.#meddle(moment, this.#latestWrite);
   }

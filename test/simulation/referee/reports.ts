@@ -10,6 +10,7 @@ const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
 const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
 
 export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
+  judgeCodes(run);
   const isUndisturbed = run.exchanges.every(({ by }) => by === 'infra');
   for (const step of stepsOf(run.document)) {
     const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, run.shown.declared);
@@ -100,4 +101,16 @@ export function judgeErrors({ document }: Command, history: readonly Exchange[],
   const said = diagnosticsOf(document as never).find(({ summary, detail }) => SAYS_LOST.test(`${summary} ${detail}`));
   if (said !== undefined)
     throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${said.summary} ${said.detail}`);
+}
+
+/** A write that `yc` answered with a code ends its step, and the report gives that code. */
+function judgeCodes({ exchanges, document }: Confirmed): void {
+  const said = JSON.stringify(diagnosticsOf(document));
+  const isUncertain = stepsOf(document).some(({ outcome }) => outcome === 'uncertain');
+  for (const { isWrite, fate, answer, request } of isUncertain ? exchanges : []) {
+    const [, code] = /rpc error: code = (\w+)/.exec(answer) ?? [];
+    const spelled = code?.replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
+    if (isWrite && fate === 'failed' && spelled !== undefined && !said.includes(spelled))
+      throw new Breach(3, 'the report does not give the code that yc answered', `${code} to ${request.slice(0, 200)}`);
+  }
 }

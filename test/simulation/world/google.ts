@@ -21,6 +21,7 @@ const APIS = [...Object.keys(HOSTS), 'cloudbilling', 'cloudasset'].map((service)
 const READY_PROJECT = { parent: ORGANIZATION, billingAccountName: BILLING_ACCOUNT, services: APIS };
 /** The service project of a Shared VPC. It exists as soon as a request names it. */
 const TENANT = /tenant-\w+/;
+const BY_HAND = { authorization: 'Bearer console' };
 const FAILED_OPERATION = { code: 9, message: 'The simulation fails this operation.' };
 
 const REFUSALS: Readonly<Partial<Record<Mishap, readonly [number, string, string]>>> = {
@@ -95,7 +96,14 @@ export class GoogleCloud implements Cloud {
     if (call !== undefined) this.#answer({ ...call, path: call.path.replace(/\brequestId=[^&]*/, '') });
   }
 
-  addGrant({ key, type, fields }: Thing, name: string): void {
+  send(call: Parameters<Cloud['send']>[0]): void {
+    if (!('url' in call)) return;
+    const { host, pathname, search } = new URL(call.url);
+    const headers = { ...BY_HAND, host, 'content-type': 'application/json' };
+    this.#answer({ method: call.method, path: pathname + search, headers, body: JSON.stringify(call.body ?? {}) });
+  }
+
+  addGrant({ key, type, fields }: Thing, name: string, role = 'roles/viewer'): void {
     const world = this.#world;
     const email = `${name}@acme.example`;
     if (type === 'bigquery.datasets') {
@@ -106,16 +114,16 @@ export class GoogleCloud implements Cloud {
       return;
     }
     const { bindings = [], auditConfigs = [] } = world.state.policies[key] ?? {};
-    const added = { role: 'roles/viewer', members: [`group:${email}`] };
-    const [same, ...others] = bindings.filter(({ role }) => role === added.role);
+    const added = { role, members: [`group:${email}`] };
+    const [same, ...others] = bindings.filter((one) => one.role === role);
     const merged = { ...added, members: [...(same?.members ?? []), ...added.members] };
-    const kept = [...others, ...bindings.filter(({ role }) => role !== added.role)];
+    const kept = [...others, ...bindings.filter((one) => one.role !== role)];
     world.put('policies', key, { bindings: [...kept, merged], auditConfigs, micros: world.nextMicros() });
   }
 
   fill(bucket: Thing, name: string): void {
     const path = `/upload/storage/v1/b/${bucket.name}/o?uploadType=media&name=${name}`;
-    const headers = { authorization: 'Bearer console', 'content-type': 'text/plain' };
+    const headers = { ...BY_HAND, 'content-type': 'text/plain' };
     this.#answer({ method: 'POST', path, headers, body: 'Orders' });
   }
 }

@@ -1,3 +1,4 @@
+import type { PlannedStep } from '../../../types/library.d.ts';
 import type { Fields } from '../values.ts';
 
 /** A resource as an outsider sees it in either cloud. A grant or a NAT is a thing of its own. */
@@ -57,7 +58,9 @@ export interface Cloud {
   secrets(): readonly string[];
   /** Sends an earlier create of `infra` again, as somebody in the console. */
   repeat(request: string): void;
-  addGrant(thing: Thing, name: string): void;
+  /** Sends a request as a plan shows it under `would_call`. */
+  send(call: PlannedStep['would_call'][number]): void;
+  addGrant(thing: Thing, name: string, role?: string): void;
   /** Puts an object into a bucket, or a record into a DNS zone of Yandex. */
   fill(holder: Thing, name: string): void;
 }

@@ -79,7 +79,11 @@ export class YandexCloud implements Cloud {
   }
 
   repeat(request: string): void {
-    const argv = this.#sent.get(request) ?? [];
+    this.send({ argv: [...(this.#sent.get(request) ?? [])] });
+  }
+
+  send(call: Parameters<Cloud['send']>[0]): void {
+    const argv = 'argv' in call ? call.argv.filter((word, index) => index > 0 || word !== 'yc') : [];
     const isMark = (word: string, index: number) => MARKS.test(word) || MARKS.exec(argv[index - 1] ?? '')?.[2] === '';
     this.#answer(
       argv.filter((word, index) => !isMark(word, index) && word !== '--async'),
