@@ -1,4 +1,4 @@
-import { advice, type Hint, hinted, infra, quoteArgument, SOME_URN } from '../../core/advice.ts';
+import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
@@ -90,6 +90,15 @@ function decideUpdate(run: StepRun, live: ComparedResource): void {
   else run.decide(live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
   if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
   if (run.change === 'none' && live.failure !== undefined) decideFailed(run, live.failure, live.warnings);
+  else if (run.change === 'update' && live.failure?.isRepairable === false)
+    run.diagnostics = run.diagnostics.map(withWayOut);
+}
+
+/** An update may repair a failed resource, so it is tried. But the cloud may refuse it every time. */
+function withWayOut(found: Diagnostic): Diagnostic {
+  if (found.code !== 'FAILED_STATE') return found;
+  const hint = 'If the cloud refuses the update, declare the live values. The plan then says how to replace it.';
+  return { ...found, ...hinted(joinHints([hintOf(found) ?? '', hint], ' ')) };
 }
 
 /** A resource whose fields are as declared, and that does not work. */

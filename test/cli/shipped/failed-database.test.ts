@@ -38,3 +38,18 @@ it('gives a remedy that works for a failed create of a protected database', asyn
   expectExit(clean, 0);
   expect(clean.plan.undeclared.map(({ step }) => step)).not.toContain('db/instance');
 });
+
+it('names a way out when an edit meets a failed database that takes no update', async () => {
+  const cloud = await openRealisticCloud({ knobs: { diskQuotaGb: 1000 } });
+  cloud.useFixture('small-service');
+  const fixture = cloud.readText('playbook.yaml');
+  declare(cloud, fixture);
+  const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'The create fails.' } } as const;
+  cloud.emulator.addFault({ method: 'POST', path: '/instances$', times: 1, action });
+  expectExit(await cloud.converge(), 7);
+
+  declare(cloud, fixture, { tier: 'db-custom-2-7680' });
+  const { outcome, diagnostics } = stepAt((await cloud.converge()).report, 'db/instance');
+  expect(outcome).toBe('failed');
+  expect(diagnostics.find(({ code }) => code === 'FAILED_STATE')?.hint).toContain('declare the live values');
+});
