@@ -1,5 +1,5 @@
 // Rule 8: once the faults stop, the team does what infra tells it.
-import type { Plan } from '../../../types/library.d.ts';
+import type { AppliedStep, ApplyReport, Plan } from '../../../types/library.d.ts';
 import type { Stack } from '../playbooks.ts';
 import { pendingStep } from '../referee/plans.ts';
 import { Breach, type Command, diagnosticsOf, stepsOf } from '../referee/seen.ts';
@@ -63,12 +63,15 @@ export async function getOn(terminal: Terminal, stack: Stack): Promise<void> {
   );
 }
 
-/** The plan itself names what only a person can decide, such as a fixed field or a policy, and no write fails. */
+/** The plan itself names what only a person can decide, such as a fixed field or a policy, and no other write fails. */
 function isBlockWithRemedy(plan: Command<Plan>, applied: Command): boolean {
   const errors = diagnosticsOf(plan.document).filter(({ severity }) => severity === 'error');
-  const hasFailure = stepsOf(applied.document as { steps?: { outcome?: string }[] } | null).some(({ outcome }) =>
-    /failed|uncertain|pending/.test(outcome ?? ''),
+  const hasWayOut = ({ diagnostics }: AppliedStep) =>
+    diagnostics.some(({ hint }) => hint?.includes('If the cloud refuses'));
+  const failed = stepsOf(applied.document as ApplyReport | null).filter(({ outcome }) =>
+    /failed|uncertain|pending/.test(outcome),
   );
   const awaitsRecovery = errors.some(({ hint }) => hint?.includes('infra recover'));
-  return !hasFailure && !awaitsRecovery && errors.some(({ hint, detail }) => hint !== null || REMEDY.test(detail));
+  const namesRemedy = failed.length > 0 || errors.some(({ hint, detail }) => hint !== null || REMEDY.test(detail));
+  return failed.every(hasWayOut) && !awaitsRecovery && namesRemedy;
 }

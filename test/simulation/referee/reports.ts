@@ -107,10 +107,12 @@ export function judgeErrors({ document }: Command, history: readonly Exchange[],
 function judgeCodes({ exchanges, document }: Confirmed): void {
   const said = JSON.stringify(diagnosticsOf(document));
   const isUncertain = stepsOf(document).some(({ outcome }) => outcome === 'uncertain');
-  for (const { isWrite, fate, answer, request } of isUncertain ? exchanges : []) {
+  // The delete of a bucket shows whether its emptying was needed.
+  const writes = exchanges.filter(({ isWrite, request }) => isWrite && !request.startsWith('yc storage s3 rm'));
+  for (const { fate, answer, request } of isUncertain ? writes : []) {
     const [, code] = /rpc error: code = (\w+)/.exec(answer) ?? [];
     const spelled = code?.replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
-    if (isWrite && fate === 'failed' && spelled !== undefined && !said.includes(spelled))
+    if (fate === 'failed' && spelled !== undefined && !said.includes(spelled))
       throw new Breach(3, 'the report does not give the code that yc answered', `${code} to ${request.slice(0, 200)}`);
   }
 }
