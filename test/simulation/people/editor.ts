@@ -2,7 +2,7 @@
 import type { Dice } from '../dice.ts';
 import { isYandex, kindWithId } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
-import { FORBIDDEN, type Playbook, POLICED, type Resource } from '../playbooks.ts';
+import { FORBIDDEN, Playbook, POLICED, type Resource } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
 
 export interface Editing {
@@ -128,6 +128,17 @@ function dials({ kind }: Resource, isFixed: true | undefined) {
     .map(({ input, values }) => [`input.${input}`, ...values, ...(isOptional(input) ? [undefined] : [])] as const);
 }
 
+const editField = setting((resource) => dials(resource, undefined));
+
+/** Then an apply has updates that wait for each other. */
+function editEveryStep(editing: Editing): string | null {
+  const { playbook } = editing;
+  const only = (resource: Resource) =>
+    Object.assign(new Playbook(playbook.file, playbook.stacks), { resources: [resource] });
+  const edits = playbook.resources.flatMap((resource) => editField({ ...editing, playbook: only(resource) }) ?? []);
+  return edits.length === 0 ? null : edits.join('; ');
+}
+
 export const EDITS = {
   add,
   remove,
@@ -135,7 +146,8 @@ export const EDITS = {
   share,
   rename,
   'rename step': renameStep,
-  'edit field': setting((resource) => dials(resource, undefined)),
+  'edit field': editField,
+  'edit every step': editEveryStep,
   'edit fixed field': setting((resource) => dials(resource, true)),
   'edit protection': setting(() => [['protect', true, false, false, undefined]]),
   'edit unseen': setting(({ kind }) => [

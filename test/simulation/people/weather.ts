@@ -41,7 +41,7 @@ export class Storm implements Weather {
     this.#meddle = meddle;
     this.#writeChance = dice.pick([0, 0.15, 0.4]);
     this.#readChance = dice.pick([0, 0, 0, 0.04]);
-    this.#actsLeft = dice.pick([0, 1, 2]);
+    this.#actsLeft = dice.pick([0, 1, 2, 4]);
     this.killsAtEnd = dice.chance(0.06);
   }
 
