@@ -66,7 +66,7 @@ export function grantedEntries(name: string, grants: readonly JsonObject[]) {
   return keys.size === 0 ? undefined : { access: (entry: Json) => keys.has(keyOf(entry, resource) ?? '') };
 }
 
-/** A step that declares `access` reads and writes the conditions in it, and overwrites no newer grant. */
+/** BigQuery takes the etag only in a header. A step that declares `access` also reads and writes the conditions in it. */
 export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiRequest {
   const { access, etag } = objectOf(request.body);
   const hasConditions = listOf(access).some((entry) => conditionOf(objectOf(entry)) !== null);
@@ -74,7 +74,7 @@ export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiReq
   return {
     ...request,
     ...(needsVersion && { query: { ...WITH_CONDITIONS, ...request.query } }),
-    ...(access !== undefined && typeof etag === 'string' && { ifMatch: etag }),
+    ...(typeof etag === 'string' && { ifMatch: etag }),
   };
 }
 
