@@ -53,7 +53,7 @@ export function yandexHandles(state: FakeYcState, onChange: () => void): Handle[
   const found: Found[] = [
     ...Object.entries<Record<string, Resource>>(state.resources).flatMap(([kind, table]) => basic(kind, table)),
     ...Object.entries(state.services).flatMap(([words, table]) =>
-      Object.values(table).flatMap((one) => service(one, TYPES[words], () => delete table[one.id])),
+      Object.values(table).flatMap((one) => service(one, TYPES[words], () => removeWithGrants(state, table, one.id))),
     ),
     ...Object.values(state.folders)
       .filter(({ status }) => status === 'ACTIVE')
@@ -90,6 +90,13 @@ export function yandexHandles(state: FakeYcState, onChange: () => void): Handle[
       { key, type, name, parent, fields: structuredClone({ ...row, deployed }), edit, remove: () => andTell(remove) },
     ];
   });
+}
+
+/** The grants to a service account go with it. */
+function removeWithGrants({ grants }: FakeYcState, table: Record<string, Stored>, id: string): void {
+  delete table[id];
+  for (const [holder, bindings] of Object.entries(grants))
+    grants[holder] = bindings.filter(({ subject }) => subject !== `serviceAccount:${id}`);
 }
 
 function basic(kind: string, table: Record<string, Resource>): Found[] {
