@@ -192,7 +192,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
     () => ({ instanceType: 'PRIMARY' }),
     {
       needs: ['alloy'],
-      dials: [text('displayName'), ...labels()],
+      dials: labels(),
     },
   ),
   named(

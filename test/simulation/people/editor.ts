@@ -152,7 +152,7 @@ export const EDITS = {
   'edit protection': setting(() => [['protect', true, false, false, undefined]]),
   'edit unseen': setting(({ kind }) => [
     ...(kind.unseen ? [kind.unseen] : []),
-    ...(kind.rotates ? [['revision', 1, 2, 3] as const] : []),
+    ...(kind.rotates ? [['revision', 2, 3, 4] as const] : []),
     ...(!isYandex(kind) && kind.dials.some(({ input }) => input === 'description')
       ? [['create_only', ['description']] as const]
       : []),
