@@ -1,7 +1,8 @@
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
-import type { Writing } from '../../definition/define-resource.ts';
+import type { ResourceDefinition, Writing } from '../../definition/define-resource.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { sendWhenFree } from '../../writes/busy.ts';
+import { CheckedWrite } from '../../writes/checked-write.ts';
 import { operationReader } from '../../writes/operation-reader.ts';
 import { done, unfinished } from '../../writes/results.ts';
 import { resume } from '../../writes/writing.ts';
@@ -14,10 +15,13 @@ export async function callCompute(
   writing: Writing,
   request: ApiRequest,
   name: string,
+  observe: ResourceDefinition['observe'],
 ): Promise<WriteResult> {
   const read = operationReader({ collection: COMPUTE, name, collectionName: `projects/${name.split('/')[1]}/global` });
   const sent = await (operation.pendingOperation === null
     ? sendWhenFree(writing, operation, request, { repeatability: 'once', read })
     : resume(writing, [operation], request.service, operation.pendingOperation, read));
+  // A failed operation may have had its effect, which only a read shows.
+  if (sent.kind === 'refused') return await new CheckedWrite(operation, writing).conclude(sent, observe);
   return sent.kind === 'ok' ? done({ id: name, resource: { name } }) : unfinished(operation, sent);
 }

@@ -107,7 +107,9 @@ function define(role: Role): ResourceDefinition {
     batchLimit: () => 1,
     write: async (operation, writing) => {
       const { callCompute } = await import('./shared-vpc-write.ts');
-      return callCompute(operation, writing, request(operation), name(operation.desired));
+      return callCompute(operation, writing, request(operation), name(operation.desired), (target, reads) =>
+        observe(role, target, reads),
+      );
     },
   };
 }
