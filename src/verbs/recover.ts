@@ -302,9 +302,16 @@ async function createsOf(history: HasHistory, runs: ReadonlySet<string>): Promis
     const { fact } = item;
     if (fact.verb === 'delete') deleted.add(keyOf(fact));
     const intent = deleted.has(keyOf(fact)) ? undefined : intents.get(keyOf(fact));
-    if (fact.outcome === 'deleted' || fact.outcome === 'absent')
-      for (const run of runs) created.delete(`${run} ${fact.urn}`);
-    else if (intent !== undefined && fact.outcome === 'changed' && fact.origin === 'created')
+    // A fact with another id is about a later resource, so the created one is gone.
+    const endsCreate = ({ fact: made }: LoggedCreate) =>
+      fact.outcome === 'deleted' ||
+      fact.outcome === 'absent' ||
+      (fact.resource_id ?? made.resource_id) !== made.resource_id;
+    for (const key of [...runs].map((run) => `${run} ${fact.urn}`)) {
+      const create = created.get(key);
+      if (create !== undefined && endsCreate(create)) created.delete(key);
+    }
+    if (intent !== undefined && fact.outcome === 'changed' && fact.origin === 'created')
       created.set(keyOf(fact), { intent, fact });
   });
   return [...intents.keys()].flatMap((key) => created.get(key) ?? []);
