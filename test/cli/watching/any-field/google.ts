@@ -142,8 +142,13 @@ function isExcepted(field: Field): boolean {
     field.isWriteOnly ||
     /(^|\.)(env|args|commands?|entrypoint|\w*(Args|[aA]rguments|[vV]ariables|[hH]eaders?|[mM]etadata))$/.test(path);
   const moved = [...Object.keys(rules.compare.movedByGoogle ?? {}), ...ownExceptions(rules).filter(isNamedInGuide)];
+  const isSetByRollouts = rules.service.setByRollouts?.test(path) === true && isNamedInGuide(path);
   const isMoved =
-    isReported(field) || moved.includes(path) || field.isIn('serverRewritten') || field.isIn('notSentBack');
+    isSetByRollouts ||
+    isReported(field) ||
+    moved.includes(path) ||
+    field.isIn('serverRewritten') ||
+    field.isIn('notSentBack');
   const isIdentity =
     /^(name|parent|id|selfLink\w*|projectNumber|deleted|state)$|(^|\.)(kind|etag|\w*[fF]ingerprint)$/.test(path);
   return field.isOutputOnly || isNamesOnly || isMoved || isIdentity || rules.lists.shared?.[path] !== undefined;
