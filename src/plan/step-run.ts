@@ -27,7 +27,7 @@ export interface Settlement {
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
   /** The provider's reason for `unresolved`, with its way out. */
   readonly doubt?: Diagnostic;
-  /** The facts to record: the write's own for `done`, or those of a resource that it has left unfinished. */
+  /** The facts to record: the write's own for `done`, or those of a resource that a create has left unfinished. */
   readonly facts: readonly ProviderFact[];
 }
 

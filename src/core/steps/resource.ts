@@ -160,7 +160,7 @@ export type Observation =
       readonly failure?: { readonly reason: string; readonly isRepairable: boolean };
       /** Says that it is stopped or disabled, although no declared field asks for that. Only `drift` tells. */
       readonly halted?: string;
-      /** Matched by name alone. Another resource may have taken that name, so compare the id. */
+      /** Nothing on it proves that `infra` made it. Another resource may have taken that name, so compare the id. */
       readonly byName?: boolean;
       /** Of a resource that holds data, and whose id is only its name. */
       readonly creationMark?: CreationMark | undefined;

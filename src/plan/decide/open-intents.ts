@@ -140,28 +140,24 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
         };
   const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
   if (verdict === 'not_applied')
-    return { open, verdict, facts: unfinishedWrite(author, logged, fulfilled, evidence.seen) };
+    return { open, verdict, facts: unfinishedCreate(author, logged, fulfilled, evidence.seen) };
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
 }
 
 /**
- * A write that is not complete may still have made or labelled a resource, and closing its intent must not forget that.
- * A create may take several requests, or somebody has edited its resource since. Unless the create was answered, that
- * resource only counts as found. So does a namesake that an update has begun to take over.
+ * A create may have made a resource that is not as intended: it took several requests, or somebody has edited it since.
+ * Closing the intent must not forget that resource. Unless the create was answered, it only counts as found.
  */
-function unfinishedWrite(
+function unfinishedCreate(
   { ownership }: Author,
   open: OpenIntent,
   fact: ProviderFact,
   seen: ComparedObservation,
 ): readonly ProviderFact[] {
-  if (seen.kind !== 'present' || seen.softDeleted === true) return [];
-  const owned = ownership.model.owned.get(fact.urn);
+  const exists = seen.kind === 'present' && seen.softDeleted !== true;
+  if (open.intent.operation !== 'create' || !exists || ownership.model.owned.has(fact.urn)) return [];
   const reached = { ...fact, desired: seen.change.normalized };
-  if (open.intent.operation === 'create' && owned === undefined)
-    return [wasAnswered(open) ? reached : { ...asNotCreated(reached), origin: 'found' }];
-  const isOtherResource = owned?.resourceId != null && owned.resourceId !== seen.id;
-  return open.intent.operation === 'update' && fact.origin === 'found' && isOtherResource ? [reached] : [];
+  return [wasAnswered(open) ? reached : { ...asNotCreated(reached), origin: 'found' }];
 }
 
 /** Only an answer can have put the request's success or its operation into the log. */

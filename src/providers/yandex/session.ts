@@ -17,7 +17,7 @@ import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
 import { unlessUndecided } from './lost-writes.ts';
 import { withMetadata } from './metadata.ts';
-import { lacksLabels, ownerOf, urnOfLive } from './ownership.ts';
+import { lacksLabels, NONCE_LABEL, ownerOf, urnOfLive } from './ownership.ts';
 import { NameTaken, Search } from './search.ts';
 import { compare, resourceOf } from './spec.ts';
 import { withStatus } from './statuses.ts';
@@ -89,7 +89,8 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
       ? deletionBlockers(live, declaration, reads)
       : search.renameBlockers(live)
     ).catch(diagnosticsOf),
-    byName: lacksLabels(live, owner),
+    // Only a create sets the nonce. Without it, the labels may be those of an update that began to take a namesake over.
+    byName: lacksLabels(live, owner) || !(NONCE_LABEL in live.labels),
     creationMark: live.creationMark,
   };
   return forDelete ? seen : withStatus(seen, live);

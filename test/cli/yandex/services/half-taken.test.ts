@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER } from '../../../support/e2e/yandex.ts';
-import { applied, cloudWith, destroy, theOne } from './support.ts';
+import { applied, cloudWith, destroy, stored, theOne } from './support.ts';
 
 test('a namesake stays found if the update that labels it is finished by a later apply', async () => {
-  const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat' }] });
+  const cloud = await cloudWith({ gateway: ['vpc.gateway', { name: 'nat', description: 'Ours' }] });
   await cloud.yc('vpc', 'gateway', 'delete', '--id', theOne(cloud, 'vpc gateway').id, '--async');
   await cloud.yc('vpc', 'gateway', 'create', '--name', 'nat', '--description', 'Made by hand', '--folder-id', FOLDER);
   cloud.fake.addFaults({
@@ -16,5 +16,5 @@ test('a namesake stays found if the update that labels it is finished by a later
   cloud.fake.clearFaults();
   await applied(cloud);
   expectExit(await destroy(cloud), 2);
-  expect(theOne(cloud, 'vpc gateway').row['description']).toBe('Made by hand');
+  expect(stored(cloud, 'vpc gateway')).toHaveLength(1);
 });
