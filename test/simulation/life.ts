@@ -7,7 +7,7 @@ import { EDITS } from './people/editor.ts';
 import { COMMANDS } from './people/operator.ts';
 import { getOn } from './people/remedies.ts';
 import { Terminal } from './people/terminal.ts';
-import { type Meddler, Storm } from './people/weather.ts';
+import { type Others, Storm } from './people/weather.ts';
 import { configuration, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
 import type { Exception } from './referee/exceptions.ts';
 import { Breach, type Command, stepsOf } from './referee/seen.ts';
@@ -75,12 +75,13 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'break policy': ['apply'],
   'edit by hand': ['drift', 'drift', 'adopt --write', 'apply'],
   'delete by hand': ['drift', 'apply', 'make first'],
-  'make again': ['destroy', 'destroy', 'apply', 'replace'],
+  'make again': ['destroy', 'destroy', 'edit every step', 'edit every step', 'replace'],
   'make first': ['apply', 'destroy'],
   fill: ['destroy'],
   grant: ['drift'],
   forget: ['apply', 'destroy'],
   destroy: ['apply'],
+  apply: ['destroy', 'edit every step', 'edit by hand', 'make again', 'remove', 'edit protection'],
 };
 const EVENTS = 40;
 /** Most promises meet at these kinds, so lives draw them more often. */
@@ -121,7 +122,7 @@ export function eventsOf(seed: number): LifeEvent[] {
   let stack = dice.pick(STACKS);
   while (planned.length < EVENTS) {
     const sequels = SEQUELS[planned.at(-1)?.[0] ?? 'get on'];
-    const isSequel = sequels !== undefined && dice.chance(0.6);
+    const isSequel = sequels !== undefined && dice.chance(planned.at(-1)?.[0] === 'apply' ? 0.3 : 0.65);
     if (!isSequel && dice.chance(0.4)) stack = dice.pick(STACKS);
     planned.push([isSequel ? dice.pick(sequels) : (dice.weighted(weights) as EventName), stack]);
   }
@@ -284,27 +285,29 @@ class Life {
     const anyAct = () =>
       dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, forestall: 2, fill: 1, grant: 2 });
     if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ', plan);
-    const isOccupied = (thing: Handle) =>
-      isPlanned(thing) && dice.chance(0.7) && this.world.yandex.occupy(thing, 3 + dice.below(5));
-    const occupied = [...this.world.things().values()].filter(isOccupied);
-    for (const thing of occupied) this.story.tell(`another operation starts on ${labelOf(thing)}`);
-    const meddle: Meddler = (moment, latestWrite) => {
-      const isLatest = (thing: Handle) => latestWrite.includes(thing.name) || latestWrite.includes(thing.key);
+    const occupy = (read: string) => {
+      const isRead = (thing: Handle) =>
+        isPlanned(thing) && [thing.key, thing.parent].some((id) => read.includes(` get --id ${id}`));
+      const thing = [...this.world.things().values()].find(isRead);
+      if (thing === undefined || !this.world.yandex.occupy(thing, 2 + dice.below(4))) return false;
+      this.story.tell(`  another operation starts on ${labelOf(thing)}`);
+      return true;
+    };
+    const act: Others['act'] = (moment, latestRequest) => {
+      const isLatest = (thing: Handle) => [thing.name, thing.key].some((text) => latestRequest.includes(text));
       if (moment === 'read') {
         this.#meddle('forestall', dice, isPlanned, '  between two reads, ', plan);
         return;
       }
       if (moment === 'race') {
-        const isPolicy = /setIamPolicy|\/iam /.test(latestWrite);
+        const isPolicy = /setIamPolicy|\/iam /.test(latestRequest);
         this.#meddle(isPolicy ? 'grant' : 'edit by hand', dice, isLatest, '  just before a write, ');
         return;
       }
       const prefersLatest = dice.chance(0.6) && [...this.world.things().values()].some(isLatest);
       this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ', plan);
     };
-    return Object.assign(new Storm(dice, (line) => this.story.tell(`  ${line}`), meddle), {
-      isBusy: occupied.length > 0,
-    });
+    return new Storm(dice, (line) => this.story.tell(`  ${line}`), { act, occupy });
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
-import { type Command, declaredLabel, stepsOf, thingsLabelled } from '../referee/seen.ts';
+import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../referee/seen.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
@@ -26,12 +26,16 @@ function act(world: World, story: string, change: () => void): string {
   return story;
 }
 
-function edit({ dice, world, things, kindOf }: Meddling): string | null {
-  const chosen = dice.maybe(
-    things.flatMap((thing) =>
-      (kindOf(thing)?.dials ?? []).filter(({ isFixed }) => !isFixed).map((dial) => ({ thing, dial })),
-    ),
+/** Mostly a field that the plan shows, or one that no playbook knows. */
+function edit({ dice, world, things, kindOf, plan }: Meddling): string | null {
+  const all = things.flatMap((thing) =>
+    (kindOf(thing)?.dials ?? []).filter(({ isFixed }) => !isFixed).map((dial) => ({ thing, dial })),
   );
+  const shown = stepsOf(plan?.document ?? null)
+    .filter(({ change }) => change === 'update')
+    .flatMap(shownFields);
+  const preferred = all.filter(({ dial }) => (plan === null ? dial.isByHand : namesField(shown, dial.input)));
+  const chosen = (dice.chance(0.5) ? dice.maybe(preferred) : undefined) ?? dice.maybe(all);
   if (chosen === undefined) return null;
   const { thing, dial } = chosen;
   const path = livePath(dial);

@@ -19,53 +19,77 @@ const READ_TROUBLES: readonly Trouble[] = ['refused', 'unavailable', 'late', 'dr
 /** `race`: while the latest write is on its way. `read`: before a read is served. */
 type Moment = 'wait' | 'race' | 'read';
 
-/** Lets somebody act in the console. */
-export type Meddler = (moment: Moment, latestWrite: string) => void;
+/** The other people in the cloud. */
+export interface Others {
+  act(moment: Moment, latestRequest: string): void;
+  /** Starts a long operation on the resource that a read asks for. False if it takes none. */
+  occupy(read: string): boolean;
+}
+
+const UPDATE = /^(PATCH|PUT) /;
 
 /** The troubles of one command. */
 export class Storm implements Weather {
   readonly killsAtEnd: boolean;
   readonly #dice: Dice;
   readonly #tell: (line: string) => void;
-  readonly #meddle: Meddler;
+  readonly #others: Others;
   readonly #writeChance: number;
   readonly #readChance: number;
+  /** So many resources are busy when the command comes to them. Whoever works on one also edits it meanwhile. */
+  #contestsLeft: number;
+  #isContested = false;
   #actsLeft: number;
-  #latestWrite = '';
-  /** Somebody else is at work on a resource, and edits it during the next wait. */
-  isBusy = false;
+  #latest = '';
 
-  constructor(dice: Dice, tell: (line: string) => void, meddle: Meddler) {
+  constructor(dice: Dice, tell: (line: string) => void, others: Others) {
     this.#dice = dice;
     this.#tell = tell;
-    this.#meddle = meddle;
+    this.#others = others;
     this.#writeChance = dice.pick([0, 0.15, 0.4]);
     this.#readChance = dice.pick([0, 0, 0, 0.04]);
     this.#actsLeft = dice.pick([0, 1, 2, 4]);
+    this.#contestsLeft = dice.pick([0, 1, 2]);
     this.killsAtEnd = dice.chance(0.06);
   }
 
-  troubleOf({ isWrite, text }: CloudRequest<unknown>): Trouble | undefined {
-    const dice = this.#dice;
-    if (isWrite) this.#latestWrite = text;
-    if (isWrite && this.#actsLeft > 0 && dice.chance(0.25)) this.#act('race');
-    if (!isWrite && this.#actsLeft > 1 && dice.chance(0.08)) this.#act('read');
-    if (!dice.chance(isWrite ? this.#writeChance : this.#readChance)) return undefined;
-    const trouble = isWrite ? dice.weighted(WRITE_TROUBLES) : dice.pick(READ_TROUBLES);
-    this.isBusy ||= trouble === 'busy';
-    this.#tell(`${trouble}: ${text.slice(0, 110)}`);
+  troubleOf(request: CloudRequest<unknown>): Trouble | undefined {
+    const trouble = request.isWrite ? this.#troubleOfWrite(request.text) : this.#troubleOfRead(request.text);
+    if (trouble !== undefined) this.#tell(`${trouble}: ${request.text.slice(0, 110)}`);
     return trouble;
   }
 
+  #troubleOfWrite(text: string): Trouble | undefined {
+    const dice = this.#dice;
+    this.#latest = text;
+    if (this.#contestsLeft > 0 && UPDATE.test(text)) {
+      this.#contest(text);
+      return 'busy';
+    }
+    if (this.#actsLeft > 0 && dice.chance(0.25)) this.#act('race');
+    return dice.chance(this.#writeChance) ? dice.weighted(WRITE_TROUBLES) : undefined;
+  }
+
+  #troubleOfRead(text: string): Trouble | undefined {
+    const dice = this.#dice;
+    if (this.#contestsLeft > 0 && dice.chance(0.5) && this.#others.occupy(text)) this.#contest(text);
+    if (this.#actsLeft > 1 && dice.chance(0.08)) this.#act('read');
+    return dice.chance(this.#readChance) ? dice.pick(READ_TROUBLES) : undefined;
+  }
+
+  #contest(request: string): void {
+    this.#contestsLeft -= 1;
+    this.#isContested = true;
+    this.#latest = request;
+  }
+
   onWait(): void {
-    const isDue = this.isBusy || (this.#actsLeft > 0 && this.#dice.chance(0.4));
-    if (!isDue) return;
-    this.isBusy = false;
-    this.#act('wait');
+    if (this.#isContested || (this.#actsLeft > 0 && this.#dice.chance(0.4))) this.#act('wait');
+    this.#isContested = false;
   }
 
   #act(moment: Moment): void {
     this.#actsLeft -= 1;
-    this.#meddle(moment, this.#latestWrite);
+    this.#others.act(moment, this.#latest);
   }
 }

@@ -47,8 +47,7 @@ function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: 
     // An apply keeps the baseline of a field that it does not declare, so an earlier value may be the one recorded.
     if (declared === undefined && applied.biography.valuesSeen.has(`${dial.input}=${is}`)) continue;
     const shown = [...entry.fields, ...entry.unmanaged_fields.map(({ path }) => path)];
-    const isUnchecked =
-      declared === undefined && report.not_checked?.some(({ reason }) => /baseline|undeclared/.test(reason));
+    const isUnchecked = declared === undefined && report.not_checked?.some(({ reason }) => reason === 'no_baseline');
     if (!namesField(shown, dial.input) && !isUnchecked)
       throw new Breach(
         5,

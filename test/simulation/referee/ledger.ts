@@ -67,7 +67,7 @@ export class Ledger {
   readonly applied = new Map<string, Applied>();
   /** The labels for which a plan with `protect: false` was confirmed. */
   readonly released = new Set<string>();
-  /** The labels for which a create was sent and not answered. */
+  /** The labels for which a create was sent, and not answered or not confirmed. */
   readonly unanswered = new Set<string>();
   /** The labels whose claim the preview's destroy has ended without a delete. */
   readonly givenUpByPreview = new Set<string>();

@@ -3,6 +3,7 @@ import type { Plan, PlannedStep } from '../../../types/library.d.ts';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
+import type { Thing } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { isCreateOnly } from './reports.ts';
 import {
@@ -34,7 +35,8 @@ export function judgeEdits(ledger: Ledger, { argv, document, declared, things, s
   for (const one of declared) {
     const step = document.steps.find(({ address }) => address === one.address);
     if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
-    const [thing] = thingsLabelled(things, declaredLabel(one));
+    const labelled = thingsLabelled(things, declaredLabel(one));
+    const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
     if (thing === undefined && step.change === 'none' && !isWarnedOf(step))
       throw new Breach(4, 'a missing resource is called as declared', one.address);
@@ -46,15 +48,16 @@ export function judgeEdits(ledger: Ledger, { argv, document, declared, things, s
     }
     const applied = ledger.applied.get(`${stack} ${declaredLabel(one)}`);
     if (applied !== undefined && thing !== undefined && applied.biography === ledger.biographyOf(thing))
-      judgeUnseenEdits(one, applied, step);
+      judgeUnseenEdits(one, applied, step, thing);
   }
 }
 
 /** No read shows these edits, so the playbook that was applied is the only witness. */
-function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep): void {
+function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep, thing: Thing): void {
   const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
-  const createOnly = declared.kind.dials.filter(({ input }) =>
-    [declared, applied].every((one) => isCreateOnly(one.step, input)),
+  const isLive = (input: string) => isSame(valueAt(declared.step, `input.${input}`), valueAt(thing.fields, input));
+  const createOnly = declared.kind.dials.filter(
+    ({ input }) => [declared, applied].every((one) => isCreateOnly(one.step, input)) && !isLive(input),
   );
   const paths = [
     'revision',

@@ -90,9 +90,7 @@ export class Referee {
 
   #judgeRun(run: Confirmed): void {
     const { ledger } = this;
-    const isUnanswered =
-      run.exitCode === null || run.exchanges.some(({ isWrite, fate }) => isWrite && fate !== 'answered');
-    for (const { address, change } of isUnanswered ? stepsOf(run.shown.document) : []) {
+    for (const { address, change } of stepsOf(run.shown.document)) {
       const declared = run.shown.declared.find((one) => one.address === address);
       const outcome = stepsOf(run.document).find((step) => step.address === address)?.outcome;
       const mayBeOpen = run.exitCode === null || outcome === 'uncertain' || outcome === 'pending';
