@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, resolve, sep } from 'node:path';
+import { dirname, join, resolve, sep } from 'node:path';
 import {
   type Command,
   commandText,
@@ -17,6 +17,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import { CONFIG_NAME } from '../../playbook/config/project.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
@@ -263,7 +264,8 @@ export function pathWord(path: string): string {
   return path.startsWith('-') ? `./${path}` : path;
 }
 
-/** Whether infra.yaml is the one that is found from the current folder. */
+/** Whether a command without a playbook would find this infra.yaml from the current folder, or none either. */
 function isFoundFrom(file: string | null, cwd: string): boolean {
-  return file === null || `${cwd}${sep}`.startsWith(dirname(file) + sep);
+  if (file === null) return !existsSync(join(cwd, CONFIG_NAME));
+  return `${cwd}${sep}`.startsWith(dirname(file) + sep);
 }

@@ -138,3 +138,8 @@ workflow: [{ step: news, action: google.pubsub.topics.ensure, input: { name: pro
   expect(before.join()).toContain('CONFIG_UNUSED');
   expect(report.diagnostics).toMatchObject([{ code: 'CONFIG_UNUSED', severity: 'warning' }]);
 });
+
+it("prints an apply that names the playbook, since one without it would use the current folder's infra.yaml", async () => {
+  const cloud = await withFiles({ 'infra.yaml': 'eventlog: team.jsonl\n' });
+  expect((await cloud.run(['plan', PLAYBOOK])).stdout).toContain(`infra apply ${PLAYBOOK}`);
+});
