@@ -21,21 +21,29 @@ const OPTIONS = {
 
 const print = (text: string) => process.stdout.write(`${text}\n`);
 
+/** The flags, or what is wrong with them. */
 function parse(args: string[]) {
   try {
     const { values } = parseArgs({ args, options: OPTIONS });
-    const numbers = [values.lives, values.seed, ...(values.events?.split(',') ?? [])];
-    return numbers.every((text) => /^\d{1,9}$/.test(text)) && Number(values.lives) > 0 ? values : null;
-  } catch {
-    return null;
+    const events = eventsOf(0).map(({ index }) => String(index));
+    if (!/^[1-9]\d{0,8}$/.test(values.lives)) return '--lives takes a number above 0.';
+    if (!/^\d{1,9}$/.test(values.seed)) return '--seed takes a number of at most nine digits.';
+    const hasEvents = values.events?.split(',').every((index) => events.includes(index)) ?? true;
+    return hasEvents ? values : `--events takes numbers from 0 to ${events.at(-1)}.`;
+  } catch (error) {
+    return (error as Error).message;
   }
 }
 
 /** Returns the exit code: 1 after a breach, 3 for bad usage. */
 export async function main(args: string[]): Promise<number> {
+  if (args.includes('--help')) {
+    print(USAGE);
+    return 0;
+  }
   const flags = parse(args);
-  if (flags === null) {
-    process.stderr.write(USAGE);
+  if (typeof flags === 'string') {
+    process.stderr.write(`${flags}\n\n${USAGE}`);
     return 3;
   }
   const chosen = flags.events?.split(',').map(Number);
