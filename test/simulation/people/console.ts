@@ -74,7 +74,7 @@ function isPlain(kind: Kind | undefined): boolean {
 function creates({ world, kindOf }: Meddling) {
   return world.exchanges
     .toReversed()
-    .filter(({ by, before, after }) => by === 'infra' && before !== after)
+    .filter(({ by, before, after, request }) => by === 'infra' && before !== after && !request.includes(':undelete'))
     .flatMap(({ request, before, after }) =>
       [...after.values()]
         .filter((thing) => !before.has(thing.key) && isPlain(kindOf(thing)))
