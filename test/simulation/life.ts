@@ -88,6 +88,7 @@ const EVENTS = 40;
 const FAVOURITES = [
   'bucket',
   'bucket',
+  'bucket',
   'reader',
   'sql',
   'redis',
@@ -97,6 +98,8 @@ const FAVOURITES = [
   'version',
   'topic',
   'pgdb',
+  'pg',
+  'pg',
   'pg',
   'pg',
   'container',
@@ -127,7 +130,14 @@ export function eventsOf(seed: number): LifeEvent[] {
     planned.push([isSequel ? dice.pick(sequels) : (dice.weighted(weights) as EventName), stack]);
   }
   for (const each of STACKS) planned.push(['get on', each]);
-  planned.push(['drift', stack], ['destroy', dice.pick([PREVIEW, ...STACKS])]);
+  const last = dice.pick([PREVIEW, PREVIEW, ...STACKS]);
+  planned.push(
+    ['drift', stack],
+    [dice.pick(['make again', 'fill']), last],
+    [dice.pick(['edit every step', 'fill']), last],
+    [dice.pick(['apply', 'drift']), last],
+    ['destroy', last],
+  );
   return planned.map(([name, actor], index) => ({ index, name, stack: actor, seed: dice.seed() }));
 }
 
@@ -286,6 +296,7 @@ class Life {
       dice.weighted({ 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, forestall: 2, fill: 1, grant: 2 });
     if (dice.chance(0.2)) this.#meddle(anyAct(), dice, isPlanned, 'after the plan, ', plan);
     const occupy = (read: string) => {
+      if (steps.every(({ change }) => change === 'delete') && dice.chance(0.7)) return false;
       const isRead = (thing: Handle) =>
         isPlanned(thing) && [thing.key, thing.parent].some((id) => read.includes(` get --id ${id}`));
       const thing = [...this.world.things().values()].find(isRead);
@@ -297,6 +308,10 @@ class Life {
       const isLatest = (thing: Handle) => [thing.name, thing.key].some((text) => latestRequest.includes(text));
       if (moment === 'read') {
         this.#meddle('forestall', dice, isPlanned, '  between two reads, ', plan);
+        return;
+      }
+      if (moment === 'contest' && dice.chance(0.8)) {
+        this.#meddle('edit by hand', dice, isLatest, '  during a wait, ', plan);
         return;
       }
       if (moment === 'race') {

@@ -35,7 +35,7 @@ function edit({ dice, world, things, kindOf, plan }: Meddling): string | null {
     .filter(({ change }) => change === 'update')
     .flatMap(shownFields);
   const preferred = all.filter(({ dial }) => (plan === null ? dial.isByHand : namesField(shown, dial.input)));
-  const chosen = (dice.chance(0.5) ? dice.maybe(preferred) : undefined) ?? dice.maybe(all);
+  const chosen = (dice.chance(0.6) ? dice.maybe(preferred) : undefined) ?? dice.maybe(all);
   if (chosen === undefined) return null;
   const { thing, dial } = chosen;
   const path = livePath(dial);
@@ -90,7 +90,9 @@ function create(world: World, thing: Thing, request: string): string {
 
 function makeAgain(meddling: Meddling): string | null {
   const { dice, world, things } = meddling;
-  const thing = dice.maybe(things.filter((one) => isUnused(meddling, one)));
+  const unused = things.filter((one) => isUnused(meddling, one));
+  const thing =
+    dice.maybe(unused.filter((one) => meddling.kindOf(one)?.holdsData && dice.chance(0.7))) ?? dice.maybe(unused);
   const made = creates(meddling).find((one) => thing !== undefined && labelOf(one.thing) === labelOf(thing));
   if (thing === undefined || made === undefined) return null;
   act(world, `deletes ${labelOf(thing)}`, () => thing.remove());

@@ -16,8 +16,8 @@ const WRITE_TROUBLES: Readonly<Record<Trouble, number>> = {
 };
 const READ_TROUBLES: readonly Trouble[] = ['refused', 'unavailable', 'late', 'dropped', 'kill before'];
 
-/** `race`: while the latest write is on its way. `read`: before a read is served. */
-type Moment = 'wait' | 'race' | 'read';
+/** `contest`: while the command waits for a busy resource. `race`: while the latest write is on its way. `read`: before a read is served. */
+type Moment = 'wait' | 'contest' | 'race' | 'read';
 
 /** The other people in the cloud. */
 export interface Others {
@@ -84,7 +84,8 @@ export class Storm implements Weather {
   }
 
   onWait(): void {
-    if (this.#isContested || (this.#actsLeft > 0 && this.#dice.chance(0.4))) this.#act('wait');
+    if (this.#isContested) this.#act('contest');
+    else if (this.#actsLeft > 0 && this.#dice.chance(0.4)) this.#act('wait');
     this.#isContested = false;
   }
 
