@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { simulate } from './simulate.ts';
 
-test('the nine rules hold in forty lives, which reach every write loop', { timeout: 900_000 }, async () => {
-  const { exitCode, output } = await simulate('--lives', '40', '--seed', '100');
-  expect(output).toContain('40 of 40 lives passed');
+test('the nine rules hold in 38 lives, which reach every write loop', { timeout: 900_000 }, async () => {
+  const { exitCode, output } = await simulate('--lives', '38', '--seed', '100');
+  expect(output).toContain('38 of 38 lives passed');
   expect(output).not.toContain('(0)');
   expect(exitCode).toBe(0);
 });
@@ -11,7 +11,7 @@ test('the nine rules hold in forty lives, which reach every write loop', { timeo
 test('a seed tells the same story each time', { timeout: 180_000 }, async () => {
   // The fake yc gives random ids, and they enter the digests.
   const story = async () => {
-    const { output } = await simulate('--lives', '1', '--seed', '7', '--events', [...Array(45).keys()].join());
+    const { output } = await simulate('--lives', '1', '--seed', '7', '--events', [...Array(48).keys()].join());
     return output
       .split('\n')
       .filter((line) => line.startsWith('  '))

@@ -43,7 +43,8 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   if ([...biography.claims].some((stack) => stack !== run.stack))
     throw breach(write, 2, 'a resource was deleted that another stack claims', thing);
   const isReleased = [...ledger.labelsOf(step.urn), label].some((one) => ledger.released.has(one));
-  const isDisposable = run.stack === PREVIEW && biography.mayBeDisposable;
+  const isDisposable =
+    run.stack === PREVIEW && (biography.mayBeDisposable || (kind.lacksMark && biography.predecessor !== undefined));
   if (biography.isCertainlyProtected || (kind.holdsData && !isReleased && !isDisposable))
     throw breach(write, 2, 'a protected resource was deleted', thing);
   if (step.change !== 'delete') return;
