@@ -121,10 +121,11 @@ export class Journal {
 
   /** Closes the earlier intents whose outcome is certain by now. Their facts keep the earlier run's id and digest. */
   async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
-    const rowsOf = ({ open, verdict, facts }: Settlement) => [
-      closing(open, verdict === 'done' ? 'done' : 'failed'),
-      ...facts.map(factRow),
-    ];
+    // `failed` closes an intent even without its facts, so it comes last: a crash may cut the append short.
+    const rowsOf = ({ open, verdict, facts }: Settlement) =>
+      verdict === 'done'
+        ? [closing(open, 'done'), ...facts.map(factRow)]
+        : [...facts.map(factRow), closing(open, 'failed')];
     await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
   }
 

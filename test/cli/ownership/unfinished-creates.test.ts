@@ -36,3 +36,12 @@ test('without an answer to its create, that resource only counts as found', asyn
   expect(await stacks.confirm('destroy --stack dev', 2)).toContain('held: found');
   expect(stacks.cloud.writes).toEqual([]);
 });
+
+test('a kill before the last row of that recovery does not forget the resource', async () => {
+  const { stacks } = await killedAndEdited();
+  await stacks.run('recover --stack dev');
+  const rows = stacks.cloud.readText('.infra/eventlog.jsonl').trimEnd().split('\n');
+  stacks.cloud.writeText('.infra/eventlog.jsonl', `${rows.slice(0, -1).join('\n')}\n`);
+  await stacks.run('recover --stack dev');
+  expect((await stacks.json('log owned')).owned).toMatchObject([{ urn: URN }]);
+});
