@@ -139,11 +139,14 @@ export async function needsOfTheRest(
         // Those stay in any case, and their steps say what is in the way.
         const safe = new Set(blocked.flat().flatMap((key) => [key, ...containment.ancestorsOf(key)]));
         const isInTheWay = containment.around(resource).some((key) => safe.has(key));
+        // Keeping a user of the blocked container would hold that container, and hide what is in its way.
+        const usesBlocked = (one: Owned) => isInTheWay && named(one).some((key) => safe.has(key));
+        const unkept = new Set([...safe, ...resources.filter(usesBlocked).map(({ urn }) => ownership.keyOf(urn))]);
         return {
           resource,
           isInTheWay,
           name: `${resource.urn}, which ${why}`,
-          needs: needed.filter((key) => !safe.has(key)),
+          needs: needed.filter((key) => !unkept.has(key)),
         };
       }),
   );
