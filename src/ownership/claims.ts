@@ -30,10 +30,15 @@ export async function overtakenClaims(
   return overtaken.map((owned) => applied.get(owned.urn) ?? { ...owned, stack });
 }
 
-export function contestedWarning(state: LogState, urn: string): readonly Diagnostic[] {
+/** A grant has no field that two stacks could set differently. */
+const SHARED_GRANT = 'The grant stays until each stack has given it up.';
+
+export function contestedWarning(state: LogState, ownership: Ownership, urn: string): readonly Diagnostic[] {
   const stacks = claimantsOf(state, urn);
   if (stacks.length < 2) return [];
-  const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. They will undo each other's changes.`;
+  const isGrant = ownership.ownedAs(urn).some((owned) => ownership.hasTrait(owned, 'isGrant'));
+  const effect = isGrant ? SHARED_GRANT : "They will undo each other's changes.";
+  const detail = `The stacks ${stacks.join(' and ')} claim ${urn}. ${effect}`;
   const hint = advice`Remove it from one stack's playbook. Then plan the other with --take-over <stack>, or give it up: ${infra('forget', urn, '--stack', { placeholder: '<stack>' })}`;
   return [diagnostic('OTHER_STACK', detail, { urn, hint })];
 }
@@ -78,8 +83,9 @@ export function stackWords(claims: readonly Pick<Owned, 'stack'>[]): string {
   return `${names.length === 1 ? 'stack' : 'stacks'} ${names.join(' and ')}`;
 }
 
-export function twoOwnersWarning(other: string): Diagnostic {
-  const detail = `stack ${JSON.stringify(other)} owns this resource too. Two stacks that manage one resource will undo each other's changes.`;
+export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {
+  const effect = isGrant ? SHARED_GRANT : "Two stacks that manage one resource will undo each other's changes.";
+  const detail = `stack ${JSON.stringify(other)} owns this resource too. ${effect}`;
   const hint = `To move it to this stack, plan with --take-over ${quoteArgument(other)}, and remove it from that stack's playbook.`;
   return diagnostic('OTHER_STACK', detail, { hint });
 }

@@ -47,6 +47,8 @@ import { type Settlement, StepRun } from './step-run.ts';
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
   /** Keyed by step address. A step comes after its dependencies. */
   readonly steps: ReadonlyMap<string, StepRun>;
+  /** The URNs of the authoritative steps' removals that `--exclude` leaves out. */
+  readonly excluded: readonly string[];
 }
 
 /** Plans every step, as parallel as the dependencies allow, and makes the plan and its digest. Writes nothing. */
@@ -111,7 +113,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     underAuthority.size === 0 ? null : await (await import('./authority/authority.ts')).reviewAuthorities(context, own);
   await blockNeededDeletes(context, own.filter(isOwnDelete), own);
   for (const run of own.filter(isProvisional)) await announce(run);
-  const { runs, all, entries, diagnostics } = await planUndeclared(context, own, authorities, planAll);
+  const { runs, all, entries, excluded, diagnostics } = await planUndeclared(context, own, authorities, planAll);
   const leaving = leavingResources(runs, all);
   warnOfIdleSuccessors(ownership, runs, leaving);
   // A resource that goes first pulls the deletions of its users forward. It can't wait for their updates.
@@ -165,7 +167,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
       ...rollbackNotes(prepared, runs),
     ],
   };
-  return { plan, digestInput, sessionOf, steps: byAddress };
+  return { plan, digestInput, sessionOf, steps: byAddress, excluded };
 }
 
 /** Plans more steps, given dependencies first. Returns all that are planned so far. */
@@ -187,7 +189,8 @@ async function planUndeclared(
   planAll: PlanAll,
 ) {
   const { ports, prepared, ownership } = context;
-  if (!isConverging(prepared)) return { runs: own, all: [], entries: context.undeclared ?? [], diagnostics: [] };
+  if (!isConverging(prepared))
+    return { runs: own, all: [], entries: context.undeclared ?? [], excluded: [], diagnostics: [] };
   const { playbook, declared, options } = prepared;
   // A step that takes its name from a replaced or updated resource may turn out to mean the resource that it has now.
   const replaced = new Set(own.flatMap(({ deletion }) => deletion?.address ?? []));
@@ -212,19 +215,19 @@ async function planUndeclared(
   for (const run of revoked) for (const note of removals?.notes.get(run.address) ?? []) run.note(note);
   // Both would warn of the same playbook that does not load.
   const unloaded = undeclared.diagnostics.length > 0 ? undeclared.diagnostics : (authorities?.diagnostics ?? []);
-  const remarks = removals?.diagnostics ?? [];
+  const { diagnostics: remarks = [], excluded = [] } = removals ?? {};
   const lacksStepIn = (runs: readonly StepRun[]) => {
     const keys = new Set(runs.map(({ address }) => ownership.keyOf(address)));
     return ({ urn }: Owned) => !keys.has(ownership.keyOf(urn));
   };
   const selected = pruned.filter(lacksStepIn(revoked));
-  if (selected.length === 0) return { ...undeclared, diagnostics: [...unloaded, ...remarks], runs: planned };
+  if (selected.length === 0) return { ...undeclared, excluded, diagnostics: [...unloaded, ...remarks], runs: planned };
   const { pruneSteps } = await import('./deletion/prune.ts');
   // A grant that goes keeps none of the resources that it names.
   const going = revoked.filter(({ held, change }) => held === null && change !== 'blocked');
   const left = { ...undeclared, all: undeclared.all.filter(lacksStepIn(going)), selected };
   const { steps, diagnostics } = await pruneSteps(context, left, [...own, ...going]);
-  return { ...undeclared, diagnostics: [...remarks, ...diagnostics], runs: await planMore(steps) };
+  return { ...undeclared, excluded, diagnostics: [...remarks, ...diagnostics], runs: await planMore(steps) };
 }
 
 /** Names that only the log or the cloud could resolve may turn out to mean one resource. */

@@ -2,6 +2,7 @@ import { driftVerdict } from '../core/changes/diff.ts';
 import { diagnostic } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { redact } from '../core/secrets/redaction.ts';
+import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { reasonText, type Skip } from '../core/steps/hold.ts';
 import type { Step } from '../core/steps/step.ts';
@@ -58,6 +59,7 @@ export function showStep(run: PlannedStep): PlanStep {
     kind: item.spec.resourceType,
     dangers: [],
     isOwned: run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null,
+    namesNobody: namesNobody(item.declaration),
   };
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;
@@ -66,6 +68,7 @@ export function showStep(run: PlannedStep): PlanStep {
 export function dangerContextOf({
   item: { catalogue, spec },
   live,
+  observation,
   dependencies,
   kind,
   change,
@@ -78,6 +81,7 @@ export function dangerContextOf({
     change: live?.change ?? null,
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
+    gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
   };
 }
 

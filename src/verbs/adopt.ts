@@ -1,5 +1,6 @@
 import type { SourcePosition } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
+import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { type Json, referencesIn } from '../core/values/value.ts';
@@ -22,7 +23,8 @@ export function intendAdopt(base: Prepared): Prepared {
   for (const [address, item] of base.steps) {
     const held = item.step.dryRun === true || base.options.reconcile === 'report' ? item.held : null;
     const reconcile = item.spec.kind === 'ensure' ? 'adopt' : null;
-    if (!isRunning(address)) skipped.push({ step: item.step, why: { reason: 'not_adoptable' } });
+    const why = { reason: 'not_adoptable', namesNobody: namesNobody(item.declaration) } as const;
+    if (!isRunning(address)) skipped.push({ step: item.step, why });
     else steps.set(address, { ...item, reconcile, held, dependsOn: item.dependsOn.filter(isRunning) });
   }
   return { ...base, steps, order: base.order.filter(isRunning), skipped };

@@ -3,6 +3,7 @@ import { append, type Edges, reversed } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { Owned } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
+import { namesNobody } from '../core/steps/authority.ts';
 import type { Hold, Skip } from '../core/steps/hold.ts';
 import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import type { Step } from '../core/steps/step.ts';
@@ -173,7 +174,7 @@ function unownedDeclaration({ catalogue, declaration, spec }: PreparedStep, step
   return { ...declaration, action, dependsOn: [] };
 }
 
-function skipReason({ spec, held }: PreparedStep): Skip {
-  if (spec.kind !== 'ensure') return { reason: 'not_destroyable' };
+function skipReason({ spec, held, declaration }: PreparedStep): Skip {
+  if (spec.kind !== 'ensure') return { reason: 'not_destroyable', namesNobody: namesNobody(declaration) };
   return held === null ? { reason: 'with_container' } : { reason: 'held', hold: held };
 }

@@ -146,7 +146,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
   const notice = stackNotice(state.model, declared.length + owned.length > 0 ? null : stack);
-  const contested = resources.flatMap(({ urn }) => contestedWarning(state, urn));
+  const contested = resources.flatMap(({ urn }) => contestedWarning(state, ownership, urn));
   const { gaps, leftOut } = countOmissions(omissions, request.now);
   return {
     format_version: FORMAT_VERSION,

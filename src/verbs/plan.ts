@@ -1,5 +1,5 @@
 import { infra } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import type { Plan, PlanVerb } from '../core/documents/plan.ts';
 import { displayObject } from '../core/values/value.ts';
@@ -70,7 +70,8 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
   const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb);
-  const plan = { ...planned.plan, gaps: gapsOfPlan(base, [...planned.steps.values()]) };
+  refuseUnknownRemovals(base, planned);
+  const plan = { ...planned.plan, gaps: gapsOfPlan(base, planned) };
   emitSummary(planning.ports, plan);
   return { ...planned, plan };
 }
@@ -79,12 +80,13 @@ function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: 
   ports.emit({ type: 'plan_summary', summary, digest, undeclared, gaps });
 }
 
-function gapsOfPlan({ prepared, logGap }: Planning, runs: readonly StepRun[]): readonly Gap[] {
+function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {
+  const runs = [...steps.values()];
   const secretsOf = ({ kind, change, desired, live }: StepRun) =>
     kind === 'ensure' && change === 'none' && live !== null ? uncomparedPlaces(displayObject(desired), live) : [];
   const isUnread = ({ change, observation }: StepRun) => change === 'unknown' || observation?.kind === 'unreadable';
   return gapsOf({
-    unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length,
+    unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length,
     secrets: isConverging(prepared) ? runs.flatMap(secretsOf).length : 0,
     unread: runs.filter(isUnread).length,
     unread_log: Number(logGap !== null),
@@ -98,10 +100,44 @@ async function intendAnyDestroy(base: Planning): Promise<Planning> {
 }
 
 /** A target may name a step that has left the playbook, so this check needs the log. */
-export function refuseUnknownTargets({ prepared: { declared, options }, ownership }: Planning): void {
+export function refuseUnknownTargets(planning: Planning): void {
+  const { prepared } = planning;
+  const { targets, excludes } = prepared.options;
+  const isStepName = (word: string) => !mayBeRemoval(prepared, word);
+  const hint = `A removal can't be a target. Target its authoritative step (${shortList(authoritiesOf(prepared))}), and name the removals that should wait in --exclude.`;
+  const urns = targets.filter((word) => mayBeRemoval(prepared, word));
+  throwErrors([
+    ...unknownWords(planning, [...targets, ...excludes].filter(isStepName)),
+    ...unknownWords(planning, urns).map((found) => ({ ...found, hint })),
+  ]);
+}
+
+/** Only the live policies tell whether a URN in `--exclude` is that of a removal. A misspelt URN would spare nothing. */
+function refuseUnknownRemovals(planning: Planning, { steps, excluded }: PlanRun): void {
+  const { prepared, ownership } = planning;
+  const isUnread = ({ item, change }: StepRun) =>
+    item.declaration.authority !== undefined && (change === 'unknown' || change === 'blocked');
+  const unmatched = prepared.options.excludes.filter(
+    (word) => mayBeRemoval(prepared, word) && !excluded.some((urn) => isNameOf(ownership, { urn }, word)),
+  );
+  if (unmatched.length === 0 || [...steps.values()].some(isUnread)) return;
+  const hint = 'The plan has no such removal either. Plan without this --exclude, and copy the address from there.';
+  throwErrors(unknownWords(planning, unmatched).map((found) => ({ ...found, hint })));
+}
+
+function authoritiesOf({ declared }: Prepared): readonly string[] {
+  return [
+    ...new Set([...declared.values()].flatMap(({ step, declaration }) => (declaration.authority ? step.name : []))),
+  ];
+}
+
+function mayBeRemoval(prepared: Prepared, word: string): boolean {
+  return isConverging(prepared) && /^[a-z]+:/.test(word) && authoritiesOf(prepared).length > 0;
+}
+
+function unknownWords({ prepared, ownership }: Planning, words: readonly string[]): readonly Diagnostic[] {
   const { owned, tombstones } = ownership.model;
-  const isInLog = (word: string) =>
-    [...owned.values(), ...tombstones.values()].some((entry) => isNameOf(ownership, entry, word));
-  const words = [...options.targets, ...options.excludes].filter((word) => !isInLog(word));
-  throwErrors(unknownTargets([...declared.values()], words));
+  const isUnlogged = (word: string) =>
+    ![...owned.values(), ...tombstones.values()].some((entry) => isNameOf(ownership, entry, word));
+  return unknownTargets([...prepared.declared.values()], words.filter(isUnlogged));
 }

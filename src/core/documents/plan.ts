@@ -133,6 +133,8 @@ export interface PlanStep extends FieldDetails {
   readonly words?: Words | undefined;
   /** Its stack owns the resource already, so the record `own` only renews the fact. Not part of the JSON. */
   readonly isOwned?: boolean;
+  /** It only carries an authority, whose removals are steps of their own. Not part of the JSON. */
+  readonly namesNobody?: boolean;
   /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
   readonly hold?: Hold | null;
 }

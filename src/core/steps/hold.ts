@@ -20,12 +20,15 @@ export type Hold =
 
 /** Why a step is not planned at all. */
 export type Skip =
-  | { readonly reason: 'unselected' | 'not_adoptable' | 'not_destroyable' | 'with_container' }
+  | { readonly reason: 'unselected' | 'with_container' }
+  /** `namesNobody`: it is written as an ensure step, but only carries an authority. */
+  | { readonly reason: 'not_adoptable' | 'not_destroyable'; readonly namesNobody: boolean }
   | { readonly reason: 'held'; readonly hold: Hold }
   /** The playbook's own conditions leave the step out. */
   | { readonly reason: 'condition'; readonly text: string };
 
 export function reasonText(why: Hold | Skip): string {
   if (why.reason === 'held') return `held: ${reasonText(why.hold)}`;
+  if ('namesNobody' in why && why.namesNobody) return 'it names no member, so it has no grant';
   return 'text' in why ? why.text : WORDS[why.reason];
 }

@@ -196,6 +196,8 @@ export type Observation =
       readonly uncreatable?: Diagnostic;
       readonly isListed?: boolean;
       readonly issuing?: KeyMemory;
+      /** Of a grant: its member has the role already, without a condition or under a wider one. */
+      readonly gainsNothing?: boolean;
     }
   /** A 403 that may also mean "does not exist". `uncreatable`: why a create would be refused anyway. */
   | { readonly kind: 'not_visible'; readonly why: Diagnostic; readonly uncreatable?: Diagnostic }

@@ -18,6 +18,7 @@ import { historyEntries } from './log-show.ts';
 
 export async function why(call: Call): Promise<ExitCode> {
   const [subject = ''] = call.operands;
+  const isUrn = /^[a-z]+:/.test(subject);
   const workspace = await openWorkspace(call);
   const { stack } = call.flags;
   await requireKnownStack(call, workspace.config);
@@ -26,7 +27,6 @@ export async function why(call: Call): Promise<ExitCode> {
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
     const owners = [first, ...others].map(({ model }) => new Ownership(call.catalogues, model));
-    const isUrn = /^[a-z]+:/.test(subject);
     const steps = isUrn
       ? []
       : [...(await loggedSteps(parts, stack)), ...(await declaredSteps(call, workspace, owners))];
@@ -39,7 +39,9 @@ export async function why(call: Call): Promise<ExitCode> {
   for (const { item } of entries)
     if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
   const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
-  const title = entries.length === 0 ? unknown : subject;
+  const mayBeRenamed = !isUrn && workspace.config.file === null;
+  const renames = mayBeRenamed ? ' To follow a renamed step, why needs an infra.yaml that lists its playbook.' : '';
+  const title = entries.length === 0 ? unknown + renames : subject;
   await call.output.result(report, {
     view: () => historyView(title, entries, diagnostics),
     json: () => whyDocument(subject, entries, diagnostics),

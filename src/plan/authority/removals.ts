@@ -24,6 +24,8 @@ interface Removal extends Pick<LiveGrant, 'urn' | 'aliases' | 'desired'> {
 
 interface RemovalSteps {
   readonly steps: readonly PreparedStep[];
+  /** The URNs of the removals that `--exclude` leaves out. */
+  readonly excluded: readonly string[];
   /** By address. */
   readonly notes: ReadonlyMap<string, readonly Diagnostic[]>;
   readonly diagnostics: readonly Diagnostic[];
@@ -44,14 +46,15 @@ export function removalSteps(
   const logged = loggedGrants(context);
   const found = authorities.reviews.flatMap((review) => removalsOf(context, authorities, review, logged));
   // Several steps may cover one grant. One that is not held decides.
-  const removals = found
+  const wanted = found
     .toSorted((a, b) => Number(a.held !== null) - Number(b.held !== null))
     .filter(({ urn, aliases }) => {
       const isTaken = [urn, ...aliases].some((one) => taken.has(ownership.keyOf(one)));
       taken.add(ownership.keyOf(urn));
-      return !isTaken && !isExcluded(urn);
+      return !isTaken;
     })
     .sort((a, b) => compareText(a.urn, b.urn));
+  const removals = wanted.filter(({ urn }) => !isExcluded(urn));
   const isSent = ({ urn }: { readonly urn: string }) => ownership.model.protection.get(urn) !== true;
   const going = [
     ...removals.filter((one) => one.held === null && isSent(one)).map(({ desired }) => desired),
@@ -87,7 +90,7 @@ export function removalSteps(
       diagnostic('GRANT_SPARED', `It stays if ${shortList(sparedFor)} turns out to be this grant.`),
     ]);
   }
-  return { steps, notes, diagnostics };
+  return { steps, excluded: wanted.map(({ urn }) => urn).filter(isExcluded), notes, diagnostics };
 }
 
 type LoggedGrants = ReadonlyMap<string, readonly Pick<LiveGrant, 'urn' | 'desired'>[]>;

@@ -24,6 +24,8 @@ export interface DangerContext {
   readonly hasData: boolean;
   /** It depends on a replaced resource, so this plan is the reason why it is missing. */
   readonly followsReplacement: boolean;
+  /** It adds a grant whose access the live policy gives already. */
+  readonly gainsNothing?: boolean;
 }
 
 /** Only for the warnings of a step's read or write. A warning about its input belongs to the plan, so it needs a field's rule. */
@@ -97,7 +99,8 @@ function warnings({ diagnostics }: Step): readonly Danger[] {
 }
 
 /** The provider's change has the dangers of an update. Any other step makes or removes all fields at once. */
-function ofFields(step: Step, { catalogue, change }: DangerContext): readonly Danger[] {
+function ofFields(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
+  if (step.change === 'create' && gainsNothing) return [];
   if (step.change === 'update' || step.change === 'move') return change?.dangers ?? [];
   const desired = step.desired ?? {};
   const sides = isDeletion(step) ? ([{ ...desired, ...change?.normalized }, {}] as const) : ([{}, desired] as const);

@@ -173,7 +173,7 @@ function decideEnsure(run: StepRun, seen: ComparedObservation): void {
   const namesake = namesakeWarning(run);
   if (namesake !== null) run.note(namesake);
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
-  if (other !== undefined) run.note(twoOwnersWarning(other.stack));
+  if (other !== undefined) run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
 }
 
 function leaveSuccessor(run: StepRun): void {

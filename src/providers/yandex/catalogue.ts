@@ -49,6 +49,7 @@ import {
   suffix,
   updateWords,
 } from './yc/commands.ts';
+import { withoutGuessedFlags } from './yc/late-flags.ts';
 import { readSettings } from './yc/settings.ts';
 
 /** The offline half of the Yandex provider. Start-up depends on what this file imports. */
@@ -231,8 +232,13 @@ function plannedRequest(words: Words, { options }: Declaration, logical = words)
   return { logical: [...logical, '--folder-id', folderId], call: { argv } };
 }
 
-/** Texts in angle brackets stand for values that only an apply has. They are part of the digest. */
 function requests(context: ChangeContext): readonly PlannedRequest[] {
+  const { input } = actionNamed(context.declaration.action.name);
+  return withoutGuessedFlags(input, context.desired, (desired) => writeRequests({ ...context, desired }));
+}
+
+/** Texts in angle brackets stand for values that only an apply has. They are part of the digest. */
+function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
   const { declaration, desired, change, observation } = context;
   const definition = findKind(declaration.action.resourceType);
   if (definition === null) return [];

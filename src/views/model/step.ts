@@ -59,7 +59,7 @@ function statusOf(step: PlanStep): Status {
   if (step.held !== null || step.change === 'skipped' || step.change === 'unknown') return 'skipped';
   if (step.change === 'blocked') return 'failed';
   if (isPending(step)) return 'changes';
-  return doubtAbout(step) === null ? 'ok' : 'skipped';
+  return doubtAbout(step) === null || step.namesNobody ? 'ok' : 'skipped';
 }
 
 /** A destroy or prune leaves the resource to another stack that claims it. */
@@ -68,8 +68,9 @@ export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): bo
 }
 
 /** The words for a step that changes nothing, although its resource is not known to be as declared. */
-export function doubtAbout({ change, reconcile, diagnostics }: PlanStep): string | null {
+export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: PlanStep): string | null {
   if (change !== 'none' || reconcile === null) return null;
+  if (namesNobody) return 'with no member to add';
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
   if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
   if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';

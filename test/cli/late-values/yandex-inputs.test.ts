@@ -71,6 +71,37 @@ it.each([
   },
 );
 
+const APP = { name: 'app', image: 'cr.yandex/x/app:1' };
+const OTHERS: Steps = {
+  guarded: ['lockbox.secret', { name: 'guarded', deletion_protection: true }],
+  app: ['serverless.container', { ...APP, log_options: { disabled: true }, environment: { MODE: 'fast' } }],
+};
+const wholeMaps: Choice = (value, isInput) =>
+  wholeInputs(value, isInput) && typeof value === 'object' && !Array.isArray(value);
+
+it.each([
+  ['switch in a policy', POLICIES, switches],
+  ['other switch', OTHERS, switches],
+  ['map', OTHERS, wholeMaps],
+])("a plan's calls guess no flag of a late %s", async (_, literal, choice) => {
+  const cloud = await openCloud();
+  const callsOf = async (steps: Steps, top = {}): Promise<string[][]> => {
+    declare(cloud, steps, top);
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--offline', '--format', 'json']);
+    const planned: { would_call: { argv: string[] }[] }[] = JSON.parse(stdout).steps;
+    return planned.flatMap((step) => step.would_call.map(({ argv }) => argv.filter((word) => !/infra-/.test(word))));
+  };
+  const { steps, top } = delayed(literal, choice);
+  const [shown, sent] = [await callsOf(steps, top), await callsOf({ ...seed(), ...literal })];
+  const isMarker = (word: string) => word.startsWith('<flags of ');
+  expect(shown.flat().some(isMarker)).toBe(true);
+  for (const words of shown) {
+    const real = sent.find((other) => other.slice(0, 5).join() === words.slice(0, 5).join());
+    if (words.some(isMarker)) expect(real).toEqual(expect.arrayContaining(words.filter((word) => !isMarker(word))));
+    else expect(sent).toContainEqual(words);
+  }
+});
+
 const copying = (labels?: object): Steps => ({
   ...seed(labels),
   copy: ['vpc.network', { name: 'copy', labels: '{{ steps.seed.resource.labels }}' }],

@@ -66,6 +66,7 @@ test.each([[[]], [['--live']]])('the six kinds are ready for adopt, with the fla
   expect(ended.stdout).not.toContain('canary');
   const { playbook, resources, plan } = JSON.parse(ended.stdout);
   expect(resources).toEqual({ whole: 6, held: 0, left_out: 1 });
+  expect(playbook).not.toContain('--kind all');
   // The disk has no name yet.
   expect(plan?.as_declared).toBe(flags.length === 0 ? undefined : 5);
   cloud.writeText('playbook.yaml', playbook);

@@ -1,6 +1,7 @@
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
+import { implies } from '../../kit/narrowing.ts';
 import { normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {
@@ -36,6 +37,15 @@ function holds(binding: JsonObject, member: string): boolean {
 /** Whether the member has the role under this condition, in any of the policy's bindings. */
 export function hasGrant(policy: JsonObject, grant: Grant): boolean {
   return bindingsOf(policy).some((binding) => fits(binding, grant) && holds(binding, grant.member));
+}
+
+/** Whether the member has the role already wherever the grant's condition holds. */
+export function coversGrant(policy: JsonObject, { role, member, condition }: Grant): boolean {
+  const expressionOf = (value: Json | undefined) => textAt(objectOf(value), 'expression');
+  return bindingsOf(policy)
+    .map(objectOf)
+    .filter((binding) => binding['role'] === role && holds(binding, member))
+    .some((binding) => implies(expressionOf(condition), expressionOf(binding['condition'])));
 }
 
 /** Adds the grant. Returns the same policy if it has the grant already. */

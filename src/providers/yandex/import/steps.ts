@@ -25,8 +25,10 @@ import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.
 
 const UNREAD = [
   "Not imported, and left unchanged: others' labels, DHCP options, metadata, images, snapshots, secrets' versions and",
-  'whatever else is in the folder. --kind all reads every kind that infra knows.',
+  'whatever else is in the folder.',
 ];
+/** Only for the import of a folder. An import from Terraform takes the kinds that its state has. */
+const MORE_KINDS = '--kind all reads every kind that infra knows.';
 
 /** The state of one import. */
 interface Drafting {
@@ -57,7 +59,8 @@ export async function draftFolder(yc: Yc, request: DraftRequest) {
   const lives = await wholeLives(reads, survey.lives);
   const drafted = draftLives(lives, yc.settings.folderId, given, nameOf);
   const found = unmanaged === undefined ? drafted : onlyUnmanaged(drafted, lives, unmanaged);
-  return { found, notSearched: survey.notSearched };
+  const remarks = found.remarks.toSpliced(UNREAD.length, 0, MORE_KINDS);
+  return { found: { ...found, remarks }, notSearched: survey.notSearched };
 }
 
 /** A step names its dependencies by their steps, so the playbook must be planned beside the one that has those. */

@@ -12,6 +12,8 @@ interface Setting {
   readonly read: (row: JsonObject, folderId: string) => unknown;
   /** Left out: `yc` has no flag for it. */
   readonly flags?: (value: JsonObject, whole: Json) => Words;
+  /** Its flag takes a whole text, which `yc` does not split. */
+  readonly isText?: boolean;
 }
 
 const member = (row: JsonObject, key: string) => objectOf(row[key]);
@@ -67,6 +69,11 @@ const SETTINGS: Readonly<Record<string, Setting>> = {
     read: (row) => row['tmpfs_size'],
     flags: (_, bytes) => flagIf('--tmpfs-size', inUnits(bytes, 2 ** 20, 'MB')),
   },
+  revision_description: {
+    read: (row) => ('image' in row ? row['description'] : undefined),
+    flags: (_, text) => flagIf('--description', text),
+    isText: true,
+  },
   working_dir: { read: (row) => member(row, 'image')['working_dir'] },
 };
 
@@ -116,11 +123,11 @@ function isPassable(value: Json): boolean {
 
 /** For each live setting, the flags that send it again, or null if none can. */
 function resending(settings: JsonObject): readonly (readonly [key: string, flags: Words | null])[] {
-  return Object.entries(SETTINGS).flatMap(([key, { flags }]) => {
+  return Object.entries(SETTINGS).flatMap(([key, { flags, isText }]) => {
     const value = settings[key];
-    return value === undefined
-      ? []
-      : [[key, flags && isPassable(value) ? flags(objectOf(value), value) : null] as const];
+    if (value === undefined) return [];
+    const canBeSent = isText ? !/\p{Cc}/u.test(String(value)) : isPassable(value);
+    return [[key, flags && canBeSent ? flags(objectOf(value), value) : null] as const];
   });
 }
 

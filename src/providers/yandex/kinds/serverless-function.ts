@@ -1,9 +1,10 @@
 import * as z from 'zod/mini';
+import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { sha256Hex, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { problem, textField } from '../../kit/inputs.ts';
 import { runsAs } from '../../kit/widening.ts';
-import type { Update } from '../inputs/changes.ts';
+import type { PlannedUpdate, Update } from '../inputs/changes.ts';
 import { fileField, fileFlag } from '../inputs/fields.ts';
 import { checkLongName, digestRule, domainRule, matches, wordRule } from '../inputs/formats.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
@@ -74,7 +75,7 @@ export const serverlessFunction = defineKind({
   check: (values) => [...checkLongName(values), ...checkSource(values)],
   checkFiles: checkArchive,
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
-  updateNotes: ({ live, changes }) => (changes('deploy') ? lostByDeployment(live.otherSettings) : []),
+  updateNotes: versionNotes,
   row: z.object({ ...anyBase, status: z.optional(word), http_invoke_url: freeText }),
   live: ({ description, status, http_invoke_url: url }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),
@@ -99,6 +100,16 @@ function checkArchive(contents: ReadonlyMap<string, Buffer>, desired: ValueObjec
   if (digest === '' || digest === sha256Hex(contents.get('source_path') ?? '')) return [];
   const hint = 'Review the archive, then set package_sha256 to what sha256sum prints for it.';
   return [problem(['package_sha256'], 'The archive has another digest than package_sha256.', 'INVALID_VALUE', hint)];
+}
+
+function versionNotes({ live: { otherSettings = {} }, changes }: PlannedUpdate): readonly Diagnostic[] {
+  if (!changes('deploy')) return [];
+  const lost = lostByDeployment(otherSettings);
+  if (!('version_description' in otherSettings)) return lost;
+  const detail =
+    "The new version does not get the live version's description, because infra records the package there.";
+  const hint = "To keep that text, put it into the function's description.";
+  return [...lost, diagnostic('SETTINGS_LOST', detail, { hint })];
 }
 
 function createVersion({
@@ -133,5 +144,6 @@ function latestVersion(rows: unknown, folderId: string): Partial<Live> | null {
     package_object_name: object,
     package_sha256: digest,
   };
-  return { ...deploying(data), fields, otherSettings: otherSettingsOf(latest, folderId) };
+  const foreign = digest === '' && latest.description !== '' && { version_description: latest.description };
+  return { ...deploying(data), fields, otherSettings: { ...otherSettingsOf(latest, folderId), ...foreign } };
 }

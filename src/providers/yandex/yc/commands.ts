@@ -24,6 +24,7 @@ import type { CreateExtras, Field, KindDefinition, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownerOf, ownershipLabels, RESOURCE_LABEL } from '../ownership.ts';
 import { specLabel } from '../spec.ts';
 import { OPERATION_ID } from './answers.ts';
+import { lateFlags } from './late-flags.ts';
 import { listLimit, type YandexSettings } from './settings.ts';
 
 /** Every cloud command ends with these flags. */
@@ -187,7 +188,7 @@ function flagWords(flag: Field['flag'], field: Field, values: JsonObject): Words
   if (flag === undefined || value === null) return [];
   // Only a plan has a text in place of a map: the placeholder of a late result.
   if (field.input.members !== undefined && typeof value === 'string' && value !== '')
-    return [`<flags of ${field.input.key}>`];
+    return [lateFlags([field.input.key])];
   return typeof flag === 'string' ? [flag, String(value)] : flag(String(value), values);
 }
 

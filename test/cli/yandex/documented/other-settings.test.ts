@@ -37,6 +37,7 @@ const OF_REVISION = {
     { mount_point_path: '/files', ...BUCKET },
     { mount_point_path: '/scratch', ...DISK },
   ],
+  description: 'Hotfix, see "the ticket"',
   runtime: { task: {} },
   scaling_policy: { zone_instances_limit: '3', zone_requests_limit: '30' },
   async_invocation_config: { service_account_id: 'ajeasync' },
@@ -85,6 +86,14 @@ test('the plan names the settings that yc cannot send again', async () => {
   expect(await planned(cloud, 'app')).toBe('update');
   declare(cloud, edited(APP, { app: NEW_IMAGE }));
   expect(await planned(cloud, 'app')).toMatch(/^update\s+SETTINGS_LOST: .* mounts, working_dir,/);
+});
+
+test("the plan says that a new version loses somebody else's description", async () => {
+  const cloud = await cloudWith(JOB);
+  declare(cloud, edited(JOB, { app: EDITS.function }));
+  expect(await planned(cloud, 'app')).toBe('update');
+  setByHand(cloud, FUNCTION, { description: 'Hotfix' });
+  expect(await planned(cloud, 'app')).toMatch(/^update\s+SETTINGS_LOST: .*description/);
 });
 
 test('a container in the task mode takes no higher concurrency', async () => {

@@ -44,6 +44,7 @@ import { lockoutDoubt, lockoutHint, locksCallerOut, locksEverybodyOut, setsPolic
 import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../../iam/members.ts';
 import {
   addGrant,
+  coversGrant,
   type Grant,
   grantKey,
   hasGrant,
@@ -255,7 +256,7 @@ function fromForeign(urn: string, desired: JsonObject): Foreign {
 async function observe(policy: JsonObject, target: Target, reads: Reads): Promise<Observation> {
   const [resource, grant] = [resourceOf(target.desired), grantOf(target.desired)];
   if (isDowngraded(policy)) return unreadable({ why: policyDowngraded(resource) }, target);
-  if (!hasGrant(policy, grant)) return ABSENT;
+  if (!hasGrant(policy, grant)) return coversGrant(policy, grant) ? { kind: 'absent', gainsNothing: true } : ABSENT;
   if (resource.startsWith('projects/') && (await reads.isBeingDeleted(idOf(resource)))) return ABSENT;
   const actual = resultOf(resource, grant);
   return found(actual, { actual, state: 'bound', ...(target.forDelete && lockout(policy, target, reads.caller)) });
