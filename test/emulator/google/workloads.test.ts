@@ -213,6 +213,28 @@ test('BigQuery respells roles and types, and keeps the type of a column', async 
   expect(await bigquery('PATCH datasets/d/tables/t', table('STRING'))).toEqual(refused('changed type'));
 });
 
+test('Cloud SQL and Redis get different private addresses', async () => {
+  const { sql, redis } = await open();
+  const settings = { ipConfiguration: { ipv4Enabled: false, privateNetwork: `${P}/global/networks/main` } };
+  await sql('POST instances', { name: 'a', settings });
+  await redis('POST instances?instanceId=r', { tier: 'BASIC' });
+  expect(await sql('GET instances/a')).toMatchObject({ ipAddresses: [{ ipAddress: '10.64.0.3' }] });
+  expect(await redis('GET instances/r')).toMatchObject({ host: '10.64.0.4' });
+});
+
+test('an internal address, a forwarding rule and a machine get addresses of their subnet', async () => {
+  const { compute } = await open();
+  const [region, zone] = ['regions/europe-west1', 'zones/europe-west1-b'];
+  const subnetwork = `${region}/subnetworks/apps`;
+  await compute(`POST ${region}/subnetworks`, { name: 'apps', ipCidrRange: '172.16.4.64/26' });
+  await compute(`POST ${region}/addresses`, { name: 'a', addressType: 'INTERNAL', subnetwork });
+  await compute(`POST ${region}/forwardingRules`, { name: 'r', loadBalancingScheme: 'INTERNAL', subnetwork });
+  await compute(`POST ${zone}/instances`, { name: 'm', networkInterfaces: [{ subnetwork: `${LINK}/${subnetwork}` }] });
+  expect(await compute(`GET ${region}/addresses/a`)).toMatchObject({ address: '172.16.4.66' });
+  expect(await compute(`GET ${region}/forwardingRules/r`)).toMatchObject({ IPAddress: '172.16.4.67' });
+  expect(await compute(`GET ${zone}/instances/m`)).toMatchObject({ networkInterfaces: [{ networkIP: '172.16.4.68' }] });
+});
+
 test('Redis keeps its tier, and upgrades by a method', async () => {
   const { redis } = await open(STRICT);
   await redis('POST instances?instanceId=r', { tier: 'BASIC' });

@@ -3,13 +3,13 @@ import { freeAddress } from '../addresses.ts';
 import { checkFixed } from '../fields.ts';
 import { about, type Habits, idOf, type StoreRequest, stored, storedBelow } from '../request.ts';
 import { callMethod, list, read } from '../resources.ts';
-import { referencedName, respelled } from './compute-common.ts';
+import { internalAddress, referencedName, respelled } from './compute-common.ts';
 
 function newAddress(resource: JsonObject, request: StoreRequest): string {
   if (resource['ipVersion'] === 'IPV6') return freeAddress(request, 'ipv6');
   if (resource['prefixLength'] !== undefined) return freeAddress(request, 'range');
   const isInternal = String(resource['addressType'] ?? resource['loadBalancingScheme']).startsWith('INTERNAL');
-  return freeAddress(request, isInternal ? 'internal' : 'external');
+  return isInternal ? internalAddress(resource, request) : freeAddress(request, 'external');
 }
 
 /** A rule may name its address by URL or by id. Google answers the number. */

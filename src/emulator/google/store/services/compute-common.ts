@@ -1,5 +1,6 @@
-import { isList, isObject, type Json, type JsonObject } from '../../../json.ts';
+import { isList, isObject, type Json, type JsonObject, stringAt } from '../../../json.ts';
 import { ApiError } from '../../wire/errors.ts';
+import { freeAddressIn } from '../addresses.ts';
 import { linkTo } from '../operations.ts';
 import { about, idOf, isStrict, type StoreRequest, stored, storedBelow } from '../request.ts';
 import { checkGuard, read } from '../resources.ts';
@@ -20,6 +21,13 @@ export function referencedName(value: Json | undefined, request: StoreRequest): 
   if (typeof value !== 'string') return undefined;
   const [, project = `projects/${idOf(request, 'projects')}/`, rest] = REFERENCE.exec(value) ?? [];
   return rest === undefined ? undefined : project + rest;
+}
+
+/** A free address in the subnet of an address, a forwarding rule or a machine's interface. */
+export function internalAddress({ subnetwork }: JsonObject, request: StoreRequest): string {
+  const name = referencedName(subnetwork, request);
+  const subnet = name === undefined ? undefined : stored(request, name);
+  return freeAddressIn(request, subnet && stringAt(subnet, 'ipCidrRange'));
 }
 
 function withLinks(fields: JsonObject, request: StoreRequest): JsonObject {

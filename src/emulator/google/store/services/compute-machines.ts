@@ -5,7 +5,14 @@ import { checkDiskGrows, merge, refusal } from '../fields.ts';
 import { linkTo } from '../operations.ts';
 import { about, type Habits, isStrict, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
 import { checkGuard, save, saveNew } from '../resources.ts';
-import { EMPTY_FINGERPRINT, referencedName, refuseInUse, respelled, setLabels } from './compute-common.ts';
+import {
+  EMPTY_FINGERPRINT,
+  internalAddress,
+  referencedName,
+  refuseInUse,
+  respelled,
+  setLabels,
+} from './compute-common.ts';
 
 type Setters = NonNullable<Habits['setters']>;
 type Setter = Setters[string];
@@ -117,7 +124,7 @@ function withAddresses(machine: JsonObject, request: StoreRequest): JsonObject {
   const networkInterfaces = objectsAt(machine, 'networkInterfaces').map((nic) => ({
     ...nic,
     aliasIpRanges: objectsAt(nic, 'aliasIpRanges').map(allocated),
-    networkIP: nic['networkIP'] ?? freeAddress(request, 'internal'),
+    networkIP: nic['networkIP'] ?? internalAddress(nic, request),
     accessConfigs: objectsAt(nic, 'accessConfigs').map((config) => ({
       name: 'external-nat',
       ...config,
