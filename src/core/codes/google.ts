@@ -143,8 +143,8 @@ export const GOOGLE = {
     'The value comes from a step that has not run, and may be the live one. So the plan does not block, and `apply` checks the field before it writes.',
   ),
   FIELD_MOVED: note(
-    'Google changed a field as the playbook asks',
-    'Auto-resize, an autoscaler, auto-upgrade or rotation moved the value. infra keeps the live one.',
+    'Google sets a field as the playbook asks',
+    'Auto-resize, an autoscaler, auto-upgrade or rotation sets the value. infra keeps the live one, also after an edit of the declared one.',
   ),
   FAILED_STATE: entry(
     'provider',

@@ -59,7 +59,9 @@ function droppedWarning({ path, actual, stays }: Extract<Finding, { kind: 'dropp
 
 function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }>): Diagnostic[] {
   if (cause === null) return [];
-  return [diagnostic('FIELD_MOVED', `${node.path} stays ${JSON.stringify(actual)}: Google changed it (${cause}).`)];
+  // Either side may have moved, and after the next apply no fact tells which. So the note blames neither.
+  const detail = `${node.path} stays ${JSON.stringify(actual)}, and the declared value is not sent: Google sets it (${cause}).`;
+  return [diagnostic('FIELD_MOVED', detail)];
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {

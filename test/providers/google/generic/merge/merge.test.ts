@@ -173,6 +173,15 @@ it('compares an unanswered field with its last applied value', async () => {
   expect((await plan('90s')).changes).toEqual({ ttl: ['60s', '90s'] });
 });
 
+it('does not say that Google changed a size that the playbook has edited', async () => {
+  const sized = (targetSize: number) => ({ targetSize });
+  const live = { ...sized(2), status: { autoscaler: 'web' } };
+  const { seen } = await merging('compute.instanceGroupManagers', sized(5), live, applied(sized(2)));
+  expect(seen.warnings.map(({ detail }) => detail)).toEqual([
+    'targetSize stays 2, and the declared value is not sent: Google sets it (autoscaler).',
+  ]);
+});
+
 it('keeps a disk that Google has grown, with a note', async () => {
   const sized = (dataDiskSizeGb: string, tier: string) => ({
     settings: { dataDiskSizeGb, tier, storageAutoResize: true },
