@@ -155,7 +155,8 @@ async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: Step
   if (reason.kind === 'needed')
     return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${reason.text}. ${renameHint(run)}` })];
   const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
-  return [diagnostic('PROTECTED', detail, { hint })];
+  const container = ' Its container stays protected. Removing protect: true from the container lifts nothing.';
+  return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];
 }
 
 function renameHint(run: StepRun): string {

@@ -108,7 +108,8 @@ function unchangedProtection(run: PlannedStep, applied: boolean | undefined, ent
   const detail = applied
     ? 'The step has no "protect", but the log has protect: true. The protection holds until protect: false is applied.'
     : 'The step has no "protect", but the log has protect: false. The resource is not protected until protect: true is applied.';
-  const hint = `Write protect: ${applied} to keep that, or apply protect: ${!applied}.`;
+  const noWayBack = isProtectedByDefault(run) ? ' No setting brings back the default protection.' : '';
+  const hint = `Write protect: ${applied} to keep that, or apply protect: ${!applied}.${noWayBack}`;
   // A stack inherits the protection of one that gives up its claim, without any edit of its own.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;
   const severity = !mayBeInherited && (applied || isProtectedByDefault(run)) ? 'warning' : 'note';

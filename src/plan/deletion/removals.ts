@@ -106,7 +106,8 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
 
 const RELEASE: Partial<Record<Reason['kind'], Hint>> = {
   protected: 'Declare it again with protect: false, apply that, then remove the step.',
-  contained: 'Apply protect: false to it or to its container, then remove the step.',
+  contained:
+    'Declare it again with protect: false, apply that, then remove the step; its container stays protected. Removing protect: true from the container lifts nothing.',
   part: 'It is deleted with its container, once no other resource needs that.',
   needed: advice`Change or prune the resource that needs it; with --target, name both. To keep it unmanaged, use ${infra('forget')}.`,
   found: 'Pass --include-found to delete it.',

@@ -159,3 +159,37 @@ describe('protection', () => {
     expect(await named(cloud)).toEqual([]);
   });
 });
+
+describe('a container that once had protect: true', () => {
+  const inside = (tool = {}) =>
+    google('inside', 'pubsub.topics.ensure', { name: 'projects/acme-data/topics/audit' }, tool, { depends_on: ['it'] });
+  const formerly = () => edited([data({}, { protect: true }), inside()], [data(), inside()]);
+  const hints = async (cloud: Cloud, ...flags: readonly string[]) => {
+    const { plan } = await cloud.plan(...flags);
+    return [...plan.diagnostics, ...plan.steps.flatMap(({ diagnostics }) => diagnostics)]
+      .map(({ hint }) => hint)
+      .join();
+  };
+
+  it('has no way back to its default, and the plan says so', async () => {
+    expect(await hints(await formerly())).toContain('No setting brings back the default protection');
+  });
+
+  it('lets a prune delete a resource inside it in the way of the hint', async () => {
+    const cloud = await formerly();
+    cloud.write({ steps: [data()], defaults: { stack: 'prod' } });
+    expect(await hints(cloud, '--prune')).toMatch(/Declare it again with protect: false.*container stays protected/);
+    await applySteps(cloud, [data(), inside({ protect: false })]);
+    cloud.write({ steps: [data()], defaults: { stack: 'prod' } });
+    expect((await cloud.plan('--prune')).plan.steps).toContainEqual(
+      expect.objectContaining({ change: 'delete', held: null }),
+    );
+  });
+
+  it('lets a resource inside it be replaced in the way of the hint', async () => {
+    const cloud = await formerly();
+    expect(await hints(cloud, '--replace', 'inside')).toMatch(/protect: false to inside.*container stays protected/);
+    await applySteps(cloud, [data(), inside({ protect: false })]);
+    expect(stepAt((await cloud.plan('--replace', 'inside')).plan, 'inside').change).toBe('replace');
+  });
+});
