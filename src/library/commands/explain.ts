@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { CodeEntry } from '../../core/codes/entry.ts';
 import { RETIRED_CODES } from '../../core/codes/retired.ts';
 import { CODES, failure } from '../../core/diagnostics.ts';
@@ -7,6 +8,7 @@ import { scalarText } from '../../core/values/value.ts';
 import { explanationText } from '../../views/human/explanation.ts';
 import { terraformWordsText } from '../../views/human/terraform-words.ts';
 import { EXIT } from '../exit-codes.ts';
+import { packageRoot } from '../system/package-root.ts';
 
 export async function answerOn(cwd: string, subject: string, version: string | null) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
@@ -16,6 +18,7 @@ export async function answerOn(cwd: string, subject: string, version: string | n
     : null;
   if (policies !== null) return policies;
   if (terraformTypeOf(subject) !== null && !isCode(subject)) return explainType(subject);
+  if (isForeignType(subject)) throw foreignType(subject);
   const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
   return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
 }
@@ -28,6 +31,19 @@ function mayBePolicy(subject: string): boolean {
 
 function isCode(subject: string): boolean {
   return Object.hasOwn({ ...RETIRED_CODES, ...CODES }, subject.toUpperCase()) || /^[A-Z_]*$/.test(subject);
+}
+
+/** `random_id` or `random_id.suffix`. A code may be typed in lower case too, and misspelt. */
+function isForeignType(subject: string): boolean {
+  const type = /^[a-z][a-z\d]*_[a-z\d_]+(?=\.|$)/.exec(subject)?.[0];
+  return type !== undefined && !isCode(type) && !didYouMean(type.toUpperCase(), Object.keys(CODES));
+}
+
+function foreignType(subject: string) {
+  const detail = `${subject} is no code, and no type of Terraform's providers for Google or Yandex.`;
+  const guide = join(packageRoot(), 'docs/guides/from-terraform.md');
+  const hint = `for random_id, random_password, provisioners and data "external", see ${guide}; keep the resources of other services in Terraform`;
+  return failure('USAGE', detail, hint);
 }
 
 async function listModules() {
