@@ -156,6 +156,7 @@ function remarksOf(step: PlanStep, options: Detail): readonly string[] {
     step.held === null ? null : `held: ${escapeText(step.held)}`,
     presenceRemark(step),
     idRemark(step),
+    addressRemark(step),
     step.change === 'none' || step.record === null ? null : `the log: ${RECORDS[step.record]}`,
     step.drift === null || step.change === 'none' ? null : VERDICTS[step.drift],
     ...preflightTexts(step),
@@ -173,6 +174,13 @@ function presenceRemark(step: PlanStep): string | null {
   if (step.present !== 'unknown' || step.change !== 'create') return null;
   if (step.diagnostics.some((item) => item.code === 'NOT_VISIBLE')) return null;
   return 'not visible to this identity: if it already exists, the create will fail';
+}
+
+/** Digests and facts have the address, so it names a result by its reference even once the plan knows the value. */
+function addressRemark({ change, address, desired }: PlanStep): string | null {
+  const isWaiting = (text: string) => text.includes('(known after apply');
+  if (change !== 'create' || !isWaiting(address) || isWaiting(JSON.stringify(desired))) return null;
+  return 'the value is known: the address keeps the reference, so that it never changes';
 }
 
 function idRemark(step: PlanStep): string | null {

@@ -163,3 +163,19 @@ it.concurrent('an audit configuration exempts a late member', async () => {
   expect(JSON.stringify(cloud.policyOf(`projects/${PROJECT}`))).toContain(MEMBER);
   expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }, { change: 'none', record: null }]);
 });
+
+it.concurrent('a plan says that it knows a described member whose address has the reference', async () => {
+  const members = ['serviceAccount:{{ steps.seen.resource.template.serviceAccount }}'];
+  const cloud = await shop(backend());
+  await applied(cloud);
+  const shown = async (...steps: readonly ReturnType<typeof backend>[]) => {
+    cloud.write({ steps: [...steps, grant('publishes', { project_id: PROJECT, role: ROLE, members })] });
+    return (await cloud.run(['plan', 'playbook.yaml'], { COLUMNS: '300' })).stdout;
+  };
+  expect(await shown(DESCRIBE)).toContain('the value is known: the address keeps the reference');
+  const unborn = google('seen', 'run.services.ensure', {
+    name: serviceName('other'),
+    template: { serviceAccount: RUNNER, containers: [{ image: 'acme/other:1' }] },
+  });
+  expect(await shown(unborn)).not.toContain('the value is known');
+});
