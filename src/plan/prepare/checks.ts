@@ -1,3 +1,4 @@
+import { advice, type Hint, harmless } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
 import { AUTHORITATIVE } from '../../core/steps/authority.ts';
@@ -156,12 +157,15 @@ function resultShape(
   return { keys: { ...RESULT_KEYS, resource, ...more } };
 }
 
-function misfitHint({ before, key, within }: Misfit): string {
+function misfitHint({ before, key, within }: Misfit): Hint {
   if (within === 'value') return `${before.join('.')} is one plain value: refer to it as a whole`;
   if ('items' in within) return `${before.join('.')} is a list: choose an item, such as [0]`;
   const known = Object.keys(within.keys);
   // Terraform's service accounts have this attribute.
   if (key === 'member' && known.includes('email'))
     return 'write the type before the address: serviceAccount:{{ steps.<step>.resource.email }}';
+  // Terraform's Redis instances have this attribute.
+  if (/^auth_?string$/i.test(key) && known.includes('authEnabled'))
+    return advice`no step reads this secret; let the client run: ${harmless('gcloud redis instances get-auth-string <instance> --region <region>')}`;
   return didYouMean(key, known) ?? `it has ${known.join(', ')}`;
 }

@@ -15,6 +15,7 @@ import {
   scalarText,
   type Value,
 } from '../../core/values/value.ts';
+import { outlineOf } from '../render/deferring.ts';
 import { asNumber, asWritten, withoutDecimals } from '../template/known.ts';
 import type { Findings } from '../yaml/findings.ts';
 import { checkShape, literalValue } from '../yaml/shape.ts';
@@ -134,7 +135,8 @@ export interface InputCheck {
 /** The value with its properties' defaults and its secrets. What is known only after apply can't be checked. */
 export function conform(given: Rendered, spec: InputSpec, keys: Keys, check: InputCheck): Rendered {
   if (given === null && spec.default === null) return null;
-  const value = converted(given, spec, () => check.isUntyped(keys));
+  // A loop can open a waiting list or map, so its secret members must be sealed here.
+  const value = converted(hasSecret(spec) ? outlineOf(given) : given, spec, () => check.isUntyped(keys));
   const isHidden = hasSecret(spec) || value instanceof Secret || keys.some(isNamedLikeSecret);
   const plain = value instanceof Secret ? value.reveal() : (withoutDecimals(value) as Value);
   const expected = plain === undefined || isUnknown(plain) ? null : unmet(plain as Json, spec);

@@ -1,11 +1,12 @@
 // Templates that compute with a step's result. They are evaluated again once it is known.
 
 import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
-import { mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { isCollection, mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { Reference, ReferenceLookup, Unknown, Value } from '../../core/values/value.ts';
 import {
   DeferredTemplate,
   deferred,
+  lazily,
   OMITTED,
   readReference,
   referenceText,
@@ -15,7 +16,7 @@ import {
 import { closePayload, lateSecret, sourceOfResult } from '../secrets/late-secrets.ts';
 import type { Template } from '../template/compiler.ts';
 import { evaluateTemplate, type Operand, type Scope } from '../template/evaluator.ts';
-import { TemplateError } from '../template/expression.ts';
+import { type Expression, TemplateError, unlessFailing } from '../template/expression.ts';
 import { type Known, withoutDecimals } from '../template/known.ts';
 import { fingerprintOf, readPaths, requiredResults } from '../template/lookahead.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
@@ -50,6 +51,8 @@ interface Deferral {
 
 /** A DeferredTemplate gives only JSON. Its decimals and warnings are reached through its deferral. */
 const DEFERRALS = new WeakMap<DeferredTemplate, Deferral>();
+/** By the value that `defer` gave. The outline is made on demand, and only once. */
+const OUTLINES = new WeakMap<object, () => Rendered | undefined>();
 const WARNINGS = new WeakMap<Deferral, readonly Diagnostic[]>();
 
 /** The warnings of the deferred templates in a value, from when each was last evaluated. */
@@ -60,8 +63,44 @@ export function lateWarnings(value: Value): readonly Diagnostic[] {
   });
 }
 
-/** The result is secret if any branch of the template has a secret. */
 export function defer(deferral: Deferral): Rendered {
+  const value = waitingValue(deferral);
+  const outlined = lazily(() => ({ value: outline(deferral) }));
+  OUTLINES.set(value as object, () => outlined().value);
+  return value;
+}
+
+/**
+ * The list or map that a waiting template gives, if only some of its members need results; else the value itself.
+ * A loop needs that. Elsewhere a template waits as a whole, because the digests of stored plans have it so.
+ */
+export function outlineOf<T extends Operand | undefined>(value: T): T | Rendered {
+  return OUTLINES.get(value as object)?.() ?? value;
+}
+
+function outline(deferral: Deferral): Rendered | undefined {
+  const { text, template, scope, steps } = deferral;
+  let count = 0;
+  const deferMember = (member: Expression) => {
+    count += 1;
+    const own: Template = { parts: [member], whole: true };
+    // A member waits only for the results that it reads itself.
+    const read = steps && { ...steps, refs: [], declared: [], outputs: readPaths(own, steps.has, scope) };
+    return defer({ ...deferral, text: `${text} (member ${count})`, template: own, ...(read && { steps: read }) });
+  };
+  const lookup: Scope['lookup'] = (name, path) => outlineOf(scope.lookup(name, path));
+  const evaluate = () => evaluateTemplate(template, { ...scope, lookup, deferMember });
+  try {
+    const value = unlessFailing(() => scope.budget.template(evaluate));
+    return isCollection(value) ? mapLeaves(value, closePayload) : undefined;
+  } catch (error) {
+    if (error instanceof NeedsResult) return undefined;
+    throw error;
+  }
+}
+
+/** The result is secret if any branch of the template has a secret. */
+function waitingValue(deferral: Deferral): Rendered {
   const { text, template, scope, steps } = deferral;
   const later = (results: ReferenceLookup) => {
     const value = evaluateLater(deferral, results);

@@ -19,6 +19,7 @@ import {
   scalarOf,
   type TreeNode,
 } from '../yaml/tree.ts';
+import { outlineOf } from './deferring.ts';
 
 const FORM_KEYS = ['$loop', '$when', '$value'];
 const LOOP_KEYS = ['in', 'iterator'];
@@ -77,7 +78,7 @@ function iterate(loop: TreeNode, outer: Iterators, scope: ElementScope): readonl
     throw wrong(`$loop.iterator must be ${ITERATOR.expected}.`, iterator);
   if (outer !== null && Object.hasOwn(outer, name))
     throw wrong(`An outer loop already has the iterator "${name}". Each loop needs its own.`, iterator);
-  const list = decided(source, '$loop.in', scope.render(source, outer));
+  const list = decided(source, '$loop.in', outlineOf(scope.render(source, outer)));
   if (list === undefined) return [];
   if (!isCollection(list))
     throw wrong(`$loop.in must be a list or a map, not ${describeValue(withoutDecimals(list as Known))}.`, source);

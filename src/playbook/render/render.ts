@@ -16,11 +16,11 @@ import { awaitedBy, NeedsResult } from '../template/pending.ts';
 import { holdsSecret, redacted, revealed, secretsIn, sourcesIn } from '../template/secrecy.ts';
 import { Findings } from '../yaml/findings.ts';
 import { type ListNode, type MapNode, mayOmit, positionText, scalarOf, type TreeNode } from '../yaml/tree.ts';
-import { defer, markedIn, reachedAt, resultOf } from './deferring.ts';
+import { defer, markedIn, outlineOf, reachedAt, resultOf } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import { findText } from './positions.ts';
 import type { StepResults } from './step-results.ts';
-import { Reads, type Variables } from './variables.ts';
+import { Reads, type Variables, wayToPublic } from './variables.ts';
 
 export interface RenderContext {
   readonly variables: Variables;
@@ -138,7 +138,7 @@ export class Renderer implements Scope {
    * The value may hold secrets, and results below its keys.
    */
   lazy(node: TreeNode, what: string): Known | undefined {
-    const value = this.#render(node, false);
+    const value = outlineOf(this.#render(node, false));
     if (value === undefined || awaitedBy(value).length === 0 || hasKnownKeys(value)) return value as Known;
     return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what);
   }
@@ -154,8 +154,7 @@ export class Renderer implements Scope {
 
   refuseSecret(node: TreeNode, what: string, value: Rendered): undefined {
     const detail = `${what} can't use the secret from ${sourcesIn(value).join(', ')}: it would be shown and recorded.`;
-    const hint = 'use a public value; if this one is no secret, rename it and keep it out of secret places';
-    this.findings.add('SECRET_MISPLACED', detail, node, { hint });
+    this.findings.add('SECRET_MISPLACED', detail, node, { hint: wayToPublic(sourcesIn(value)) });
     return undefined;
   }
 

@@ -361,3 +361,14 @@ export function secretByKey(value: Rendered, path: Path): Rendered {
   const isPublic = isPublicText(text) || /labels$|secret/i.test(String(path.at(-2)));
   return isPublic || isForOtherTool ? value : secretOf(value as Known, formatPath(path));
 }
+
+/** The hint for a misplaced secret. `DB_PASSWORD: db-password` may be a password, so only its map's name can clear it. */
+export function wayToPublic([source = '']: readonly string[]): string {
+  const path = source.split('.');
+  const [map = '', key = ''] = path.slice(-2);
+  const isInMap = path[0] === 'workload' && path.length > 2 && /^\w+$/.test(map);
+  if (!isInMap || !(secretByKey('a text', path) instanceof Secret))
+    return 'use a public value; if this one is no secret, rename it and keep it out of secret places';
+  const holder = path.slice(0, -1).join('.');
+  return `the key ${key} makes it a secret; if ${holder} holds the names of secrets, call it secret_${map}, and any input that takes it likewise`;
+}

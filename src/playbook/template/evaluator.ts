@@ -5,7 +5,7 @@ import { type AttributeUse, attributeUse } from './attributes.ts';
 import type { Budget } from './budget.ts';
 import { isRenderedMap } from './combine.ts';
 import { compileFile, type Template } from './compiler.ts';
-import { type Expression, invalid, TemplateError, unlessFailing } from './expression.ts';
+import { type Expression, invalid, partsOf, TemplateError, unlessFailing } from './expression.ts';
 import { filterNamed, ternaryBranches } from './filters.ts';
 import { asWritten, type Known } from './known.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
@@ -40,6 +40,8 @@ export interface Scope {
   readonly isInText?: boolean;
   /** The value at a path below a variable or a step's result. Throws TemplateError for an unknown name. */
   lookup(name: string, path: Path): Operand;
+  /** Stands in for a member of a written list or map that needs a result. Without it, the whole template waits. */
+  readonly deferMember?: (member: Expression) => Rendered;
   /** Hears which attributes the filters found in their items. */
   readonly noteAttribute?: ((use: AttributeUse) => void) | undefined;
 }
@@ -66,7 +68,7 @@ function evaluate(expression: Expression, scope: Scope): Operand {
       return member(expression, scope);
     case 'list':
       return expression.items
-        .map((item) => evaluate(item, scope))
+        .map((item) => writtenMember(item, scope))
         .filter((item) => item !== OMIT)
         .map(defined);
     case 'map':
@@ -170,12 +172,25 @@ function keyOf(expression: Expression, scope: Scope): Known {
   throw invalid(`The secret from ${key.sources.join(', ')} can't be a key, because keys are shown.`);
 }
 
+function writtenMember(expression: Expression, scope: Scope): Operand {
+  try {
+    return evaluate(expression, scope);
+  } catch (error) {
+    if (!(error instanceof NeedsResult) || scope.deferMember === undefined || mayGiveOmit(expression)) throw error;
+    return scope.deferMember(expression);
+  }
+}
+
+function mayGiveOmit(expression: Expression): boolean {
+  return expression.kind === 'name' ? expression.name === 'omit' : partsOf(expression).some(mayGiveOmit);
+}
+
 function mapLiteral(entries: Of<'map'>['entries'], scope: Scope): Rendered {
   const pairs = entries.flatMap(([key, value]) => {
     const name = keyOf(key, scope);
     if (typeof name !== 'string' || name === '__proto__')
       throw invalid('A key of a map is a text (and not `__proto__`).');
-    const item = evaluate(value, scope);
+    const item = writtenMember(value, scope);
     return item === OMIT ? [] : [[name, defined(item)] as const];
   });
   return Object.fromEntries(pairs);
@@ -269,8 +284,9 @@ function render(expression: Of<'render'>, scope: Scope): Rendered {
 }
 
 /** Whether a filter can pass pending members on unread. */
-function keepsPending({ name, operand }: Of<'filter'>): boolean {
-  return ['combine', '[:]', 'zip', 'product'].includes(name) || (isGiven(operand) && READS_OUTLINE.includes(name));
+function keepsPending({ name, operand }: Of<'filter'>, { deferMember }: Scope): boolean {
+  if (READS_OUTLINE.includes(name)) return isGiven(operand) || deferMember !== undefined;
+  return ['combine', '[:]', 'zip', 'product'].includes(name);
 }
 
 const READS_OUTLINE = ['first', 'last', 'list', 'items', 'dict2items', 'length'];
@@ -284,7 +300,7 @@ function filter(expression: Of<'filter'>, scope: Scope): Operand {
   const { apply, parameters } = filterNamed(name);
   const args = argumentsOf(expression, parameters, scope);
   const operands = [value, ...args.values()];
-  if (!keepsPending(expression)) operands.forEach(known);
+  if (!keepsPending(expression, scope)) operands.forEach(known);
   for (const one of operands) scope.budget.read(PER_VALUE * secretsIn(one).length);
   if (PICKS_ITEM.includes(name) && Array.isArray(value) && value.length === 0)
     return new Missing(`${name} of an empty list`);

@@ -259,3 +259,39 @@ it.concurrent('adopt --write leaves an expression as it is written', async () =>
   await cloud.run(['adopt', 'playbook.yaml', '--write', '--confirm', JSON.parse(stdout).digest]);
   expect(cloud.readText('playbook.yaml')).toBe(written);
 });
+
+/** A playbook whose module makes a variable of each member of its input `vars`. */
+async function withVariables(vars: string, spec: object = {}) {
+  const pair = { name: '{{ iter.v.key }}', value: '{{ iter.v.value }}' };
+  const env = [{ $loop: { in: "{{ workload.vars | combine({'MODE': 'web'}) }}", iterator: 'v' }, $value: pair }];
+  const template = { containers: [{ image: 'acme/proxy:1', env }] };
+  const workflow = [google('proxy', 'run.services.ensure', { name: serviceName('proxy'), template })];
+  const inputs = { vars: { type: 'object', ...spec } };
+  const cloud = await shop(backend(), { step: 'app', use: './app.yaml', with: { vars } });
+  cloud.writeText('app.yaml', yamlText({ apiVersion: 'infra/v1', metadata: { name: 'app' }, inputs, workflow }));
+  return cloud;
+}
+
+it.concurrent("a module loops over a combined map with a late value, and the plan has the map's other values", async () => {
+  const cloud = await withVariables(`{{ {'HOST': 'none', 'LOG': 'chatty'} | combine({'HOST': ${URI}[8:]}) }}`);
+  expect(JSON.stringify(stepAt((await cloud.plan()).plan, 'app/proxy').desired)).toContain('"value":"chatty"');
+  await applied(cloud);
+  expect(await liveVariable(cloud)).toBe((await liveService(cloud, 'backend')).uri.slice(8));
+  expect(changesOf((await cloud.plan()).plan)).toEqual({ backend: 'none', 'app/proxy': 'none' });
+});
+
+it.concurrent('a member that the module declares secret stays hidden beside a late value', async () => {
+  const properties = { HOST: { type: 'string' }, SALT: { type: 'string', secret: true } };
+  const cloud = await withVariables(`{{ {'SALT': 'made-up-salt'} | combine({'HOST': ${URI}[8:]}) }}`, { properties });
+  const planned = await cloud.plan();
+  expectExit(planned, 0);
+  expect(JSON.stringify(planned.plan)).not.toContain('made-up-salt');
+});
+
+it.concurrent("Terraform's auth_string of Redis leads to the command that reads it", async () => {
+  const name = `projects/${PROJECT}/locations/us-west2/instances/cache`;
+  const cache = google('cache', 'redis.instances.ensure', { name, tier: 'BASIC', memorySizeGb: 1 });
+  const cloud = await shop(cache, proxy('{{ steps.cache.resource.authString }}'));
+  const { failure } = await cloud.fail(['plan', 'playbook.yaml', '--offline']);
+  expect(failure.diagnostics).toMatchObject([{ hint: expect.stringContaining('get-auth-string') }]);
+});
