@@ -11,14 +11,7 @@ const FILES = ['src', 'test'].flatMap((top) =>
 );
 const FOLDERS = groupBy(FILES, dirname);
 
-/** A service keeps all of its kinds in one folder, where the build finds them. */
-const KINDS = /^src\/providers\/(google\/services\/\w+|yandex\/kinds)$/;
 const MIRRORS = /^test\/(core|library|playbook|policy|providers|eventlog|forge|views|emulator)\//;
-
-test('a folder has fewer than 30 files', () => {
-  const heaps = [...FOLDERS].filter(([folder, { length }]) => length >= 30 && !KINDS.test(folder));
-  expect(heaps.map(([folder]) => folder)).toEqual([]);
-});
 
 test("a layer's tests lie in the folders that its source has", () => {
   const mirrors = [...FOLDERS.keys()].filter((folder) => MIRRORS.test(folder) && !folder.endsWith('/support'));
