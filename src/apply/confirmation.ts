@@ -8,12 +8,13 @@ import type { ApplyRequest, Refusal } from '../plan/ports.ts';
 import { isByAuthority } from '../plan/prepare/link.ts';
 import type { StepRun } from '../plan/step-run.ts';
 
-/** Without the stored plan, nothing says why a digest differs. */
+/** The verdict when the reviewed plan is not stored: the digest is refused, and no differences can be listed. */
 const UNKNOWN_REVIEW: ReviewVerdict = { isCovered: false, differences: [] };
 
 /**
- * Returns null if the confirmed digest covers the new plan. It does if it is the new plan's digest, or if the reviewed
- * plan was applied in part and the two differ only by that progress. `begun`: the steps logged under the digest.
+ * Checks the digest that the user confirmed against the plan that `apply` has just made. Returns null if `apply` may go
+ * on: the digests are equal, or the reviewed plan was applied in part and differs only by that progress. `begun` has
+ * the steps that the log records under the confirmed digest.
  */
 export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: ReadonlySet<string>): Refusal | null {
   const { confirm, reviewed, options } = request;
@@ -47,14 +48,20 @@ function whyUndecided(run: StepRun): Diagnostic {
   return { ...why, severity: 'error' };
 }
 
-/** A failed read explains a differing digest. A conflict does not: that resource was read, and it has changed. */
+/**
+ * The errors of a step whose resource could not be read. They explain a differing digest better than `DIGEST_STALE`
+ * does. `CONFLICT` is left out, because there the read succeeded and the resource has really changed.
+ */
 function failedReads({ change, present, diagnostics }: StepRun): readonly Diagnostic[] {
   if (change !== 'blocked' || present !== 'unknown') return [];
   const errors = diagnostics.filter((found) => isError(found) && found.code !== 'CONFLICT');
   return errors.filter((found) => ['provider', 'auth', 'uncertain'].includes(faultOf(found)));
 }
 
-/** Steps that differ only in `record` point to the log, not to the cloud or the playbook. */
+/**
+ * `RECORD_MISMATCH` for the steps that differ from the reviewed plan only in `record`. Such a difference comes from the
+ * event log, and not from the cloud or the playbook.
+ */
 function logMismatch(differences: readonly Difference[]): readonly Diagnostic[] {
   const addresses = [...groupBy(differences, ({ address }) => address)]
     .filter(([, found]) => found.every(({ field }) => field === 'record'))

@@ -12,10 +12,13 @@ import { RecentChanges } from './recent-changes.ts';
 import { Slots } from './slots.ts';
 import { firstOf, withTimeLimit } from './time-limit.ts';
 
-/** A write may rely on a read that is at most this old. */
+/** The oldest that a read may be, in milliseconds, for a write to rely on it. After that, `apply` reads again. */
 export const FRESH_MS = 5000;
 
-/** A run with fewer creates reads each new resource, which costs it less than a second. */
+/**
+ * From this many creates on, a run may skip the read after a create and use the create's answer instead. A smaller run
+ * reads each new resource, which costs less than a second in all.
+ */
 const FEWEST_BULK_CREATES = 50;
 
 export function hasFailed(run: StepRun): boolean {
@@ -25,11 +28,11 @@ export function hasFailed(run: StepRun): boolean {
 export interface ExecutionRequest extends Pick<PlanContext, 'ports' | 'prepared'> {
   readonly settings: RunSettings;
   readonly journal: Journal;
-  /** The log before this run. It tells which resources are new. */
+  /** The state of the log before this run. It tells which resources earlier runs have created in the last minutes. */
   readonly log?: LogState;
-  /** By address. `exec` adds its steps one by one. */
+  /** The run's steps, by address. Under `exec` the map grows as the steps are planned one by one. */
   readonly steps: ReadonlyMap<string, StepRun>;
-  /** See `newPlaces` in guard.ts. */
+  /** The containers and accounts that this run creates, each with the step that creates it. See guard.ts. */
   readonly newPlaces: ReadonlyMap<string, StepRun>;
   /** Called when a step ends, and again if a rollback changes its outcome. */
   onEnd?(run: StepRun, end: StepEnd): void;
@@ -37,23 +40,31 @@ export interface ExecutionRequest extends Pick<PlanContext, 'ports' | 'prepared'
 
 /** The state that the steps of one `apply` or `exec` share while they run. */
 export interface Execution extends ExecutionRequest {
-  /** Marks every write of this run. */
+  /** A random id that marks every write of this run. */
   readonly nonce: string;
   readonly abort: AbortSignal;
   readonly slots: Slots;
   readonly hooks: WriteHooks;
   readonly recent: RecentChanges;
-  /** Stacks that will be rolled back, so that nothing new starts in them, with the reason. */
+  /**
+   * The stacks in which a write has failed and that will be rolled back, so no further write starts in them. The value
+   * is the diagnostic for their remaining steps.
+   */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
-  /** Refused deletes that have not ended, because their container's delete may yet take the resource along. */
+  /**
+   * Deletes that the cloud refused as in use, and whose steps have not ended yet: the run has still to delete their
+   * container, which takes them along.
+   */
   readonly postponed: Map<StepRun, { readonly container: StepRun; readonly refusal: StepEnd }>;
-  /** The addresses of the creates that no step waits for, if the run has many creates. */
+  /**
+   * The addresses of the creates that no other step waits for. Empty unless the run has at least `FEWEST_BULK_CREATES`.
+   */
   readonly bulkCreates: ReadonlySet<string>;
-  /** The ensure steps whose URN the plan did not know. */
+  /** The ensure steps whose URN the plan did not know, because it depends on the result of another step. */
   readonly namedLate: readonly StepRun[];
   firstFailed: string | null;
-  /** A session whose cached reads are younger than `FRESH_MS`. */
+  /** Gives a provider's shared read session. It is replaced every `FRESH_MS`, so none of its cached reads is older. */
   readonly freshSession: Sessions;
 }
 
@@ -63,7 +74,7 @@ export function startExecution(request: ExecutionRequest): Execution {
   let openedAt = Number.NEGATIVE_INFINITY;
   const abort = withTimeLimit(settings.abort, settings.timeoutMs);
   const stop = firstOf(settings.stop, abort);
-  // Every waiting step listens to it.
+  // Every waiting step adds a listener to `stop`, so turn off Node's warning about many listeners.
   setMaxListeners(0, stop);
   const slots = new Slots(settings.parallelism);
   return {
@@ -79,7 +90,7 @@ export function startExecution(request: ExecutionRequest): Execution {
       logOperation: async (address, operation) => {
         const run = request.steps.get(address);
         const intent = run?.intent ?? run?.deletion?.intent;
-        // The journal keeps its own failure, which stops further writes.
+        // The error can be ignored here: the journal remembers a failed append, and that stops all further writes.
         if (intent != null) await request.journal.markPending(intent, operation).catch(() => undefined);
       },
       onProgress: (address, message) => ports.emit({ type: 'step_progress', address, message }),
@@ -138,7 +149,10 @@ export function whyStopped({ journal, settings, abort, firstFailed }: Execution)
   return diagnostic('BLOCKED', `${firstFailed} failed and --fail-fast was given: nothing new was started.`);
 }
 
-/** An error if `--timeout` kept steps from starting. No step failed, so the run would otherwise count as a success. */
+/**
+ * A `TIMEOUT` error if `--timeout` kept any step from starting. Without it the run would count as a success, because no
+ * step failed.
+ */
 export function unfinishedInTime(runs: readonly StepRun[]): readonly Diagnostic[] {
   const isLate = ({ end }: StepRun) =>
     end?.outcome === 'skipped' && end.diagnostics.some(({ code }) => code === 'TIMEOUT');

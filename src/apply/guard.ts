@@ -7,12 +7,15 @@ import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
 import { dependenciesOf, type Execution, providerOf } from './execution.ts';
 
-// The guard's live pass. A place is a container or an account that a step acts on or refers to. The provider names
-// a step's places, and asks the cloud whether they are inside the guard.
+// The live check of a playbook's `guard`, which pins a run to an organisation or billing account. A place is a
+// container or an account that a step acts on or refers to. The provider lists a step's places, and asks the cloud
+// whether each place is inside the pinned organisation.
 
 type NewPlaces = Execution['newPlaces'];
 
-/** Checks a whole plan before its first write. Each refusal names the steps that it concerns. */
+/**
+ * Checks all steps against their guards before the first write. Each returned error names the steps that it concerns.
+ */
 export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {
   const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
     JSON.stringify([step.provider, step.auth, step.endpoint, step.settings, step.guard]),
@@ -23,7 +26,8 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
     const session = sessionOf(provider);
     const general = await session.checkGuard(guard, []);
     const uses = runs.flatMap((run) => existingPlaces(run, created).map((place) => ({ place, run })));
-    // The session caches its reads, so one check per place costs no more requests than one for all.
+    // Each place is checked alone, so that its errors go to the right steps. The session caches its reads, so this
+    // costs no more requests than checking all places at once.
     const specific = [...groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
       (await session.checkGuard(guard, [place]))
         .filter(({ detail }) => !general.some((found) => found.detail === detail))
@@ -34,17 +38,21 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
   return onePerCause((await Promise.all(refusals)).flat());
 }
 
-/** Checks one step of `exec`. Throws DiagnosticError if the guard refuses it. */
+/** Checks one step of `exec` against its guard. Throws DiagnosticError if the guard refuses the step. */
 export async function guardStep(run: StepRun, session: ReadSession): Promise<void> {
   const { guard } = run.item.step;
   if (guard === null) return;
   throwErrors(await session.checkGuard(guard, [...new Set(existingPlaces(run, newPlaces([run])))].sort()));
 }
 
-/** The places that the plan creates, each with its step. They can't be read yet, so their parents are checked instead. */
+/**
+ * The containers and accounts that the plan creates, each with the step that creates it. They can't be read yet, so the
+ * guard checks their parents instead.
+ */
 export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   const places = new Map<string, StepRun>();
-  // One guarded step is enough to need them all: it may act in a place that an unguarded step creates.
+  // If any step has a guard, the new places of all steps matter: a guarded step may act in a place that an unguarded
+  // step creates.
   if (runs.every(({ item }) => item.step.guard === null)) return places;
   for (const run of runs) {
     const place = run.change === 'create' ? run.item.catalogue.createdPlace?.(run.item.declaration, run.desired) : null;
@@ -53,7 +61,10 @@ export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   return places;
 }
 
-/** Checks the places that `guardPlan` could not, except those that this run has written under the same guard. */
+/**
+ * Just before a step's request, checks the containers and accounts that `guardPlan` could not check, because they did
+ * not exist or their ids were unknown. It skips the places that this run has written under the same guard.
+ */
 export async function guardLatePlaces(execution: Execution, run: StepRun, desired: ValueObject) {
   const { catalogue, declaration, step } = run.item;
   if (step.guard === null) return [];
@@ -74,7 +85,10 @@ function existingPlaces({ item, desired, live }: StepRun, created: NewPlaces): r
   return places.filter((place) => !created.has(place));
 }
 
-/** Reads, held steps and deletes of absent resources are checked too. An ensure step with nothing to do is not. */
+/**
+ * Whether the guard's live check covers the step. It covers writes, read steps, held steps, and deletes of absent
+ * resources. It does not cover an ensure step that has nothing to do.
+ */
 function isGuarded(run: StepRun): boolean {
   const { item, change } = run;
   if (item.step.guard === null || change === 'blocked' || change === 'unknown' || item.verdict?.kind === 'unowned')

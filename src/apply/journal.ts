@@ -12,7 +12,7 @@ export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'em
 export interface JournalRequest {
   readonly target: string;
   readonly settings: RunSettings;
-  /** The confirmed digest. Null for `exec` and `recover`, where none covers the whole run. */
+  /** The digest that the user confirmed. Null for `exec` and `recover`, where no single digest covers the whole run. */
   readonly digest: string | null;
 }
 
@@ -21,19 +21,21 @@ export interface Intent {
   readonly address: string;
   readonly operation: WriteChange;
   readonly nonce: string;
-  /** The fact to record if it succeeds. */
+  /** The fact to record if the write succeeds. */
   readonly fact: ProviderFact;
   readonly restarts?: boolean;
-  /** An open intent that this one takes the place of. */
+  /**
+   * An earlier run's open intent for the same write. The append that logs this intent also closes that earlier intent.
+   */
   readonly replaces?: OpenIntent | undefined;
 }
 
-/** The result of a write, and the sequence number of its intent. */
+/** The result of a write, with the facts to record. `sequence` is the position of the write's intent in the log. */
 export interface Conclusion {
   readonly sequence: number;
   readonly result: WriteResult;
   readonly facts: readonly ProviderFact[];
-  /** The write repeated an unanswered create, which may still make the resource. */
+  /** The write repeated a create that never got an answer. That first create may still make the resource. */
   readonly isRepeat?: boolean;
 }
 
@@ -51,11 +53,14 @@ const STATUS = {
   pending: 'pending',
 } as const;
 
-/** The only writer of intents, outcomes and facts. Each call is one durable append, or throws DiagnosticError. */
+/**
+ * The only writer of intents, outcomes and facts to the event log. Each method that writes makes one durable append, or
+ * throws DiagnosticError.
+ */
 export class Journal {
   /** The facts that this run has written. */
   readonly facts: ProviderFact[] = [];
-  /** Set once an append has failed. No further write may be sent, since it could not be recorded. */
+  /** The error of the first append that failed. After it no write may be sent, because the log could not record it. */
   failure: Diagnostic | null = null;
   readonly executionId: number;
   readonly #ports: JournalPorts;
@@ -64,11 +69,11 @@ export class Journal {
   constructor(ports: JournalPorts, request: JournalRequest) {
     this.#ports = ports;
     this.#request = request;
-    // Stays below 2^53.
+    // The time in milliseconds and three random digits. The result stays below 2^53, so it is a safe integer.
     this.executionId = ports.clock.now() * 1000 + (Number.parseInt(ports.randomHex(4), 16) % 1000);
   }
 
-  /** Runs `work` with the stacks locked and the log's chain verified. */
+  /** Locks the named stacks, verifies the log's hash chain, runs `work`, and then releases the locks. */
   async locked<T>(names: readonly string[], work: () => Promise<T>): Promise<T> {
     const { log } = this.#ports;
     const stacks = [...new Set(names)].sort();
@@ -87,13 +92,13 @@ export class Journal {
     }
   }
 
-  /** Marks a fact as this run's. */
+  /** Returns the fact with this run's execution id and confirmed digest. */
   stamp(fact: ProviderFact): ProviderFact {
     const { digest } = this.#request;
     return { ...fact, execution_id: this.executionId, ...(digest === null ? {} : { digest }) };
   }
 
-  /** Call before sending. Returns the intents, each with its place in the log. */
+  /** Logs the intents, which must happen before their requests are sent. Returns each with its sequence number. */
   async intend<T extends Intent>(intents: readonly T[]): Promise<readonly (T & LoggedIntent)[]> {
     const replaced = intents.flatMap(({ replaces }) => (replaces === undefined ? [] : [closing(replaces, 'failed')]));
     const rows = await this.#append([...intents.map(intentRow), ...replaced]);
@@ -108,7 +113,7 @@ export class Journal {
     await this.#append(conclusions.flatMap((conclusion) => endingRows(outcomeRow(conclusion), conclusion.facts)));
   }
 
-  /** Records the operation that a write is about to wait for. The intent stays open. */
+  /** Logs the name of the cloud's long-running operation before a write waits for it. The write's intent stays open. */
   async markPending({ sequence }: LoggedIntent, operation: string): Promise<void> {
     await this.#append([
       { type: 'provider.outcome', intent_sequence: sequence, status: 'pending', code: null, operation_name: operation },
@@ -120,14 +125,17 @@ export class Journal {
     await this.#append(facts.map(factRow));
   }
 
-  /** Closes the earlier intents whose outcome is certain by now. Their facts keep the earlier run's id and digest. */
+  /**
+   * Closes the open intents of earlier runs whose outcome a read has made certain. The facts that this records keep the
+   * earlier run's execution id and digest.
+   */
   async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
     const rowsOf = ({ open, verdict, facts }: Settlement) =>
       endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts);
     await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
   }
 
-  /** Closes an earlier intent because the user says so. */
+  /** Closes an earlier run's open intent as `abandoned`, at the user's request. It records no fact. */
   async abandon(open: OpenIntent): Promise<void> {
     await this.#append([closing(open, 'abandoned')]);
   }
@@ -152,7 +160,7 @@ export class Journal {
   }
 }
 
-/** The cloud's long-running operation, if the write left one open. */
+/** The name of the cloud's long-running operation, if the write ended while that operation may still be running. */
 export function openOperation(result: WriteResult): string | null {
   if (result.kind === 'pending') return result.operation;
   return result.kind === 'uncertain' ? result.why.operation : null;
@@ -165,15 +173,19 @@ function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBo
 }
 
 /**
- * A crash may cut an append short. Readers keep an intent open whose `done` lacks its fact. But `failed` closes the
- * intent by itself, so it follows the facts of a half-made resource.
+ * The rows that end a write, in an order that is safe if a crash cuts the append short. `done` comes before its facts,
+ * because readers keep the intent open until a fact follows. `failed` closes the intent by itself, so it comes after
+ * the facts of a half-made resource.
  */
 function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[]): readonly RowBody[] {
   const rows = facts.map(factRow);
   return outcome.status === 'failed' ? [...rows, outcome] : [outcome, ...rows];
 }
 
-/** The refusal of a repeat says nothing about the first request, so the intent stays open for the next run's read. */
+/**
+ * The log row for a write's outcome. If the cloud refuses the repeat of an unanswered create, the row says `uncertain`
+ * and not `failed`: the first request may still succeed, so the intent stays open for the next run.
+ */
 function outcomeRow({ sequence, result, facts, isRepeat }: Conclusion): OutcomeBody {
   const refusal = isRepeat && result.kind === 'failed' && facts.length === 0 ? result.why.code : undefined;
   const status = refusal === undefined ? STATUS[result.kind] : 'uncertain';
@@ -183,7 +195,7 @@ function outcomeRow({ sequence, result, facts, isRepeat }: Conclusion): OutcomeB
   return { type: 'provider.outcome', intent_sequence: sequence, ...ended };
 }
 
-/** The outcome of an intent that an earlier run left open. */
+/** The outcome row that closes an intent which an earlier run left open. */
 function closing({ sequence, operationName }: OpenIntent, status: 'done' | 'failed' | 'abandoned'): OutcomeBody {
   const code = status === 'failed' ? 'NOT_APPLIED' : null;
   return { type: 'provider.outcome', intent_sequence: sequence, status, code, operation_name: operationName };

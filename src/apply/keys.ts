@@ -1,5 +1,6 @@
-// A new key takes three writes, each with its own intent: the create, the versions that store its secret, and the
-// deletion of the older keys. So the log knows each key at any moment, and whether its secret is stored.
+// Making a key, such as a service account key, takes three writes, each with its own intent: create the key, store its
+// secret in secret versions, and delete the step's older keys. So at any moment the log knows each key, and whether the
+// key's secret is stored.
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { withFreshBaseline } from '../plan/facts/baselines.ts';
@@ -7,7 +8,7 @@ import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import { dependenciesOf, type Execution, ended, finish, hasFailed, notStarted, providerOf } from './execution.ts';
 
-/** The parts of write.ts that each of the writes goes through. */
+/** The functions of write.ts that send a key's writes. They are passed in, because write.ts imports this module. */
 interface Writer {
   send(execution: Execution, runs: readonly StepRun[]): Promise<void>;
   writeBatch(execution: Execution, runs: readonly StepRun[]): Promise<void>;
@@ -18,7 +19,10 @@ function versionsOf({ steps }: Execution, { item }: StepRun): readonly StepRun[]
   return (item.declaration.storedBy ?? []).flatMap((address) => steps.get(address) ?? []);
 }
 
-/** Null unless the step would make a key that one of its version steps can't store. */
+/**
+ * If the step would make a key whose secret could not be stored, returns how the step ends without making the key. That
+ * happens when a version step can't write, or a dependency of a version step has failed. Otherwise null.
+ */
 export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null {
   if (!run.issuesKey) return null;
   const versions = versionsOf(execution, run);
@@ -32,11 +36,15 @@ export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null
   return broken.endedAs('skipped') ? notStarted(why) : ended('blocked', why);
 }
 
-/** Ends the key's step, and its version steps if a key was made. */
+/**
+ * Creates the key, stores its secret, and deletes the older keys. It ends the key's step, and also the secret version
+ * steps if the key was created.
+ */
 export async function issueKey(execution: Execution, run: StepRun, writer: Writer): Promise<void> {
   const { abort, settings, hooks, ports } = execution;
   const startedAt = ports.clock.now();
-  // A first interrupt or --fail-fast does not drop the only copy of the secret.
+  // Once the key exists, a first interrupt or --fail-fast must not stop the run from storing the only copy of its
+  // secret.
   const unreported: Execution = {
     ...execution,
     settings: { ...settings, stop: abort, failFast: false },
@@ -65,7 +73,7 @@ interface Issue {
   readonly execution: Execution;
   readonly run: StepRun;
   readonly writer: Writer;
-  /** The fact of the create. */
+  /** The fact that recorded the new key's creation. */
   readonly made: ProviderFact;
 }
 
@@ -102,7 +110,9 @@ async function deleteOlder(issue: Issue): Promise<StepEnd> {
   return { ...ended('changed'), resource: result.resource, fact };
 }
 
-/** Nobody has the secret of the new key. Kept, such keys would use up the account's limit. */
+/**
+ * Deletes a new key whose secret was not stored. Nobody can use such a key, and it counts towards the account's limit.
+ */
 async function withdraw(issue: Issue, cause: string): Promise<StepEnd> {
   const { run, made } = issue;
   const id = made.resource_id ?? '';
@@ -120,7 +130,10 @@ function factAsBefore({ run: { live, owned }, made }: Issue): ProviderFact {
   return { ...made, ...id, desired: owned.lastDesired, memory: owned.memory ?? {} };
 }
 
-/** `intended` holds however far the write gets. `factAfter` gives the fact to record with the outcome, if any. */
+/**
+ * Deletes the keys `deletes`, under an intent of their own. `intended` is that intent's fact, and must be true however
+ * many of the deletes succeed. `factAfter` gives the fact to record with the outcome, or null for none.
+ */
 async function deleteKeys(
   { execution, run, writer, made }: Issue,
   deletes: readonly string[],

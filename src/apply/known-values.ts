@@ -24,7 +24,10 @@ import { expressionValue, type Results, resultAt } from '../plan/prepare/referen
 import { dangerContextOf } from '../plan/show.ts';
 import type { PlannedStep } from '../plan/step-run.ts';
 
-/** The planned step with the results that the run has made known, and with the dangers that follow from them. */
+/**
+ * The planned step for the apply's report: each "known after apply" placeholder is replaced by the result that the run
+ * has produced, and the step's dangers are judged again with those values.
+ */
 export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Results): PlanStep {
   if (isKnown(run.item.step.input) && isKnown(run.item.declaration.desired)) return planned;
   const known = knownResults(run, results);
@@ -37,12 +40,12 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
   };
   const filled = <T>(value: T) =>
     mapLeaves(value as Json, (leaf) => (typeof leaf === 'string' ? filledText(leaf) : leaf)) as T;
-  // A value that was unknown may have turned out to be the live one.
+  // A value that the plan did not know may turn out to equal the live value. That field then leaves the diff.
   const differs = ({ desired, actual }: FieldDiff) => !jsonEquals(desired, actual);
   const leaves = planned.leaves && filled(planned.leaves).filter(differs);
   const isLeft = ([field, sides]: [string, FieldDiff]) => differs(sides) || leaves?.some((one) => one.field === field);
   const desired = planned.desired && filled(displayObject(run.desired));
-  // A reference to a whole resource stands for its name, which the provider has put into `desired`.
+  // An input that refers to a whole resource is shown as that resource's name, which the provider put into `desired`.
   const inputAt = (value: Json, key: string) =>
     isUnknown(run.item.step.input[key]) ? (desired?.[key] ?? filled(value)) : filled(value);
   const step = {
@@ -51,7 +54,7 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
     desired,
     diff: Object.fromEntries(Object.entries(filled(planned.diff)).filter(isLeft)),
     leaves,
-    // A command's arguments are texts, whatever the type of a result.
+    // The arguments of a `yc` command must stay strings, even where the result that fills one is a number.
     would_call: planned.would_call.map((call) => ('argv' in call ? { argv: call.argv.map(inText) } : filled(call))),
     diagnostics: planned.diagnostics.map((found) => ({ ...found, detail: inText(found.detail) })),
   };
@@ -61,7 +64,10 @@ export function withKnownValues(planned: PlanStep, run: PlannedStep, results: Re
   return { ...step, dangers: stepDangers(step, { ...context, change: change && dangers && { ...change, dangers } }) };
 }
 
-/** By placeholder. A secret's place is redacted in the step, so none of these values is a secret. */
+/**
+ * Maps the text of each placeholder in the step to the value that the run has produced for it. No value is a secret,
+ * because the step has its secret fields redacted and so has no placeholder for them.
+ */
 function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<string, Json> {
   const resultsIn = (values: ValueObject) =>
     [
@@ -70,7 +76,7 @@ function knownResults({ item }: PlannedStep, results: Results): ReadonlyMap<stri
     ].flatMap(([placeholder, value]) =>
       value === undefined || value === REDACTED ? [] : [[placeholder, value] as const],
     );
-  // A whole resource may have variables and payloads that a report hides.
+  // From the raw input, take scalars only. A whole resource may have variables and payloads that a report must hide.
   const plain = resultsIn(item.step.input).filter(([, value]) => typeof value !== 'object');
   return new Map([...plain, ...resultsIn(item.declaration.desired)]);
 }

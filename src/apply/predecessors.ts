@@ -13,8 +13,9 @@ import type { StepRun } from '../plan/step-run.ts';
 import type { Execution } from './execution.ts';
 
 /**
- * A prune keeps the old resource until the new one exists. If the cloud refuses to have both, no later apply gets
- * further. So for each refused create whose predecessor stays, this names the plan that deletes the predecessor first.
+ * Warns of each refused create whose predecessor still exists: the resource that the same step declared before. A prune
+ * keeps the old resource until the new resource exists, so if the cloud refuses to have both, every later apply fails
+ * too. The warning's hint has the plan that deletes the predecessor first.
  */
 export function predecessorsInTheWay(execution: Execution, undeclared: readonly UndeclaredEntry[]): Diagnostic[] {
   const { steps, prepared } = execution;
@@ -22,7 +23,7 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
   if (staying.length === 0) return [];
   const pruned = [...steps.values()].filter(({ item }) => item.isPruned);
   const isPruned = (address: string) => steps.get(address)?.item.isPruned === true;
-  // The pruned users and contents of a resource would keep it.
+  // For each pruned resource, the pruned users and contents that must be deleted first, or they would keep it.
   const first = new Map(
     pruned.map(({ address, item }) => [address, [...item.dependsOn, ...(item.awaits ?? [])].filter(isPruned)]),
   );
@@ -42,7 +43,10 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
   });
 }
 
-/** For each undeclared resource, the others that would keep it. Without `--prune`, only the log knows them. */
+/**
+ * Maps each undeclared resource's URN to the other undeclared resources that would keep it from deletion: its contents
+ * and users. They come from the log, because a plan without `--prune` has no steps for them.
+ */
 function usersInLog(ownership: Ownership, undeclared: readonly UndeclaredEntry[]): Edges {
   const all = undeclared.flatMap(({ urn, stack }) => ownership.entryOf(urn, stack) ?? []);
   const urns = new Map(all.map(({ urn }) => [ownership.keyOf(urn), urn]));
@@ -58,10 +62,13 @@ function holdsData({ steps }: Execution, { ownership }: StepRun, urn: string): b
   return (deletion !== undefined && losesData(deletion)) || (owned !== null && ownership.holdsData(owned));
 }
 
-/** A write that the cloud answered with one of these may still count as uncertain. */
+/** Status codes with which the cloud refuses a write. The write may still be logged as uncertain, as a repeat is. */
 const REFUSALS = ['ALREADY_EXISTS', 'FAILED_PRECONDITION', 'INVALID_ARGUMENT', 'RESOURCE_EXHAUSTED'];
 
-/** Grants never exclude each other. A lack of rights and a passing failure have other remedies. */
+/**
+ * Whether the cloud refused the step's create in a way that a predecessor could explain. That rules out grants, which
+ * never exclude each other, and failures from missing permissions or temporary errors.
+ */
 function isRefusedCreate(run: StepRun): boolean {
   if (run.change !== 'create' || run.item.spec.isGrant || !run.endedAs('failed', 'uncertain')) return false;
   const errors = run.end?.diagnostics.filter(isError) ?? [];
@@ -69,7 +76,10 @@ function isRefusedCreate(run: StepRun): boolean {
   return errors.some((why) => faultOf(why) === 'provider' && why.retryable !== true);
 }
 
-/** The resources of its kind that the step declared before; in a loop, those of its own element if it had any. */
+/**
+ * The undeclared resources of the step's type that this step declared before. In a loop, these are the resources of the
+ * step's own element; if that element had none, the resources of all elements.
+ */
 function predecessorsOf({ item, stack }: StepRun, undeclared: readonly UndeclaredEntry[]): readonly UndeclaredEntry[] {
   const ofStep = undeclared.filter(
     (one) => one.resource_type === item.spec.resourceType && one.stack === stack && stepNameOf(one) === item.step.name,

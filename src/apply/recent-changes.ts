@@ -3,18 +3,20 @@ import { originOf } from '../core/log/fold.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import type { RecentChange } from '../providers/lifecycle-provider.ts';
 
-/** A change that is older explains no refusal. */
+/** How long a change may take to reach every part of the cloud. An older change can't explain a refused request. */
 const RECENT_MS = 10 * 60_000;
 
 type TimedChange = Omit<RecentChange, 'ageMs'> & {
   readonly at: number;
-  /** Null for a change of this run, which counts for all of its stacks. */
+  /** The stack that made the change. Null for a change of this run, which counts for all the run's stacks. */
   readonly stack: string | null;
 };
 
-/** The resources that were created in the last ten minutes, and all writes of this run in that time. */
+/**
+ * The changes of the last ten minutes that may explain why the cloud refuses a request: the resources that earlier runs
+ * created, and all writes of this run.
+ */
 export class RecentChanges {
-  /** Oldest first. */
   readonly #changes: TimedChange[] = [];
   readonly #now: () => number;
 
@@ -28,7 +30,7 @@ export class RecentChanges {
     this.#changes.sort((a, b) => a.at - b.at);
   }
 
-  /** Takes the fact of a write that the cloud has carried out. */
+  /** Remembers a write that the cloud has just carried out, given the write's fact. */
   add({ urn, resource_type: resourceType, desired, resource_id: resourceId, verb }: ProviderFact): void {
     const resource = { urn, resourceType, lastDesired: desired, resourceId: resourceId ?? null };
     this.#changes.push({ ...resource, isDeletion: verb === 'delete', at: this.#now(), stack: null });
@@ -39,7 +41,7 @@ export class RecentChanges {
     return this.#changes.some((change) => isRecentFor(stack, change, now));
   }
 
-  /** Newest first. */
+  /** The recent changes of this run and of the stack's earlier runs, newest first. */
   of(stack: string): readonly RecentChange[] {
     const now = this.#now();
     return this.#changes

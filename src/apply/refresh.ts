@@ -22,11 +22,12 @@ import {
 } from './execution.ts';
 import { guardLatePlaces } from './guard.ts';
 
-// Reading during an apply: the last check before a write, and read steps that had to wait for one.
+// The reads that an apply makes: the last check before each write, and the read steps that had to wait for a write.
 
 /**
- * Fills in the results of earlier steps, and reads the resource again if the plan's read is old or came from a list.
- * Returns null if the write may be sent, else how the step ends without one. Throws DiagnosticError.
+ * Prepares a step for its write: fills in the results of earlier steps, and reads the resource again if the plan's read
+ * is old or came from a list. Returns null if the write may be sent. Otherwise it returns how the step ends without a
+ * write, for example as `STALE`. Throws DiagnosticError.
  */
 export async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
   const { item } = run;
@@ -39,15 +40,16 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   const offline = checkGuardOffline(item, desired);
   const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
-  // The intent of a new key records the keys that exist just before it.
+  // A step that makes a key always reads again, because its intent records the keys that exist just before the create.
   const wasRead = run.live?.isListed !== true && !run.isNamedByLateRead && !run.issuesKey;
   const isFresh = wasRead && execution.ports.clock.now() - run.observedAt <= FRESH_MS;
-  // A replacement's old resource is refreshed by the node that deletes it.
+  // A replacement needs no read here: the step that deletes its old resource makes that read.
   const isReadLater = run.deletion !== null || item.catalogue.readsBeforeWrite?.(item.declaration) === true;
   if (isFresh || isReadLater) run.desired = desired;
   else {
     const now = await observeAgain(execution, run, desired);
-    // A resource that a list hid may be older than the plan, so nobody has reviewed taking it.
+    // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than
+    // the plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
     if (now.change === 'none' && !isAbsentByList(run)) return await recordAlreadyDone(execution, run, now);
     if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
     const difference = differenceFromPlan(execution, run, now);
@@ -66,9 +68,9 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
 }
 
-/** Runs a read step that had to wait for a write. Throws DiagnosticError. */
+/** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */
 export async function readLate(execution: Execution, run: StepRun): Promise<StepEnd> {
-  // A new session, because a cached read may be older than the write that this step waited for.
+  // The read gets a new session below, because a cached answer may be older than the write that this step waited for.
   const named = run.desiredWith((address) => execution.steps.get(address)?.result);
   const session = patientSession(execution, run, named) ?? providerOf(run).openSession();
   const { desired } = await resolveNames(session, { ...run.target, desired: named });
@@ -80,7 +82,10 @@ export async function readLate(execution: Execution, run: StepRun): Promise<Step
   return { ...ended('read'), resource: answer.resource };
 }
 
-/** Undefined if the step's cloud has no changes that take effect late. */
+/**
+ * A read session that retries the refusals which a recent change explains, such as an API that was just enabled.
+ * Undefined if the step's provider has no such session.
+ */
 function patientSession(execution: Execution, run: StepRun, desired: ValueObject): ReadSession | undefined {
   return providerOf(run).openPatientSession?.({ ...waitingStep(execution, run), desired }, execution.hooks);
 }
@@ -91,7 +96,7 @@ async function resolveNames(session: ReadSession, target: Target): Promise<Targe
   return { ...target, desired: resolved.desired };
 }
 
-/** The step as it would be planned now. */
+/** Reads the step's resource again, and returns a new `StepRun` with the change that a plan would decide now. */
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
   const session = run.issuesKey ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
   const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
@@ -99,18 +104,22 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
   now.desired = target.desired;
   now.dependencies = run.dependencies;
   now.observation = await session.observe(target);
-  // Steps share the first read. Only a step whose read has failed waits, and it does so alone.
+  // The first read goes through the shared session. Only if it fails after a recent change does the step wait and
+  // retry, in a session of its own, so that other steps are not delayed.
   if (now.observation.kind === 'unreadable' && execution.recent.hasAny(run.stack))
     now.observation = (await patientSession(execution, run, target.desired)?.observe(target)) ?? now.observation;
   now.observedAt = execution.ports.clock.now();
   now.lastFactAt = run.lastFactAt;
-  // A cached list may still show a name that this run has freed.
+  // A cached list may still show a name as taken, although an earlier step of this run has freed that name.
   if (run.kind === 'ensure') clearObstacles(now, dependenciesOf(execution, run));
   compareWithLive(now, now.observation);
   return now;
 }
 
-/** Beyond the writers' own check, a delete needs the same state and etag. */
+/**
+ * How the new read `now` departs from the planned step, in words for the `STALE` error. Null if the write is still as
+ * planned. In addition to `departureFrom`, a delete requires that the resource's state and etag are unchanged.
+ */
 function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepRun): string | null {
   if (now.change !== run.change)
     return now.change === 'blocked' ? 'it is blocked' : `the change would be ${now.change}`;
@@ -119,14 +128,17 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
   if (now.issuesKey !== run.issuesKey) return 'its keys have changed';
   const departure = departureFrom({ change: run.write, observation: before }, after, { deletedUrns });
   if (departure !== null || run.change !== 'delete') return departure?.words ?? null;
-  // Deleting a cluster's pools or an instance's databases moves its etag.
+  // This run may have changed the etag itself, by deleting a cluster's node pools or an instance's databases.
   const weMovedTheEtag = run.item.spec.generic !== undefined && run.dependencies.some((one) => one.endedAs('deleted'));
   const compared = weMovedTheEtag ? (['state'] as const) : (['state', 'etag'] as const);
   const changed = compared.filter((key) => before[key] !== after[key]);
   return changed.length === 0 ? null : `${changed.join(', ')} changed`;
 }
 
-/** The change has happened since the plan: by someone else, or by the request of an interrupted run. */
+/**
+ * Ends a step without a write, and records its facts, because the planned change has already happened: somebody else
+ * made it, or the request of an interrupted run arrived.
+ */
 async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
   const { settlement } = run;
   let facts: readonly ProviderFact[] = factsWithoutWrite(now).map((fact) => journal.stamp(fact));
@@ -135,7 +147,7 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
     const { open } = settlement;
     const settled = settleIntent(run, open, { seen: now.observation, finding: null });
     if (settled.verdict === 'done') facts = settled.facts;
-    // Readers keep an intent open until a fact follows its outcome.
+    // Always record a fact here, because readers of the log keep an intent open until a fact follows its outcome.
     if (facts.length === 0) facts = [fulfilledFact(open, now.liveId)];
     await journal.resolveIntents([{ open, verdict: 'done', facts }]);
   }

@@ -4,13 +4,17 @@ import { displayObject } from '../core/values/value.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import { dependenciesOf, type Execution, finish, hasFailed } from './execution.ts';
 
-// The cases in which a delete that the cloud refuses as in use does not stop the deletes that wait for it.
+// When the cloud refuses a delete because the resource is in use, the deletes that wait for it are normally blocked.
+// This module has the exceptions.
 
 function traitsOf({ item }: StepRun) {
   return item.catalogue.traitsOf(item.spec.resourceType);
 }
 
-/** The step of this run that has yet to delete the container which takes this resource along. */
+/**
+ * For a delete of a resource that the cloud also removes with its container, such as a Cloud SQL database: the step of
+ * this run that has yet to delete the container. Otherwise undefined.
+ */
 export function containerToGo({ steps }: Execution, run: StepRun): StepRun | undefined {
   if (run.change !== 'delete' || traitsOf(run).yieldsToContainer !== true) return undefined;
   const placed = { ...run.item.spec, urn: run.urn ?? '', lastDesired: displayObject(run.desired) };
@@ -20,8 +24,9 @@ export function containerToGo({ steps }: Execution, run: StepRun): StepRun | und
 }
 
 /**
- * Postpones a refused delete, such as that of a database with open sessions, until its container's step has ended.
- * Otherwise the container would stay, and cost money. False if the refusal is final.
+ * If the cloud refused a delete as in use, as for a database with open sessions, postpones the step until its
+ * container's delete has ended. Otherwise the refusal would keep the container, which costs money. Returns false if the
+ * step was not postponed, so that the refusal is final.
  */
 export function leaveToContainer(execution: Execution, run: StepRun, refusal: StepEnd): boolean {
   const isInUse = refusal.outcome === 'failed' && refusal.diagnostics.some(({ code }) => code === 'IN_USE');
@@ -34,13 +39,14 @@ export function leaveToContainer(execution: Execution, run: StepRun, refusal: St
 }
 
 /**
- * Takes up postponed deletes when nothing else runs, and returns their steps. If the container has stayed, the step
- * ends with its refusal. Otherwise it has to run again, and its read then records that the resource is gone.
+ * Takes up the postponed deletes once nothing else runs, and returns their steps. If a step's container still exists,
+ * the step ends with its earlier refusal. If the container was deleted, the caller must run the step again, and the
+ * step's read then records that the resource is gone.
  */
 export function resumePostponed(execution: Execution): readonly StepRun[] {
   const all = [...execution.postponed];
   const due = all.filter(([, { container }]) => container.end !== null);
-  // Two containers may wait for each other's postponed contents.
+  // If no container's step has ended, two containers wait for each other's postponed contents. Then resume all.
   return (due.length > 0 ? due : all).map(([run, { container, refusal }]) => {
     execution.postponed.delete(run);
     if (container.endedAs('deleted', 'absent')) {
@@ -52,17 +58,23 @@ export function resumePostponed(execution: Execution): readonly StepRun[] {
 }
 
 /**
- * Whether a delete may go ahead although an earlier one has not succeeded. That is so if the cloud holds the earlier
- * resource for days, and only the order of their creation ties the two: a subnet and a reserved range, for example.
+ * Whether the delete `run` may go ahead although the delete `earlier`, which it waits for, has not succeeded. It may if
+ * the cloud itself holds the earlier resource for hours or days, and only the order of creation ties the two. For
+ * example, a reserved range may be deleted while Google still holds a subnet.
  */
 export function mayOvertake(execution: Execution, run: StepRun, earlier: StepRun): boolean {
-  // The `depends_on` of a delete step is about the deletion itself.
+  // Only an order that reverses the order of creation may be overtaken. A `depends_on` that the user wrote on a delete
+  // step is meant for the delete, and always holds.
   const isMirrored = execution.prepared.verb === 'destroy' || run.item.isPruned === true;
   if (!isMirrored || run.change !== 'delete' || traitsOf(run).hasListedUsers !== true) return false;
   return run.live?.occupants !== undefined && !isOccupiedBy(run, earlier) && waitsForCloud(execution, earlier);
 }
 
-/** A resource that only the cloud holds serves nobody any more, so it keeps just the resources that it occupies. */
+/**
+ * Whether the resource of `run` must stay because the update or delete of `user` has failed. If that delete failed only
+ * because the cloud itself holds `user`, then `user` serves nobody any more, and keeps only the resources that it is
+ * inside of or attached to.
+ */
 export function stillNeeds(user: StepRun, run: StepRun): boolean {
   return hasFailed(user) && (!isHeld(user) || isOccupiedBy(run, user));
 }

@@ -9,8 +9,9 @@ import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecy
 import { type Execution, finish } from './execution.ts';
 
 /**
- * Deletes, newest first, what this run created in the stacks where a write failed. Only a resource that carries the
- * run's nonce can be rolled back. Returns a diagnostic for each stack that keeps something.
+ * In each stack where a write failed, deletes the resources that this run created, newest first. Only a resource on
+ * which the cloud stores the run's nonce can be rolled back. Returns a diagnostic for each stack whose rollback is
+ * incomplete.
  */
 export async function rollBack(execution: Execution): Promise<readonly Diagnostic[]> {
   if (!execution.prepared.options.rollback) return [];
@@ -75,38 +76,43 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
   return diagnostic('ROLLBACK_INCOMPLETE', detail, { hint });
 }
 
-/** A create that succeeded, in this run or in an interrupted one. */
+/** A successful create that a rollback may undo. It belongs to this run or to an interrupted run. */
 export interface Create {
-  /** The key that `Rollback.needsOf` uses for this resource. */
+  /** Identifies this resource in the arguments and results of `Rollback.needsOf`. */
   readonly key: string;
   readonly address: string;
   readonly fact: ProviderFact;
   readonly nonce: string;
   readonly isProtected: boolean;
-  /** The means to delete it, or why there are none. */
+  /**
+   * The provider and the `Target` with which to delete the resource, or a diagnostic that says why it can't be deleted.
+   */
   access(): Promise<{ provider: LifecycleProvider; target: Target; timeoutMs: number | null } | Diagnostic>;
 }
 
 interface Rollback<T extends Create> {
-  /** Newest first. */
+  /** The creates to undo, newest first. */
   readonly creates: readonly T[];
-  /** Creates and updates whose outcome is unknown. */
+  /** The creates and updates whose outcome is unknown. Their resources may exist, so the rollback keeps their needs. */
   readonly uncertain: readonly Pick<Create, 'key' | 'address'>[];
-  /** Direct and indirect needs. */
+  /** The keys of all resources that this resource needs, directly or indirectly. */
   needsOf(key: string): Iterable<string>;
 }
 
 export type Undone =
-  /** `absent`: it was gone already, so nothing was sent. */
+  /** The resource is gone. `absent` means that it was gone already, so no delete was sent. */
   | { readonly kind: 'deleted' | 'absent'; readonly fact: ProviderFact }
-  /** `retained`: it is protected or needed. `failed`: it could not be deleted. */
+  /** The resource stays. `retained`: it is protected, or a kept resource needs it. `failed`: its delete failed. */
   | { readonly kind: 'retained' | 'failed'; readonly why: Diagnostic }
-  /** The delete was sent, and its intent stays open under this nonce. */
+  /** The delete was sent, and its outcome is unknown. Its intent stays open in the log under this nonce. */
   | { readonly kind: 'uncertain'; readonly why: Diagnostic; readonly nonce: string };
 
 type Recorder = Pick<Execution, 'ports' | 'journal'>;
 
-/** Deletes the resources one by one. Protected ones stay, and so do the needs of any that stays or may exist. */
+/**
+ * Deletes the created resources one by one, and yields each create with its result. A rollback keeps protected
+ * resources. It also keeps every resource that a kept resource, or a write with an uncertain outcome, depends on.
+ */
 export async function* undoCreates<T extends Create>(recorder: Recorder, { creates, uncertain, needsOf }: Rollback<T>) {
   const retention = new Retention(new Map(creates.map(({ key, address }) => [key, address])), needsOf);
   for (const { key } of creates.filter((one) => one.isProtected))
@@ -121,7 +127,10 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, { creat
   }
 }
 
-/** Deletes a resource if it carries the create's nonce. The delete is logged under the create's digest. */
+/**
+ * Deletes a created resource, if the cloud still has the create's nonce on it. The log records the delete under the
+ * digest of the create.
+ */
 async function undoCreate({ ports, journal }: Recorder, create: Create): Promise<Undone> {
   const { address } = create;
   const access = await create.access();
@@ -141,7 +150,8 @@ async function undoCreate({ ports, journal }: Recorder, create: Create): Promise
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
   const target = { ...access.target, resourceId: id, forDelete: true };
   let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs);
-  // No apply resumes a rollback's operation, so it must not be logged as pending.
+  // No later apply resumes the operation of a rollback. So an unfinished operation is logged as uncertain, not as
+  // pending.
   if (result.kind === 'pending') result = { kind: 'uncertain', why: { ...result.why, operation: result.operation } };
 
   const undone = undoneBy(result, fact, nonce);

@@ -4,8 +4,9 @@ import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 const LONG_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };
 
 /**
- * How long a step waits for an operation. A `timeout` replaces the long default, and may exceed it. Under `exec`, the
- * kinds that NoETL's provider tool has keep that tool's short default.
+ * The limits for polling a step's long-running operation. The step's own `poll` wins. The default is two hours, or the
+ * step's `timeout`, even if that is longer. Under `exec` the default is two minutes, as in NoETL's provider tool,
+ * unless the action has `waitsLong`.
  */
 export function pollLimits(step: Pick<Step, 'poll' | 'timeoutMs'>, spec: ActionSpec, verb: string): PollSpec {
   const { poll, timeoutMs } = step;
@@ -18,12 +19,12 @@ export function pollLimits(step: Pick<Step, 'poll' | 'timeoutMs'>, spec: ActionS
   };
 }
 
-/** About 25 days. Node fires a longer timer at once. */
+/** The longest delay that Node's timers support, about 25 days. Node fires a timer with a longer delay at once. */
 const LONGEST_TIMER_MS = 2 ** 31 - 1;
 
 /**
- * Aborts when `signal` does, or with a TimeoutError after `ms` (null: no limit). `AbortSignal.any` won't do: Node 20
- * may garbage-collect its timeout signal, which then never fires.
+ * Returns a signal that aborts when `signal` does, or with a TimeoutError after `ms` (null: no limit). It avoids
+ * `AbortSignal.any`, because Node 20 may garbage-collect the timeout signal, which then never fires.
  */
 export function withTimeLimit(signal: AbortSignal, ms: number | null): AbortSignal {
   if (ms === null || signal.aborted) return signal;
@@ -40,7 +41,9 @@ export function withTimeLimit(signal: AbortSignal, ms: number | null): AbortSign
   return limited.signal;
 }
 
-/** Aborts when either signal does. Avoids `AbortSignal.any`, as `withTimeLimit` does. */
+/**
+ * Returns a signal that aborts when either signal does. It avoids `AbortSignal.any` for the reason in `withTimeLimit`.
+ */
 export function firstOf(one: AbortSignal, other: AbortSignal): AbortSignal {
   const joined = new AbortController();
   for (const signal of [one, other]) {

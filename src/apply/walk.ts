@@ -20,25 +20,28 @@ import { readLate } from './refresh.ts';
 import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
 import { writeBatch } from './write.ts';
 
-/** Carries out planned steps, each after those that it waits for. A failure stops only its dependants. */
+/** Carries out the planned steps, each after its dependencies. A failed step stops only the steps that depend on it. */
 export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   return new Walker(execution, runs).run();
 }
 
-/** Each step passes each queue once, so the work is linear in steps and dependencies. */
+/** Runs the graph of steps. A step enters each queue once, so the work is linear in steps and dependencies. */
 class Walker {
   readonly #execution: Execution;
   readonly #edges: Edges;
-  /** By address: the steps that still wait for it. */
+  /** Maps a step's address to the addresses of the steps that still wait for that step. */
   readonly #dependants: Map<string, readonly string[]>;
-  /** By address: how many steps it still waits for. */
+  /** Maps a step's address to the number of steps that it still waits for. */
   readonly #waiting: Map<string, number>;
   #ready: StepRun[];
-  /** Writes that wait for a free slot, by `batchOf`. */
+  /** The writes that are ready and wait for a free slot, grouped into batches by `batchOf`. */
   readonly #queued = new Map<string, StepRun[]>();
-  /** The batch keys and addresses in flight. Writes with one batch key never overlap. */
+  /** The running work, by batch key or else by step address. Two writes with the same batch key never run at once. */
   readonly #active = new Map<string, Promise<void>>();
-  /** A held step stays held when its dependency fails, and passes the failure on to its dependants. */
+  /**
+   * Maps a held step to its failed dependency. The held step's outcome stays `held`, but the steps that depend on it
+   * are blocked by that failure.
+   */
   readonly #failedBehind = new Map<StepRun, StepRun>();
   readonly #bugs: unknown[] = [];
   #wake = (): void => undefined;
@@ -56,7 +59,7 @@ class Walker {
   async run(): Promise<void> {
     try {
       for (;;) {
-        // Steps without a write go first: they may free more writes for the same batch.
+        // Handle the steps without a write first: they may make more writes ready, which can then join the same batch.
         while (this.#ready.length > 0) await this.#takeReady();
         if (this.#bugs.length > 0) throw this.#bugs[0];
         this.#startWrites();
@@ -68,7 +71,7 @@ class Walker {
         else return;
       }
     } finally {
-      // Even after a bug, writes in flight must reach the log.
+      // Even after an unexpected exception, wait for the running writes, so that their outcomes reach the log.
       await Promise.all(this.#active.values());
     }
   }
@@ -83,7 +86,7 @@ class Walker {
     const ready = this.#ready;
     const unwritten: StepRun[] = [];
     this.#ready = [];
-    // The version steps of a new key have ended together with it.
+    // A step that stores a new key's secret has already ended, together with the key's step. Only free its dependants.
     this.#release(ready.filter(({ end }) => end !== null));
     for (const run of ready.filter(({ end }) => end === null)) {
       const end = this.#endWithoutWork(run);
@@ -125,7 +128,8 @@ class Walker {
       if (!slots.hasRoom) return;
       const lock = queue[0]?.item.declaration.batchKey ?? key;
       if (this.#active.has(lock)) continue;
-      // A slow write goes alone, so that its read is recent and its fact is logged before the next one starts.
+      // A write that can take hours is not batched. So its read is recent, and its fact is logged before the next write
+      // starts.
       const batch = queue.splice(0, queue[0]?.item.spec.waitsLong === true ? 1 : queue.length);
       if (queue.length === 0) this.#queued.delete(key);
       const writing = slots.run(() => writeBatch(this.#execution, batch));
@@ -159,7 +163,10 @@ class Walker {
     }
   }
 
-  /** A postponed delete frees only the steps on the way to its container's delete. The others wait for its end. */
+  /**
+   * The dependants that no longer wait for `run`. If `run` is a postponed delete, these are only the steps that lead to
+   * its container's delete. Its other dependants wait until `run` has ended.
+   */
   #takeDependants(run: StepRun): readonly string[] {
     const dependants = this.#dependants.get(run.address) ?? [];
     const container = this.#execution.postponed.get(run)?.container;
@@ -178,7 +185,9 @@ function stillNeeded({ address, kind }: StepRun): Diagnostic {
 
 const OUTCOMES: Partial<Record<ChangeKind, Outcome>> = { adopt: 'adopted', blocked: 'blocked' };
 
-/** Ends adoptions and steps that change nothing. All their facts go into one append. */
+/**
+ * Ends the steps that send no request: adoptions, and steps with nothing to change. One append records all their facts.
+ */
 async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   const { journal } = execution;
   const facts = runs.map((run) => run.facts.map((fact) => journal.stamp(fact)));

@@ -25,7 +25,10 @@ import { refresh } from './refresh.ts';
 import { containerToGo, leaveToContainer } from './refused-deletes.ts';
 import { pollLimits } from './time-limit.ts';
 
-/** Takes steps that share a request through refresh, intent, request, outcome and facts. Ends or postpones each. */
+/**
+ * Carries out a batch of steps that may share a request: refreshes them, logs their intents, sends the request, and
+ * logs the outcomes and facts. Afterwards each step has ended or is postponed.
+ */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
   const runs = await stillToWrite(execution, batch);
   await send(
@@ -33,16 +36,16 @@ export async function writeBatch(execution: Execution, batch: readonly StepRun[]
     runs.filter(({ deletion, issuesKey }) => deletion === null && !issuesKey),
   );
   for (const run of runs) if (run.deletion === null && run.issuesKey) await sendAlone(execution, run);
-  // One at a time, so that no resource is missing for longer than it has to be.
+  // Replacements run one at a time, so that each resource is missing for as short a time as possible.
   for (const run of runs) if (run.deletion !== null) await replace(execution, run, run.deletion);
 }
 
-/** A new key takes the steps that store its secret along. */
+/** Sends one step's write outside a batch. If the step makes a key, this also runs the steps that store its secret. */
 function sendAlone(execution: Execution, run: StepRun): Promise<void> {
   return run.issuesKey ? issueKey(execution, run, { send, writeBatch, operationOf }) : send(execution, [run]);
 }
 
-/** Runs the two nodes of a replacement, and reports them as one step. */
+/** Replaces a resource: runs `deletion`, then the create of `run`, and reports the two as one step. */
 async function replace(execution: Execution, run: StepRun, deletion: StepRun): Promise<void> {
   const { ports, journal } = execution;
   const startedAt = ports.clock.now();
@@ -64,7 +67,7 @@ async function replace(execution: Execution, run: StepRun, deletion: StepRun): P
     run.ownership = run.ownership.withFacts(journal.facts.filter(({ verb }) => verb === 'delete'));
     run.observation = { kind: 'absent' };
     run.settlement = null;
-    // A first interrupt or --fail-fast does not leave the resource missing.
+    // The old resource is gone, so create the new resource even after a first interrupt or --fail-fast.
     const stopped = execution.abort.aborted || journal.failure !== null ? whyStopped(execution) : null;
     if (stopped === null) await sendAlone({ ...unreported, onEnd: othersEnd }, run);
     else run.end = ended('failed', stopped);
@@ -104,7 +107,7 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
     ...execution.hooks,
     beforeSend: () => logged().then(() => undefined),
   });
-  // A write that sent nothing gets its intent now, because an outcome needs one.
+  // If the provider sent nothing, no intent is logged yet. Log it now, because each outcome row refers to an intent.
   const intents = await logged().catch(causeOf);
   if ('code' in intents) return failUnlogged(intents);
 
@@ -120,7 +123,7 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
     if (result.kind === 'done') run.issued = result.issued;
     const written = result.kind === 'done' ? ownFact(facts) : null;
     if (written !== null) execution.recent.add(written);
-    // The log's own failure kept the request from being sent, so its outcome is certain.
+    // If the same failure of the log also kept the request from being sent, the step has failed and is not uncertain.
     const isFenced = result.kind === 'failed' && result.partly === undefined && result.why.code === failure?.code;
     finishWrite(
       execution,
@@ -135,7 +138,7 @@ const NO_ANSWER: WriteResult = {
   why: diagnostic('OUTCOME_UNKNOWN', 'the provider gave no result.'),
 };
 
-/** Refreshes the steps, and ends those that need no write or may not have one. */
+/** Refreshes the batch's steps, ends each step that needs no write or must not write, and returns the other steps. */
 async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Promise<readonly StepRun[]> {
   const remaining = () => batch.filter(({ end }) => end === null);
   const refreshes = batch.map(async (run) => {
@@ -153,7 +156,10 @@ async function stillToWrite(execution: Execution, batch: readonly StepRun[]): Pr
   return remaining();
 }
 
-/** A pruned resource stays unless each of its successors exists by now, or goes out in the same request. */
+/**
+ * Blocks the delete of a pruned resource unless each of its successors exists by now, or is created by the same
+ * request.
+ */
 function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
   const together = new Set(runs.map(({ address }) => address));
   const exists = (address: string) => execution.steps.get(address)?.endedAs('changed', 'noop');
@@ -165,7 +171,10 @@ function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
   }
 }
 
-/** A late member or name may turn out to mean a resource that the plan took for undeclared. */
+/**
+ * Cancels the delete of a pruned resource that a step turns out to declare after all. That happens when the step's name
+ * or member was unknown in the plan, and now resolves to the pruned resource.
+ */
 function keepDeclared(execution: Execution, runs: readonly StepRun[]): void {
   for (const run of runs.filter(({ item }) => item.isPruned)) {
     const keys = (run.item.declaration.sameAs ?? [run.urn ?? '']).map((urn) => run.ownership.keyOf(urn));
@@ -181,7 +190,7 @@ interface Intended extends LoggedIntent {
   readonly run: StepRun;
 }
 
-/** A resumed operation keeps the intent and the nonce that it started with. */
+/** Logs an intent for each step. A step that resumes an earlier run's operation keeps that run's intent and nonce. */
 async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[]): Promise<readonly Intended[]> {
   const earlier = runs.flatMap((run) => {
     const open = resumed(run);
@@ -220,7 +229,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     poll: pollLimits(item.step, item.spec, verb),
     repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.write,
     pendingOperation: resumed(run)?.operationName ?? null,
-    // An exec step is read just before its write.
+    // Under `exec`, each step is read just before its write, so no dependency can have changed since that read.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),
     goesWithContainer: containerToGo(execution, run) !== undefined,
     isAbsentByList: isAbsentByList(run),
@@ -252,7 +261,10 @@ function unrecorded(failure: Diagnostic): StepEnd {
   return ended('uncertain', { ...failure, detail });
 }
 
-/** With a provider that can roll back, a failed write stops its whole stack. */
+/**
+ * Ends a step after its write, or postpones a refused delete. If the write failed and the provider can roll back, no
+ * further write starts in the step's stack.
+ */
 function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
   if (leaveToContainer(execution, run, end)) return;
   if (end.outcome === 'failed' && run.provider?.recovery !== undefined) {

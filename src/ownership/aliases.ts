@@ -5,25 +5,31 @@ import type { Declaration, NamedWithin, Observation } from '../core/steps/resour
 import { Ownership } from './identity.ts';
 import { declaredTarget, type OpenedReader, readSessions, readTarget } from './readers.ts';
 
-// A URN may name its container by number or by id. Usually a fact ties the two together; this module asks the cloud
-// where none does.
+// A URN may name its project by number (`projects/123`) or by id (`projects/acme`). Usually a fact in the log shows
+// that a number and an id are one project. Where no fact does, this module reads the project from the cloud.
 
-/** A URN whose aliases matter to the caller. */
+/** A URN for which the caller must know whether the log owns the same resource under another URN. */
 export interface AliasQuestion {
   readonly urn: string;
-  /** It would be deleted with its contents, so protected resources that may be inside matter too. */
+  /**
+   * The run would delete this resource with its contents. So the caller must also know whether a protected resource is
+   * inside it, under the other spelling of the project.
+   */
   readonly isDeleted?: boolean;
   open(container: Declaration): Promise<OpenedReader>;
 }
 
-/** Two URNs that may be one resource, or one inside the other, and the failed read that would have told. */
+/**
+ * Two URNs that may name the same resource, or a resource and its container. `why` is the error of the read that would
+ * have decided the question.
+ */
 export interface UnresolvedAlias {
   readonly urns: readonly [string, string];
   readonly why: Diagnostic;
 }
 
 export interface Aliases {
-  /** With the aliases that the cloud confirmed. */
+  /** The given ownership, extended by the aliases that reads of the cloud confirmed. */
   readonly ownership: Ownership;
   readonly unresolved: readonly UnresolvedAlias[];
 }
@@ -45,7 +51,7 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
     [answerOf(number), answerOf(id)].every((answer) => answer?.kind !== 'present' && answer?.kind !== 'absent');
   const toRead = (side: 'number' | 'id') =>
     new Map(pairs.filter(isUnlinked).map((pair) => [pair[side].declaration.address, pair]));
-  // One read gives both names, so start with the side that needs fewer.
+  // One read of a project answers both its number and its id. So first read by the spelling that needs fewer requests.
   const sides = toRead('number').size <= toRead('id').size ? (['number', 'id'] as const) : (['id', 'number'] as const);
   for (const side of sides) {
     const reads = [...toRead(side).values()].map(async (pair) => {
@@ -65,13 +71,20 @@ export async function resolveAliases(ownership: Ownership, questions: readonly A
   return { ownership: new Ownership(ownership.catalogues, { ...ownership.model, learned }), unresolved };
 }
 
-/** Only a URN that names its container by number can hide an alias. The pattern spares parsing most URNs. */
+/**
+ * Whether any owned or asked URN names its project by number. If none does, there is no unknown alias to look for. The
+ * regular expression rules out most URNs without parsing them.
+ */
 function hasNumberedUrn(ownership: Ownership, questions: readonly AliasQuestion[]): boolean {
   const urns = [...ownership.model.owned.keys(), ...questions.map(({ urn }) => urn)];
   return urns.some((urn) => /[:/]\d+(?![\w-])/.test(urn) && ownership.catalogueOf(urn)?.namedWithin?.(urn)?.isNumber);
 }
 
-/** Each asked URN, paired with the URNs that differ from it only in a number for an id. */
+/**
+ * The pairs of URNs that may be aliases, although the log does not link them: an asked URN, and a URN that differs only
+ * in naming a project by number instead of by id, or the reverse. A resource that is to be deleted is also paired with
+ * each protected resource whose project has the other spelling.
+ */
 function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]): readonly Pair[] {
   const parse = <T extends { readonly urn: string }>(item: T) => {
     const within = ownership.catalogueOf(item.urn)?.namedWithin?.(item.urn);

@@ -5,12 +5,15 @@ import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
 import type { Ownership } from './identity.ts';
 
-/** The stacks that applied a resource and never gave it up. The last one to write is its owner. */
+/** The stacks that have applied the resource and have not given it up since. The stack that wrote last is the owner. */
 export function claimantsOf({ marks }: LogState, urn: string): readonly string[] {
   return marks?.get(urn)?.claims ?? [];
 }
 
-/** The resources that a stack still claims although another one wrote last, with the values that this stack applied. */
+/**
+ * The resources that `stack` still claims, although another stack wrote their newest fact. Each entry has the values
+ * that `stack` itself last applied, which this function reads from the log's history.
+ */
 export async function overtakenClaims(
   logs: readonly HasHistory[],
   { state, target, stack }: { readonly state: LogState; readonly target: string; readonly stack: string },
@@ -30,7 +33,9 @@ export async function overtakenClaims(
   return overtaken.map((owned) => applied.get(owned.urn) ?? { ...owned, stack });
 }
 
-/** A grant has no field that two stacks could set differently. */
+/**
+ * The warning's words for a shared grant. Two stacks can't undo each other's changes there: a grant has no settings.
+ */
 const SHARED_GRANT = 'The grant stays until each stack has given it up.';
 
 export function contestedWarning(state: LogState, ownership: Ownership, urn: string): readonly Diagnostic[] {
@@ -44,13 +49,18 @@ export function contestedWarning(state: LogState, ownership: Ownership, urn: str
 }
 
 /**
- * How a run treats the other claims on a resource whose newest fact is of an earlier release. `ignored`: as that release
- * did, for its pending plans. `respected`: nothing claimed is deleted, but the last stack to write stays the owner.
- * `own`: a stack's claim is its own too, so that it can give it up.
+ * How a run treats a resource that several stacks claim, if its newest fact lacks `shared` because an earlier release
+ * wrote it:
+ * - `ignored`: only the last stack to write has a claim, as in that release. This keeps that release's plans valid.
+ * - `respected`: the last stack to write stays the owner, and the other claims keep the resource from being deleted.
+ * - `own`: each claiming stack sees itself as the owner, so that its destroy or prune can give up its claim.
  */
 export type OlderClaims = 'ignored' | 'respected' | 'own';
 
-/** The model in which these stacks own whatever they claim. */
+/**
+ * The model from the viewpoint of `stacks`: they appear as the owner of each shared resource that they claim, even if
+ * another stack wrote last.
+ */
 export function asSeenBy(model: OwnershipModel, stacks: ReadonlySet<string>, older: OlderClaims): OwnershipModel {
   const seen = (owned: Owned): Owned => {
     if (owned.sharing?.isStated === true || older === 'own') return ownedBy(owned, stacks);
@@ -65,19 +75,25 @@ export function hasOlderClaims({ owned }: OwnershipModel): boolean {
   return [...owned.values()].some(({ sharing }) => sharing?.isStated === false);
 }
 
-/** The other stacks' claims on the resource of `owned`. Earlier releases did not count those under another URN. */
+/**
+ * The claims that stacks other than `owned.stack` have on the same resource. Claims under the resource's other URNs
+ * count only once a `shared` fact exists, because earlier releases did not count them.
+ */
 export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
   const entries = ownership.ownedAs(owned.urn);
   const counted = entries.some(({ sharing }) => sharing?.isStated) ? entries : [owned];
   return counted.flatMap(claimsOn).filter(({ stack }) => stack !== owned.stack);
 }
 
-/** A claim under each URN of its resource, so that the stacks that spell it differently learn of its end too. */
+/**
+ * A copy of the claim for each URN under which its resource is owned. A stack gives up all the copies, so that the end
+ * of its claim also reaches the stacks that use another URN.
+ */
 export function underEachUrn(ownership: Ownership, claim: Owned): readonly Owned[] {
   return ownership.ownedAs(claim.urn).map(({ urn }) => ({ ...claim, urn }));
 }
 
-/** `stack "a"`, or `stacks "a" and "b"`. */
+/** The claims' stacks as words for a message: `stack "a"`, or `stacks "a" and "b"`. */
 export function stackWords(claims: readonly Pick<Owned, 'stack'>[]): string {
   const names = [...new Set(claims.map(({ stack }) => JSON.stringify(stack)))].sort();
   return `${names.length === 1 ? 'stack' : 'stacks'} ${names.join(' and ')}`;

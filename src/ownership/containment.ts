@@ -3,12 +3,15 @@ import type { Owned } from '../core/log/fold.ts';
 import { once } from '../core/values/value.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
-/** The parents of the owned resources, across all stacks. A parent is a container or a dependency. */
+/**
+ * The parents of the owned resources of all stacks. A resource's parents are the owned containers and dependencies that
+ * its URN or its recorded fields name, such as its project.
+ */
 export class Containment {
   readonly #ownership: Ownership;
   readonly #parents = new Map<ResourceKey, readonly ResourceKey[]>();
 
-  /** `leaving`: resources that are about to leave their parents. */
+  /** `leaving` has the resources that the run moves out of their recorded parents. They count as having no parents. */
   constructor(ownership: Ownership, leaving: ReadonlySet<ResourceKey> = new Set()) {
     this.#ownership = ownership;
     for (const [key, entries] of ownership.resources)
@@ -23,12 +26,15 @@ export class Containment {
     return this.#withAncestors(this.parentsOf(key)).filter((other) => other !== key);
   }
 
-  /** The ancestors of a resource that need not be owned, with its `possibleParents`. */
+  /** The owned resources that contain `placed` at any depth, or may contain it. `placed` itself need not be owned. */
   around(placed: Placed): readonly ResourceKey[] {
     return [...this.#withAncestors(this.#namedParents(placed)), ...this.possibleParents(placed)];
   }
 
-  /** For each of these resources, the URNs of the others to delete first: its direct contents and recorded dependants. */
+  /**
+   * Maps each resource's URN to the URNs of the other `resources` that must be deleted before it: its direct contents,
+   * and the resources whose facts record a dependency on it.
+   */
   dependantsAmong(resources: readonly Owned[]): Edges {
     const keyOf = (urn: string) => this.#ownership.keyOf(urn);
     const urns = new Map(resources.map(({ urn }) => [keyOf(urn), urn]));
@@ -37,7 +43,7 @@ export class Containment {
     return reversed(new Map(resources.map((owned) => [owned.urn, needsOf(owned)])));
   }
 
-  /** For each of these resources, the URNs of the others that are inside it at any depth. */
+  /** Maps each resource's URN to the URNs of the other `resources` that are inside it, at any depth. */
   contentsAmong(resources: readonly Owned[]): Edges {
     const urns = new Map(resources.map(({ urn }) => [this.#ownership.keyOf(urn), urn]));
     return reversed(
@@ -45,7 +51,10 @@ export class Containment {
     );
   }
 
-  /** Every owned resource that could be the parent, if the facts name none. */
+  /**
+   * For a resource whose facts name no owned parent: every owned resource that might contain it. For example, any
+   * folder might contain a project whose parent is unknown. Empty if the facts do name an owned parent.
+   */
   possibleParents(placed: Placed): readonly ResourceKey[] {
     const { catalogues, model } = this.#ownership;
     const mayBeInside = catalogues.get(placed.provider)?.mayBeInside;
@@ -69,7 +78,11 @@ export class Containment {
   }
 }
 
-/** Services share ids such as `projects/p/instances/main`. The real parent's type starts that of its contents. */
+/**
+ * Picks the real parent among owned resources that have the same cloud id. Different services share ids such as
+ * `projects/p/instances/main`. A child's type begins with its parent's, as `sqladmin.instances.users` begins with
+ * `sqladmin.instances`. If no type matches, all `parents` are returned.
+ */
 function ofOwnKind(parents: readonly Owned[], inner: Placed): readonly Owned[] {
   const own = parents.filter(({ resourceType }) => inner.resourceType.startsWith(`${resourceType}.`));
   return own.length > 0 ? own : parents;
@@ -77,7 +90,10 @@ function ofOwnKind(parents: readonly Owned[], inner: Placed): readonly Owned[] {
 
 export type Uses = (user: Placed) => readonly ResourceKey[];
 
-/** Finds which of `resources` another one uses without being inside them, such as its API or a grant's service account. */
+/**
+ * Returns a function that lists which of `resources` a given resource uses without being inside them. For example, a
+ * resource uses its enabled API, and a grant uses the service account that is its member.
+ */
 export function usesAmong(ownership: Ownership, resources: readonly Owned[]): Uses {
   const byProvider = groupBy(resources, ({ provider }) => provider);
   const finderOf = once((provider) => ownership.catalogues.get(provider)?.usesAmong?.(byProvider.get(provider) ?? []));

@@ -4,7 +4,10 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import { Containment, usesAmong } from './containment.ts';
 import { Ownership } from './identity.ts';
 
-/** By URN, what each owned resource lies in, uses, or was recorded to depend on. */
+/**
+ * Maps each owned URN to the URNs of the owned resources that it depends on: its containers, the resources that it
+ * uses, and the dependencies that its fact records.
+ */
 export function dependenciesOfOwned(catalogues: Catalogues, model: OwnershipModel): Edges {
   const ownership = new Ownership(catalogues, model);
   const containment = new Containment(ownership);

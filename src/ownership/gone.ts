@@ -7,10 +7,13 @@ import type { Sessions } from './readers.ts';
 import type { Deletion } from './retention.ts';
 import { type Fates, fatesOf } from './riders.ts';
 
-/** Reads an owned resource. Null if this run has no way to. */
+/** Reads an owned resource from the cloud. Answers null if this run can't or must not read that resource. */
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;
 
-/** `unsettled` has the URNs with an open intent. Those are not read here, but by their steps, which settle it. */
+/**
+ * Returns a function that reads the resources of `deletions` from the cloud. It answers null for a URN in `unsettled`,
+ * which has an open intent: that resource's own step reads it, and settles the intent.
+ */
 export function ownedReader(
   ownership: Ownership,
   deletions: readonly Deleted[],
@@ -25,11 +28,17 @@ export function ownedReader(
 }
 
 export interface Remaining extends Fates {
-  /** Resources that the rules would keep, and that no longer exist. They keep nothing, and are recorded as gone. */
+  /**
+   * Resources that the rules of retention would keep, but that a read showed to be gone. The run records them as gone,
+   * and keeps no other resource for their sake.
+   */
   readonly gone: ReadonlySet<ResourceKey>;
 }
 
-/** Applies the rules of retention to the resources that still exist. Only those that would be kept are read. */
+/**
+ * Decides which resources a deletion keeps, and ignores the resources that no longer exist. For example, a protected
+ * bucket that somebody has deleted by hand does not keep its project. Only the resources that would be kept are read.
+ */
 export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): Promise<Remaining> {
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
@@ -41,7 +50,7 @@ export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): P
   const missing = new Map((await Promise.all(reads)).filter(isGone).map((one) => [keyOf(one.owned), one]));
   if (missing.size === 0) return { retained, riders, gone: new Set() };
 
-  // A cloud may refuse to answer for the contents of a resource that is gone.
+  // Contents count as gone with their container, because the cloud may refuse to read them once it is gone.
   const wentAlong = (owned: Owned) =>
     ownership.hasTrait(owned, 'endsWithContainer') &&
     containment.ancestorsOf(keyOf(owned)).some((outer) => wentWith(missing.get(outer), owned));
@@ -59,14 +68,21 @@ interface Read {
   readonly seen: Observation | null;
 }
 
-/** An apply may have made the contents again inside a namesake of the container. */
+/**
+ * Whether `contents` went with their container. `container` is the read that showed the container to be gone, or
+ * undefined if it still exists. If a namesake has replaced the container, an apply may have created the contents again
+ * inside the namesake; their creation mark tells.
+ */
 function wentWith(container: Read | undefined, contents: Owned): boolean {
   if (container?.seen?.kind !== 'present' || !hasOtherMark(container.owned, container.seen))
     return container !== undefined;
   return isOtherMark(contents.creationMark, markInside(container.seen.creationMark));
 }
 
-/** A resource that can't be created again, such as a disabled secret version, is still there in some form. */
+/**
+ * Whether the read shows that the owned resource is absent, soft-deleted or replaced by a namesake. An absent resource
+ * that can't be created again, such as a disabled secret version, still exists in some form and is not gone.
+ */
 function isGone({ owned, seen }: Read): boolean {
   if (seen?.kind === 'absent') return seen.uncreatable === undefined;
   return seen?.kind === 'present' && (seen.softDeleted === true || namesakeOf(owned, seen) !== null);

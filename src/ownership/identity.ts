@@ -19,16 +19,19 @@ import type {
 } from '../core/steps/resource.ts';
 import { isJsonObject, isKnown, type Json, type ValueObject } from '../core/values/value.ts';
 
-/** Equal for all URNs of one real resource. Only `Ownership.keyOf` makes one; it is never printed or stored. */
+/**
+ * Identifies a real resource: all URNs of that resource have the same key. Only `Ownership.keyOf` makes a key, and a
+ * key is never printed or stored.
+ */
 export type ResourceKey = string & { readonly brand: 'ResourceKey' };
 
-/** A resource, owned or only declared, with the fields that say where it is. */
+/** An owned or merely declared resource, with the fields from which its provider works out its containers. */
 export type Placed = Pick<Owned, 'urn' | 'provider' | 'resourceType' | 'lastDesired'>;
 
-/** A resource's kind, and its recorded fields if it has any. */
+/** A resource's provider and type, with its last applied values if the log has any. */
 type Typed = Pick<Owned, 'provider' | 'resourceType'> & Partial<Pick<Owned, 'lastDesired'>>;
 
-/** Items grouped by keys. An item's keys must not change between `add` and `remove`. */
+/** Groups items by their keys; an item may have several. An item's keys must not change between `add` and `remove`. */
 class Index<Key, Item> {
   readonly groups = new Map<Key, Item[]>();
   readonly #keysOf: (item: Item) => readonly (Key | null)[];
@@ -62,16 +65,20 @@ class Index<Key, Item> {
 }
 
 /**
- * The folded log, indexed by real resource. Two URNs mean one resource when they are spellings of one URN (a
- * container by its number or by its id), or when their facts have the same cloud id.
+ * The folded log, indexed by real resource instead of by URN. Two URNs name the same resource if they differ only in
+ * spelling (`projects/123` and `projects/acme`), or if their facts have the same cloud id.
  */
 export class Ownership {
   readonly catalogues: Catalogues<OwnershipCatalogue>;
   #model: OwnershipModel;
-  /** A private copy of the model, made by the first `advance`. */
+  /**
+   * The fold into which `advance` adds facts. The first `advance` copies the model, so the caller's stays unchanged.
+   */
   #fold: OwnershipFold | undefined;
   readonly #urnsById: Map<string, readonly string[]>;
-  /** The cloud ids that some URN's canonical spelling depends on. */
+  /**
+   * The cloud ids that were looked up to spell a URN canonically. A fact that changes such an id forces a new index.
+   */
   readonly #spellingIds = new Set<string>();
   readonly #canonical = new Map<string, string>();
   readonly #idKeys = new Map<string, string>();
@@ -91,14 +98,15 @@ export class Ownership {
     this.#model = { ...model, protection: this.#sharedProtection(model) };
   }
 
-  /** Its `protection` has a resource's newest value under every spelling of its URN. */
+  /** The folded log. Its `protection` map has each resource's newest `protect` under every spelling of its URN. */
   get model(): OwnershipModel {
     return this.#model;
   }
 
   /**
-   * Adds a fact and re-indexes only its resource, unless the fact can change how other URNs are spelled.
-   * This object may change: go on with the returned one.
+   * Adds one fact, and returns the ownership after it. Usually this updates the fact's resource in place and returns
+   * `this`. If the fact may change the canonical spelling of other URNs, it returns a new `Ownership`. The caller must
+   * go on with the returned object.
    */
   advance(fact: ProviderFact): Ownership {
     this.#fold ??= startFold(this.#model);
@@ -125,7 +133,7 @@ export class Ownership {
     return this;
   }
 
-  /** The ownership after these facts. This object stays as it is. */
+  /** Returns the ownership that results from adding these facts. Unlike `advance`, it leaves this object unchanged. */
   withFacts(facts: readonly ProviderFact[]): Ownership {
     if (facts.length === 0) return this;
     const fold = startFold(this.model);
@@ -138,7 +146,7 @@ export class Ownership {
     return (this.#idKeys.get(canonical) ?? canonical) as ResourceKey;
   }
 
-  /** The provider's preferred spelling of a URN. */
+  /** The spelling of a URN that its provider prefers, such as with the project's id in place of its number. */
   canonicalUrn(urn: string): string {
     const known = this.#canonical.get(urn);
     if (known !== undefined) return known;
@@ -151,7 +159,7 @@ export class Ownership {
     return canonical;
   }
 
-  /** Every spelling of this URN in the log, owned or given up. */
+  /** Every URN in the log that is a spelling of this URN, whether it is still owned or has a tombstone. */
   spellingsOf(urn: string): readonly string[] {
     const logged = [...this.model.owned.keys(), ...this.model.tombstones.keys()];
     return logged.filter((other) => this.canonicalUrn(other) === this.canonicalUrn(urn));
@@ -161,7 +169,7 @@ export class Ownership {
     return this.catalogues.get(urn.slice(0, urn.indexOf(':')));
   }
 
-  /** The log's entries for each resource: more than one where it is owned under several URNs. */
+  /** The log's entries for each real resource. A resource that is owned under several URNs has several entries. */
   get resources(): ReadonlyMap<ResourceKey, readonly Owned[]> {
     return this.#byKey.groups;
   }
@@ -174,7 +182,10 @@ export class Ownership {
     return this.#byKey.get(this.keyOf(urn));
   }
 
-  /** The entry under exactly this URN, else under another URN of the resource, preferably that of `stack`. */
+  /**
+   * The log's entry under exactly this URN. Failing that, an entry under another URN of the same resource, preferably
+   * an entry of `stack`. Null if no stack owns the resource.
+   */
   entryOf(urn: string, stack: string | null = null): Owned | null {
     if (this.model.owned.size === 0) return null;
     const all = this.ownedAs(urn);
@@ -191,7 +202,7 @@ export class Ownership {
     return this.#byPlace.get(place).at(-1) ?? null;
   }
 
-  /** The owned resources that are deleted along with a container, given by its URN or its cloud id. */
+  /** The owned resources that the cloud deletes together with `container`, which is a URN or a cloud id. */
   deletedWith(container: string): readonly Owned[] {
     this.#byContainer ??= new Index(this.model.owned.values(), (item) =>
       this.hasTrait(item, 'endsWithContainer') ? this.containersOf(item).map((one) => this.canonicalUrn(one)) : [],
@@ -204,20 +215,30 @@ export class Ownership {
     return this.catalogues.get(provider)?.containersOf(resourceType, this.canonicalUrn(urn), lastDesired) ?? [];
   }
 
-  /** The cloud ids of the containers whose creation mark can stand for the resource's. A grant must stay revocable. */
+  /**
+   * The cloud ids of the containers whose creation mark may stand in for the resource's own, as a Cloud SQL instance's
+   * does for its databases. Empty for a grant, which must stay revocable even on a namesake of its container.
+   */
   markingContainersOf(resource: Placed): readonly string[] {
     const isContents = this.hasTrait(resource, 'endsWithContainer') && !this.hasTrait(resource, 'isGrant');
     return isContents ? this.containersOf(resource) : [];
   }
 
-  /** Every entry for a resource that was just read or written. Its live id outranks the ids in the log. */
+  /**
+   * All the log's entries for a resource that was just read or written: the entries with its live `id`, under a
+   * spelling of its `urn`, or without an id at its `place` (see `placeOf`). The id that the log has for `urn` is not
+   * followed, because it may be out of date.
+   */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
     const spelled = this.ownedAs(urn).filter((item) => this.canonicalUrn(item.urn) === this.canonicalUrn(urn));
     return [...new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled])];
   }
 
-  /** The cloud's own deletion protection, else the newest `protect` in the facts, else the default. */
+  /**
+   * Whether the resource is protected from deletion. The cloud's own deletion protection decides first, then the newest
+   * `protect` in the log, and then the default of the resource's kind. A disposable resource has no default protection.
+   */
   isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
     if (this.guardOf(resource, live) !== null) return true;
     const stated = this.model.protection.get(resource.urn);
@@ -225,13 +246,18 @@ export class Ownership {
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
   }
 
-  /** An ephemeral stack created it, still is ephemeral, and no other stack has claimed it since. */
+  /**
+   * Whether the resource is disposable, and so has no default protection: an ephemeral stack created it, that stack is
+   * still ephemeral, and no other stack has claimed the resource since.
+   */
   isDisposable(urn: string): boolean {
     const stack = this.model.isEphemeral === undefined ? undefined : this.ownedAs(urn).flatMap(claimsOn)[0]?.stack;
     return stack !== undefined && this.model.isEphemeral?.(stack) === true && this.whyLasting(urn, stack) === null;
   }
 
-  /** Why an owned resource of this ephemeral stack is not disposable. Null if it is. */
+  /**
+   * Why an owned resource of the ephemeral `stack` is not disposable, in words for the user. Null if it is disposable.
+   */
   whyLasting(urn: string, stack: string): string | null {
     const entries = this.ownedAs(urn);
     const claims = entries.flatMap(claimsOn);
@@ -246,14 +272,20 @@ export class Ownership {
     return "the stack has applied it without `ephemeral`, restored it or can't prove that it created it, or another stack has claimed it";
   }
 
-  /** `forget` ends a claim under its own URN, so the entries under other spellings never learn of that claim. */
+  /**
+   * Whether another stack once claimed the resource, and ran `forget` on it. `forget` ends a claim under one spelling
+   * of the URN only, so the entries under other spellings show no trace of that claim; only the tombstone does.
+   */
   #wasForgottenByOther(urn: string, stack: string): boolean {
     for (const fact of this.model.tombstones.values())
       if (fact.forgotten && fact.stack !== stack && this.canonicalUrn(fact.urn) === this.canonicalUrn(urn)) return true;
     return false;
   }
 
-  /** The field that has the cloud's deletion protection on, in the facts or in the `live` resource. */
+  /**
+   * The name of the field that turns the cloud's own deletion protection on, if it is on in the last applied values or
+   * in the `live` resource. Null if the protection is off.
+   */
   guardOf(resource: Typed, live?: Json): string | null {
     return this.#dataStates(resource, live).find(({ deletionGuard }) => deletionGuard !== null)?.deletionGuard ?? null;
   }
@@ -262,7 +294,7 @@ export class Ownership {
     return this.hasTrait(resource, 'holdsData') || this.#dataStates(resource, live).some((state) => state.holdsData);
   }
 
-  /** The owned resources that are deleted with this one without being its contents, such as a machine's disks. */
+  /** The owned resources that the cloud deletes with `resource` although they are not inside it: a machine's disks. */
   takenAlongBy(resource: Typed, live?: Json): readonly Owned[] {
     return this.#dataStates(resource, live).flatMap(({ takesAlong }) => takesAlong.flatMap((id) => this.withId(id)));
   }
@@ -276,7 +308,7 @@ export class Ownership {
     return this.catalogues.get(provider)?.traitsOf(resourceType)[trait] === true;
   }
 
-  /** The declaration that an entry's facts amount to; null for a kind that this version does not know. */
+  /** Rebuilds a declaration from the log's entry for a resource. Null for a kind that this version does not know. */
   declarationOf({ provider, resourceType, urn, lastDesired }: Owned): Declaration | null {
     const catalogue = this.catalogues.get(provider);
     if (catalogue === undefined) return null;
@@ -295,7 +327,7 @@ export class Ownership {
       this.#idKeys.set(this.canonicalUrn(urn), `${provider} ${service} ${resourceType} ${resourceId}`);
   }
 
-  /** Returns the spellings of the URN that may be owned or protected. */
+  /** Adds the URN to the index of spellings, and returns all its spellings that may be owned or protected. */
   #addSpelling(urn: string): readonly string[] {
     const { owned, protection } = this.model;
     this.#byCanonical ??= new Index(new Set([...owned.keys(), ...protection.keys()]), (one) => [
@@ -308,7 +340,10 @@ export class Ownership {
     return this.#byCanonical.get(this.canonicalUrn(urn));
   }
 
-  /** Replaces the entries under all spellings of a URN, because they share one key. */
+  /**
+   * Replaces the entries `before` by the entries `after` in every index. Both lists cover all spellings of the URN,
+   * because those spellings share one resource key.
+   */
   #reindex(urn: string, before: readonly Owned[], after: readonly Owned[]): void {
     const indexes = [this.#byKey, this.#byId, this.#byPlace, this.#byContainer];
     for (const index of indexes) for (const item of before) index?.remove(item);
@@ -328,17 +363,26 @@ export class Ownership {
   }
 }
 
-/** Whether the URN consists of a parent and a name, both of which can change. */
+/**
+ * Whether the resource can be renamed or moved in place, as a folder can. Its URN is made of its parent and its name,
+ * and no field is a fixed part of its identity.
+ */
 export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
   return !Object.values(fields).includes('identity');
 }
 
-/** A renamable resource's URN with its parent written as an id, however the playbook writes it. Null for other kinds. */
+/**
+ * A renamable resource's place: the URN that results when its parent is written as an id, however the playbook spells
+ * the parent. Null for a kind that can't be renamed, and while a desired value is unknown.
+ */
 export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
   return isRenamable(declaration) && isKnown(desired) ? catalogue.urnOf({ ...declaration, urn: null }, desired) : null;
 }
 
-/** A namesake is a live resource that has the name of an owned one, but another id or creation mark: the owned one is gone. */
+/**
+ * Returns the live resource if it is a namesake of `owned`, else null. A namesake has the owned resource's name, but
+ * another id or creation mark. It proves that the owned resource is gone.
+ */
 export function namesakeOf(owned: Owned | undefined, seen: Observation | null): PresentObservation | null {
   return seen?.kind === 'present' && (hasOtherId(owned, seen) || hasOtherMark(owned, seen)) ? seen : null;
 }
@@ -352,7 +396,7 @@ export function hasOtherMark(owned: Owned | undefined, seen: Observation | null)
   return seen?.kind === 'present' && isOtherMark(owned?.creationMark, seen.creationMark);
 }
 
-/** Whether the read found only somebody else's resource under the wanted name. */
+/** Whether the read found that the step's resource does not exist, and that somebody else's resource has its name. */
 export function isNameTaken(seen: Observation): boolean {
   return seen.kind === 'unreadable' && seen.takenBy !== undefined;
 }

@@ -1,5 +1,6 @@
-// The cloud names most keys itself, and two keys of one account may agree in every field. So a key's URN ends in a
-// logical id, which stays when its step is edited or renamed. The log tells which id a step has.
+// This module matches key steps, such as for service account keys, with the keys in the log. The cloud names most keys
+// itself, and two keys of one account may agree in every field. So a key's URN ends in a logical id, which `infra`
+// gives and which stays the same when the step is edited or renamed.
 import type { ProviderFact } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
@@ -8,7 +9,7 @@ import { displayObject, type Json, jsonEquals, listAt, objectOf } from '../core/
 import type { Ownership } from './identity.ts';
 import { type LinkedStep, StepResources } from './step-resources.ts';
 
-/** `playbook` is empty where the caller does not know it. */
+/** A step with the name of its playbook. `playbook` is an empty string where the caller does not know the name. */
 type KeyStep = LinkedStep & { readonly playbook: string };
 
 interface LoggedKey {
@@ -16,23 +17,26 @@ interface LoggedKey {
   readonly stack: string;
   readonly step: string | null;
   readonly playbook: string | null;
-  /** The cloud's ids of the key, and of the older keys that it has yet to delete. */
+  /** The cloud's id of this key, and the ids of the older keys that its step has yet to delete. */
   readonly ids: readonly string[];
   readonly isOwned: boolean;
 }
 
-/** A key step, and the logged keys that it may mean. */
+/** A key step that has no logical id yet, with the evidence for finding its key in the log. */
 interface Seeker<T extends KeyStep = KeyStep> {
   readonly item: T;
-  /** Without a logical id, a URN ends in a hash of the declared fields. Releases up to 0.4.0 recorded such URNs. */
+  /**
+   * The step's URN without a logical id: it ends in a hash of the declared fields. Releases up to 0.4.0 recorded keys
+   * under such URNs.
+   */
   readonly urnByFields: string | null;
-  /** The results from which its version steps last got their payloads. */
+  /** The ids of the keys whose secrets the step's secret version steps last stored, according to the log. */
   readonly storedIds: readonly unknown[];
-  /** Newest first. */
+  /** The logged keys of the same type and account that may be this step's key, newest first. */
   readonly candidates: readonly LoggedKey[];
 }
 
-/** `free` are the seeker's candidates that no other step has taken. */
+/** Whether the logged `key` belongs to the seeker's step. `free` has the step's candidates that no other step took. */
 type Rule = (key: LoggedKey, seeker: Seeker, free: readonly LoggedKey[]) => boolean;
 
 const isStored = ({ declaration }: LinkedStep) => declaration.storedBy !== undefined;
@@ -44,24 +48,31 @@ function isOfPlaybook({ stack, playbook }: LoggedKey, item: KeyStep): boolean {
 const hasAddress: Rule = (key, { item }) => isOfPlaybook(key, item) && key.step === localAddress(item.step);
 const hasFields: Rule = (key, { item, urnByFields }) => key.stack === stackName(item.stack) && key.urn === urnByFields;
 
-/** Each rule is tried for all steps before the next. An address alone says little, because a rename records no fact. */
+/**
+ * The rules that match a step with a logged key, strongest first. Each rule is tried for all steps before the next
+ * rule. A matching address alone is weak evidence, because renaming a step records no fact.
+ */
 const RULES: readonly Rule[] = [
   (key, seeker, free) => key.isOwned && hasAddress(key, seeker, free) && hasFields(key, seeker, free),
-  // A step that has handed its secret over to a new key's step keeps its own key.
+  // A step that no version step refers to any more keeps its own key, even if those version steps now store the secret
+  // of another step's key.
   (key, seeker, free) => key.isOwned && !isStored(seeker.item) && hasAddress(key, seeker, free),
   (key, { storedIds }) => key.isOwned && key.ids.some((id) => storedIds.includes(id)),
   (key, seeker, free) => key.isOwned && hasAddress(key, seeker, free),
   (key, seeker, free) => key.isOwned && hasFields(key, seeker, free),
-  // A step without a version step can make no key, so it means the only key that is left.
+  // A step without a version step can't make a new key. If exactly one key of its playbook is unmatched, that key must
+  // be the step's.
   (key, { item }, free) => {
     const left = free.filter((other) => other.isOwned && isOfPlaybook(other, item));
     return !isStored(item) && left.length === 1 && left[0] === key;
   },
-  // A destroy that resumes must find its tombstone.
+  // Last, match deleted keys too: a resumed destroy must find the tombstone of the key that it has already deleted.
   hasAddress,
 ];
 
-/** Whether the step ensures a key that the cloud names, and leaves its logical id to `infra`. */
+/**
+ * Whether the step declares a key that the cloud names, and sets no `logical_id`, so that `infra` must choose the id.
+ */
 export function lacksLogicalId(item: LinkedStep): boolean {
   return item.spec.secrets?.issued !== undefined && leavesUrnOpen(item);
 }
@@ -70,7 +81,9 @@ function leavesUrnOpen({ declaration, step }: LinkedStep): boolean {
   return !('name' in declaration.desired) && step.logicalId === null;
 }
 
-/** The step with the logical id that a new key gets. */
+/**
+ * Gives the step the logical id for a new key: `<stack>.<address>`, with `-2`, `-3` and so on if that id is `taken`.
+ */
 export function withNewLogicalId<T extends LinkedStep>(item: T, taken: readonly string[] = []): T {
   const first = `${stackName(item.stack)}.${localAddress(item.step)}`.replace(/[^\w.-]+/g, '-').replace(/-$/, '');
   let id = first;
@@ -86,7 +99,10 @@ function withLogicalId<T extends LinkedStep>(item: T, id: string | null): T {
 const logicalIdIn = (urn: string) => urn.slice(urn.lastIndexOf('/') + 1);
 const holderIn = (urn: string) => urn.slice(0, urn.lastIndexOf('/'));
 
-/** The steps, each key's with the logical id under which the log has it. Returns `declared` if none has one. */
+/**
+ * Returns the steps, and gives each key step the logical id under which the log has its key. A step that will make a
+ * new key gets a new id. Returns `declared` itself if no step needs a logical id.
+ */
 export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, T>, ownership: Ownership) {
   const steps = withFirstUrns(declared, ownership);
   const seekers = seekersAmong(steps, ownership);
@@ -115,7 +131,11 @@ export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, 
   return all;
 }
 
-/** A resource of a kind with `uniqueBy` keeps the URN of its first fields, so that an edit of the others is an update. */
+/**
+ * For kinds whose URN is a hash of their fields: gives an edited step the URN under which the log has its resource,
+ * found by the kind's `uniqueBy` fields. So an edit of another field, such as a group membership's roles, is an update
+ * and not a new resource.
+ */
 function withFirstUrns<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownership: Ownership): ReadonlyMap<string, T> {
   const resources = new StepResources(ownership, steps);
   const edited = [...steps].flatMap(([address, item]) => {
@@ -138,7 +158,8 @@ function firstUrnOf(
   const isSame = (other: string, fields: Json | undefined) =>
     holderIn(other) === holderIn(urn) &&
     uniqueBy.every((field) => field in declared && jsonEquals(declared[field], objectOf(fields)[field]));
-  // A destroy that resumes must find its tombstone. A tombstone whose fields make its URN is found without help.
+  // Tombstones count too, because a resumed destroy must find the resource that it has deleted. Only the tombstones of
+  // edited resources matter here: any other tombstone is under the URN that its fields give.
   const wasEdited = (fact: ProviderFact) =>
     catalogue.urnOf({ ...declaration, urn: null }, objectOf(fact.desired)) !== fact.urn;
   return (
@@ -163,7 +184,10 @@ function seekersAmong<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownershi
   });
 }
 
-/** Newest first. The URN of a step that names its key ends in the cloud's id, and is left out. */
+/**
+ * The owned and the deleted keys of this type in the log, newest first. Keys that their step names explicitly are left
+ * out, because their URNs end in the cloud's id and not in a logical id.
+ */
 function loggedKeys({ model }: Ownership, type: string): readonly LoggedKey[] {
   const owned = [...model.owned.values()]
     .filter(({ resourceType, lastDesired }) => resourceType === type && !('name' in objectOf(lastDesired)))

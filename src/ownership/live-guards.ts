@@ -5,18 +5,19 @@ import { Containment } from './containment.ts';
 import type { Ownership, ResourceKey } from './identity.ts';
 import { declaredTarget, type OpenedReader, readTarget, type Sessions } from './readers.ts';
 
-/** The cloud's JSON of the resources whose protection depends on their live fields. */
+/** The cloud's current JSON of each resource that may have the cloud's own deletion protection turned on. */
 export type LiveResources = ReadonlyMap<ResourceKey, Json>;
 
-/** A resource that would be deleted, and the credential that would delete it. */
+/** An owned resource that the run would delete. `open` reaches its cloud with the credential that would delete it. */
 export interface Deleted {
   readonly owned: Owned;
   open(declaration: Declaration): Promise<OpenedReader>;
 }
 
 /**
- * Somebody may have turned the cloud's deletion protection on by hand. This reads the resources that can have it,
- * among those to delete, their containers and their contents. One that can't be read is judged by its facts.
+ * Reads the resources whose kind has a deletion protection in the cloud, because somebody may have turned it on by
+ * hand. It covers the resources to delete, their containers and their contents. A resource that can't be read is left
+ * out of the result, so its last applied values decide.
  */
 export async function readLiveGuards(
   ownership: Ownership,
@@ -42,7 +43,10 @@ export async function readLiveGuards(
   return live;
 }
 
-/** Reads a resource as its fact has it, `forDelete` with its obstacles. Null for a kind that this version does not know. */
+/**
+ * Reads an owned resource from the cloud, as its last fact describes it. With `forDelete`, it also reads the obstacles
+ * to a delete. Null for a kind that this version does not know.
+ */
 export async function readOwned(
   ownership: Ownership,
   { owned, open }: Deleted,

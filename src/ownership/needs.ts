@@ -5,14 +5,15 @@ import { once } from '../core/values/value.ts';
 import type { Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 
-/** A resource that may need others. `dependsOn` has the URNs that its step depends on, or did. */
+/** A resource that may need other resources. `dependsOn` has the URNs that its step depends on, or last depended on. */
 export type User = Placed & WithLive & Pick<Owned, 'dependsOn'>;
 
 export type Needs = (user: User) => readonly ResourceKey[];
 
 /**
- * Finds which of `resources` another one needs in order to work. That is more than it names: also the grants of its
- * identity, its dependencies, and the contents of the data stores among those.
+ * Returns a function that lists which of `resources` a given resource needs in order to work. These are the resources
+ * that its fields name, the grants of its service account, and its step's dependencies. A dependency on a data store
+ * includes the store's contents, such as a Cloud SQL instance's databases.
  */
 export function needsAmong(ownership: Ownership, resources: readonly (Placed & WithLive)[]): Needs {
   const byProvider = groupBy(resources, ({ provider }) => provider);
@@ -30,7 +31,10 @@ export function needsAmong(ownership: Ownership, resources: readonly (Placed & W
   };
 }
 
-/** A kept resource keeps its needs among `resources`, its further APIs and its way to the network. */
+/**
+ * Returns a function that lists the resources which must stay when a given resource is kept from deletion: its needs
+ * among `resources`, the further APIs that it relies on, and its way to the network, such as routes and NAT.
+ */
 export function keptNeedsAmong(ownership: Ownership, resources: readonly Placed[]): Uses {
   const needs = needsAmong(ownership, resources);
   const finderOf = once((provider) => {

@@ -10,30 +10,33 @@ export type OpenedReader =
   | { readonly kind: 'open'; readonly provider: CloudProvider }
   | { readonly kind: 'unusable'; readonly why: Diagnostic };
 
-/** Opens providers that have no way to write. */
+/** Opens providers that can read a cloud but not write to it. */
 export interface ReaderPool {
   open(request: ProviderRequest): Promise<OpenedReader>;
 }
 
-/** The credential, endpoint and settings to reach a cloud with. */
+/** The credential, endpoint and settings with which a provider reaches its cloud. */
 export type OwnAuthority = Pick<ProviderRequest, 'auth' | 'endpoint' | 'settings'>;
 
-/** Lets a verb read the clouds without planning. */
+/** The means by which a verb that makes no plan, such as `drift` or `orphans`, reads the clouds. */
 export interface CloudAccess {
   readonly catalogues: Catalogues<OwnershipCatalogue>;
   readonly readers: ReaderPool;
-  /** `step` is the one that declares the resource, if any does. */
+  /** How to reach the provider's cloud for a resource of `stack`. Pass the resource's `step` if a step declares it. */
   authOf(stack: string, provider: string, step?: Pick<Step, 'auth' | 'endpoint' | 'settings'>): OwnAuthority;
 }
 
-/** One session per provider, so that resources share their reads. */
+/** Returns the same read session for each call with the same provider, so that resources share cached reads. */
 export type Sessions = (provider: CloudProvider) => ReadSession;
 
 export function readSessions(): Sessions {
   return once((provider: CloudProvider) => provider.openSession());
 }
 
-/** The scope that the resource's URN names overrides the caller's settings. */
+/**
+ * The request that opens the provider for a declared resource. Settings that the resource's URN implies, such as its
+ * Yandex folder, override the `given` settings.
+ */
 export function providerRequest(
   catalogues: Catalogues<OwnershipCatalogue>,
   declaration: Declaration,
@@ -56,7 +59,7 @@ export function declaredTarget(declaration: Declaration, resourceId: string | nu
 
 export type Unreadable = Extract<ComparedObservation, { kind: 'unreadable' }>;
 
-/** A target whose display names are replaced by ids, and the session to read it with. */
+/** A resource that is ready to be read: display names in `target` are replaced by ids, and `session` is open. */
 export type ReadyToRead = { readonly kind: 'ready'; readonly session: ReadSession; readonly target: Target };
 
 export async function resolveTarget(
@@ -84,7 +87,7 @@ export function unknownKind(urn: string): Diagnostic {
   return diagnostic('UNSUPPORTED', 'this version does not know how to read a resource of this kind.', { urn });
 }
 
-/** The target for reading a resource as one of its facts describes it. */
+/** The `Target` with which a provider reads an owned resource as a fact describes it, and not as a step declares it. */
 export function recordedTarget(declaration: Declaration, resourceId: string | null, memory?: FieldMemory): Target {
   return { ...declaredTarget(declaration, resourceId), history: { memory, isOurs: true, prunes: false } };
 }

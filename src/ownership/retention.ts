@@ -8,40 +8,53 @@ import type { Containment, Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import type { LiveResources } from './live-guards.ts';
 
-/** The reason that a resource stays. */
+/** Why a resource is kept from deletion. */
 export interface Reason {
-  /** `shared`: it stays for another stack alone, so this one can give up its claim. */
+  /**
+   * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
+   * may give up its own claim.
+   */
   readonly kind: 'shared' | 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
-  /** Shown as a step's `held`. It is part of digests, so the wording must not change. */
+  /**
+   * The reason in words, which the plan shows as the step's `held`. Digests cover it, so the wording must not change.
+   */
   readonly text: string;
-  /** How to release it, where `protect: false` on it would not. */
+  /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
   readonly hint?: Hint;
 }
 
-/** The rule behind destroy, prune, clean-up and rollback: a resource that stays keeps everything that it needs. */
+/**
+ * Collects the resources that a destroy, prune, clean-up or rollback must keep, each with its reason. A kept resource
+ * also keeps every resource that it needs, directly or indirectly.
+ */
 export class Retention<Key> {
   readonly reasons = new Map<Key, Reason>();
   readonly #blocked = new Set<Key>();
   readonly #names: ReadonlyMap<Key, string>;
   readonly #needsOf: (key: Key) => Iterable<Key>;
 
-  /** `names`: the resources that would be deleted, as people call them. */
+  /**
+   * `names` has the resources that would be deleted, each with its name for messages. Only these can be kept as needed.
+   */
   constructor(names: ReadonlyMap<Key, string>, needsOf: (key: Key) => Iterable<Key>) {
     this.#names = names;
     this.#needsOf = needsOf;
   }
 
-  /** The first reason stands. */
+  /** Keeps the resource for this reason. If it is kept already, its earlier reason stays. */
   keep(key: Key, kind: Reason['kind'], text: string, hint?: string): void {
     if (!this.reasons.has(key)) this.reasons.set(key, { kind, text, ...(hint && { hint }) });
   }
 
-  /** `user` completes "needed by ...". */
+  /** Keeps every resource that `key` needs. `user` names `key` in their reason, which reads "needed by <user>". */
   keepNeedsOf(key: Key, user: string): void {
     this.keepNeeded(this.#needsOf(key), user);
   }
 
-  /** The cloud refuses to delete these resources. They stay anyway, and a reason would hide what is in their way. */
+  /**
+   * Marks resources whose delete the cloud would refuse, so that they are never kept as "needed by". They stay anyway,
+   * and that reason would hide the real obstacle from the user.
+   */
   passOver(keys: Iterable<Key>): void {
     for (const key of keys) this.#blocked.add(key);
   }
@@ -56,20 +69,20 @@ export class Retention<Key> {
   }
 }
 
-/** An owned resource that would be deleted. */
+/** An owned resource that the run deletes, unless a rule of retention keeps it. */
 export interface Candidate {
   readonly owned: Owned;
-  /** Its step's address, else its URN. */
+  /** The resource's name in messages: its step's address, or its URN if it has no step. */
   readonly name: string;
-  /** Another stack owns it. */
+  /** The resource's owner is another stack than the step's. */
   readonly isForeign?: boolean;
-  /** The stack has left it to its owner. */
+  /** The step's stack has already given up its claim, and another stack still owns the resource. */
   readonly isLeft?: boolean;
-  /** Its step says `protect: true`. */
+  /** The resource's step says `protect: true`. */
   readonly isProtected?: boolean;
-  /** Set if it can't be deleted at all. */
+  /** Why the resource can't be deleted at all. Undefined if it can be deleted. */
   readonly whyUndeletable?: string | undefined;
-  /** The resources that its step needs, in addition to those that its facts name. */
+  /** The resources that the candidate's step needs, in addition to the containers and dependencies in its facts. */
   readonly needs?: readonly ResourceKey[];
 }
 
@@ -78,10 +91,10 @@ interface Dependant {
   readonly needs: readonly ResourceKey[];
 }
 
-/** An owned resource that has no step in a destroy. */
+/** An owned resource that a destroy leaves behind, because the destroy has no step for it. */
 interface Leftover extends Dependant {
   readonly resource: Placed;
-  /** The candidates whose delete the cloud refuses because of it. */
+  /** The candidates that the cloud refuses to delete while this leftover exists. */
   readonly blocks: readonly ResourceKey[];
 }
 
@@ -89,24 +102,37 @@ export interface Deletion {
   readonly ownership: Ownership;
   readonly containment: Containment;
   readonly candidates: readonly Candidate[];
-  /** Resources that stay because a playbook declares them, or because the caller left them out. */
+  /** Resources that stay because a playbook still declares them. `excluded` stay because the run leaves them out. */
   readonly declared?: readonly Placed[];
   readonly excluded?: readonly Placed[];
-  /** Why `excluded` stay, if not only because of `--exclude`. */
+  /** Why the `excluded` resources stay, as the end of "<URN>, which ...". Default: "--exclude leaves alone". */
   readonly whyExcluded?: string;
-  /** A resource that stays keeps the resources that it uses. */
+  /**
+   * Lists the resources that a given resource uses, such as its API. A resource that stays keeps those resources too.
+   */
   readonly uses?: Uses;
-  /** A candidate that stays, or an excluded resource, also keeps what it needs without naming it. */
+  /**
+   * Lists the resources that a given resource needs without naming them, such as the NAT of its network. A kept
+   * candidate or an excluded resource keeps those resources too.
+   */
   readonly needs?: Uses;
-  /** Further resources that stay, each with what it needs and a name that completes "needed by ...". */
+  /** Further resources that stay. Each keeps its `needs`, with the reason "needed by <name>". */
   readonly users?: readonly Dependant[];
-  /** The same, but each needs nothing while a container that is deleted takes it along, unless it blocks that delete. */
+  /**
+   * Owned resources without a step. Each keeps its `needs`, as `users` do, unless it will be deleted together with its
+   * container. A leftover that blocks its container's delete does keep its needs.
+   */
   readonly leftovers?: readonly Leftover[];
   readonly live?: LiveResources;
   readonly includeFound: boolean;
-  /** Found resources that count as made, because they go with their holders. */
+  /**
+   * Found grants and APIs that are treated as if the stack had made them, because they go with a resource that it made.
+   */
   readonly riders?: ReadonlyMap<ResourceKey, unknown>;
-  /** Whether a container that is not a candidate, and is protected only by default, keeps its own stack's contents. */
+  /**
+   * Whether this container keeps its own stack's contents from deletion. Asked only for a container that is not being
+   * deleted, and that is protected by default and not by `protect: true`.
+   */
   shieldsByDefault(container: Owned): boolean;
 }
 
@@ -116,7 +142,9 @@ export function guardHint(field: string): string {
   return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.`;
 }
 
-/** The resources that a destroy, prune or clean-up keeps. The first rule that applies gives the reason. */
+/**
+ * The resources that a destroy, prune or clean-up keeps, with their reasons. The first rule to apply gives the reason.
+ */
 export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reason> {
   const rules = new DeletionRules(deletion);
   rules.keepProtectedAndFound();
@@ -128,7 +156,7 @@ export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reaso
   rules.keepContentsOfKeptStores();
   rules.keepPossibleParents();
   rules.keepPartsOfNeeded();
-  // Last, so that the reasons above, which stored digests have, come first.
+  // This rule comes after the others so that their reasons win: the digests of stored plans cover those reasons.
   while (rules.keepUnnamedNeeds()) {
     rules.keepContentsOfKeptStores();
     rules.keepPartsOfNeeded();
@@ -137,7 +165,7 @@ export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reaso
   return rules.retention.reasons;
 }
 
-/** Whether another stack claims a resource that one of these stacks claims too, or has left to it. */
+/** Whether a stack outside `stacks` claims the resource, and one of `stacks` claims it too or has claimed it before. */
 function wasShared(owned: Owned, stacks: ReadonlySet<string>): boolean {
   const claimants = claimsOn(owned).map(({ stack }) => stack);
   const involved = [...claimants, ...(owned.sharing?.former ?? [])];
@@ -184,7 +212,7 @@ class DeletionRules {
     }
   }
 
-  /** A machine stays if its delete would take a protected disk along. */
+  /** Keeps a resource whose delete would take a protected resource along, such as a machine with a protected disk. */
   keepHoldersOfProtected(): void {
     for (const [key, { owned }] of this.#candidates) {
       const taken = this.#deletion.ownership.takenAlongBy(owned, this.#liveOf(owned));
@@ -195,13 +223,16 @@ class DeletionRules {
     }
   }
 
-  /** A data store that stays, for whatever reason, stays whole. Its contents may need further stores. */
+  /**
+   * Keeps all contents of a data store that stays for any reason, such as the tables of a kept dataset. The contents
+   * keep their own needs, which may be further data stores.
+   */
   keepContentsOfKeptStores(): void {
     const { reasons } = this.retention;
     const contents = new Map<ResourceKey, ResourceKey[]>();
     for (const [key] of this.#followers())
       for (const outer of this.#containersOf(key)) if (this.#has(outer, 'holdsData')) append(contents, outer, key);
-    // The iterator also visits the reasons that this loop adds.
+    // A Map's iterator also visits the entries that are added during the loop, so newly kept stores are covered too.
     for (const store of reasons.keys())
       for (const key of contents.get(store) ?? []) {
         const text = `kept with ${this.#nameOf(store)}`;
@@ -215,7 +246,10 @@ class DeletionRules {
       this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is kept (${text})`);
   }
 
-  /** Bystanders are not being deleted, and must survive: protected, merely found, declared or excluded resources. */
+  /**
+   * Keeps the needs of bystanders: resources that the run does not delete, and that must go on working. These are the
+   * protected, found, shared, still declared and excluded resources.
+   */
   keepNeedsOfBystanders(): void {
     const { ownership, containment, candidates, declared = [], excluded = [] } = this.#deletion;
     const ours = new Set(candidates.flatMap(({ isForeign, owned }) => (isForeign ? [] : [owned])));
@@ -234,7 +268,10 @@ class DeletionRules {
     for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
   }
 
-  /** Where no read lists the users of a resource, the log must show them: the cloud would refuse the delete. */
+  /**
+   * Keeps a candidate that a remaining owned resource uses, if no read can list that candidate's users (as with a tag
+   * value's bindings). The cloud would refuse the delete, and only the log can show that in advance.
+   */
   keepUsedByUnlisted(): void {
     const { ownership } = this.#deletion;
     const unlisted = new Set([...this.#candidates.keys()].filter((key) => this.#has(key, 'hasUnlistedUsers')));
@@ -255,7 +292,10 @@ class DeletionRules {
     }
   }
 
-  /** A container that would take its contents along stays whole when one of them needs it. */
+  /**
+   * Keeps the contents of a container that stays because another resource needs it, if the container is of a kind whose
+   * delete takes its contents along. For example, a needed project keeps its grants and its enabled APIs.
+   */
   keepPartsOfNeeded(): void {
     for (const [key] of this.#followers()) {
       if (this.#has(key, 'takesContents') || this.#containersOf(key).some((one) => this.#isReleased(one))) continue;
@@ -266,7 +306,10 @@ class DeletionRules {
     }
   }
 
-  /** Returns whether it kept anything. */
+  /**
+   * Keeps the resources that remaining resources need without naming them, such as routes and NAT. Returns whether it
+   * kept any further resource.
+   */
   keepUnnamedNeeds(): boolean {
     const { needs = () => [], users = [], leftovers = [], excluded = [] } = this.#deletion;
     const { reasons } = this.retention;
@@ -275,7 +318,7 @@ class DeletionRules {
     this.retention.passOver(leftovers.flatMap((one) => this.#blockedBy(one)));
     for (const one of leftovers) if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name);
     for (const placed of excluded) this.retention.keepNeeded(needs(placed), this.#excludedName(placed));
-    // The iterator also visits the reasons that this loop adds.
+    // A Map's iterator also visits the entries that are added during the loop, so the needs of needs are kept too.
     for (const key of reasons.keys()) {
       const kept = this.#candidates.get(key);
       if (kept !== undefined) this.retention.keepNeeded(needs(kept.owned), `${kept.name}, which is kept`);
@@ -283,7 +326,11 @@ class DeletionRules {
     return reasons.size > before;
   }
 
-  /** A protected container stays the stack's own while it keeps contents of that stack, or they would lose its protection. */
+  /**
+   * Gives the reason `shared` to the candidates that other stacks claim too, so that this stack gives up its claim. The
+   * exception is a protected container that keeps contents of this stack: without the claim, those contents would lose
+   * the container's protection.
+   */
   leaveSharedToRivals(): void {
     const { reasons } = this.retention;
     const shared = new Map([...this.#candidates].filter(([, one]) => !one.isForeign && this.#rivalsOf(one).length > 0));
@@ -328,19 +375,23 @@ class DeletionRules {
     return `${urn}, which ${this.#deletion.whyExcluded ?? '--exclude leaves alone'}`;
   }
 
-  /** It goes by its own `protect: false`, and so do its contents. */
+  /**
+   * Whether the candidate has `protect: false` of its own and no rule keeps it. It is then deleted with its contents.
+   */
   #isReleased(key: ResourceKey): boolean {
     const urn = this.#candidates.get(key)?.owned.urn ?? '';
     return this.#deletion.ownership.model.protection.get(urn) === false && !this.retention.reasons.has(key);
   }
 
-  /** Candidates that stay when their container does: all but those with `protect: false` of their own. */
+  /**
+   * The candidates that stay when their container stays: all except the candidates with `protect: false` of their own.
+   */
   #followers() {
     const { protection } = this.#deletion.ownership.model;
     return [...this.#candidates].filter(([, { owned }]) => protection.get(owned.urn) !== false);
   }
 
-  /** Nearest first. */
+  /** The containers of the resource at every depth, nearest first. */
   #containersOf(key: ResourceKey): readonly ResourceKey[] {
     const found = new Set([key]);
     for (const inner of found)
@@ -353,7 +404,8 @@ class DeletionRules {
     if (this.#candidates.has(container)) return this.retention.reasons.get(container)?.kind === 'protected';
     const { ownership, shieldsByDefault } = this.#deletion;
     return this.#entriesOf(container).some((outer) => {
-      // The cloud's protection counts as `protect: true`, but never keeps anybody from revoking a grant.
+      // The cloud's deletion protection on a container keeps the contents, as `protect: true` does. Grants are the
+      // exception: they must always be revocable.
       if (this.#guardOf(outer) !== null && !ownership.hasTrait(inner, 'isGrant')) return true;
       const stated = ownership.model.protection.get(outer.urn);
       return stated ?? (this.#isProtected(outer) && outer.stack === inner.stack && shieldsByDefault(outer));

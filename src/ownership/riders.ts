@@ -1,16 +1,20 @@
-// A new resource comes with grants and enabled APIs. A step that declares one of them finds it there, but it is no reason
-// to keep the resource. Such a rider goes with its holder, and never by a request of its own.
+// The cloud creates some grants and enabled APIs together with a new resource, such as a dataset's default grants. A
+// step that declares such a grant records it as found, but that is no reason to keep the dataset. The grant is a rider,
+// and the dataset is its holder: a rider is deleted with its holder, and never by a request of its own.
 import { isMade, type Owned } from '../core/log/fold.ts';
 import type { ResourceKey } from './identity.ts';
 import { type Deletion, type Reason, retainedFrom } from './retention.ts';
 
 export interface Fates {
   readonly retained: ReadonlyMap<ResourceKey, Reason>;
-  /** For each rider, the holder whose delete takes it along. */
+  /** Maps each rider (a found grant or API) to its holder: the resource whose delete takes the rider along. */
   readonly riders: ReadonlyMap<ResourceKey, ResourceKey>;
 }
 
-/** The rules of retention. A found grant or API counts as found only if it, or its holder, stays for another reason. */
+/**
+ * Decides which resources a deletion keeps, and which found grants and APIs go with the resource that holds them. If
+ * such a rider or its holder stays for another reason, the rider counts as found again, and the rules run once more.
+ */
 export function fatesOf(deletion: Deletion, riders = possibleRiders(deletion)): Fates {
   const retained = retainedFrom({ ...deletion, riders });
   const going = new Map([...riders].filter(([rider, holder]) => !retained.has(rider) && !retained.has(holder)));

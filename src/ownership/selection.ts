@@ -2,7 +2,7 @@ import type { Owned } from '../core/log/fold.ts';
 import { isWithin, withoutKeys } from '../core/steps/address.ts';
 import type { Ownership } from './identity.ts';
 
-/** `--target` and `--exclude`. */
+/** The values of the flags `--target` and `--exclude`. */
 export interface Selection {
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
@@ -18,7 +18,10 @@ export function isSelected({ targets, excludes }: Selection, matches: (word: str
 
 type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
 
-/** Whether a word of a selection is one of the resource's URNs, or the step or address that declared it last. */
+/**
+ * Whether a value of `--target` or `--exclude` names the owned resource: by one of its URNs, or by the name or address
+ * of the step that last declared it.
+ */
 export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: Named, word: string): boolean {
   const isStep = localWords(word, playbook).some(
     (local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local),
@@ -26,12 +29,14 @@ export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: N
   return isStep || ownership.keyOf(word) === ownership.keyOf(urn);
 }
 
-/** A word as it stands, and without its `<playbook>/`. */
+/** The word itself, and also the word without its prefix if it starts with `<playbook>/`. */
 export function localWords(word: string, playbook: string | null | undefined): readonly string[] {
   return playbook && word.startsWith(`${playbook}/`) ? [word, word.slice(playbook.length + 1)] : [word];
 }
 
-/** The name of the step that declared the resource last: its address without loop keys. */
+/**
+ * The name of the step that last declared the resource, which is its address without loop keys: `app` for `app[dev]`.
+ */
 export function stepNameOf({ step }: Pick<Owned, 'step'>): string | null {
   return step && withoutKeys(step);
 }

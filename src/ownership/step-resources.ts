@@ -15,18 +15,24 @@ import {
 import { isRenamable, type Ownership, placeOf } from './identity.ts';
 import { stepNameOf } from './selection.ts';
 
-/** A step whose input its provider has read. */
+/** A step whose input its provider has checked and turned into a declaration. */
 export interface LinkedStep {
   readonly step: Step;
   readonly catalogue: OwnershipCatalogue;
   readonly spec: ActionSpec;
   readonly declaration: Declaration;
   readonly stack: string | null;
-  /** Set for a stand-in: the read steps without whose answers its provider can't link it. */
+  /**
+   * Set if the step's identity depends on read steps that have not answered yet: the addresses of those read steps.
+   * Until they answer, `declaration` is only a stand-in.
+   */
   readonly awaitedReads?: readonly string[];
 }
 
-/** Finds each step's owned resource by the log alone. References to other steps are filled with recorded ids. */
+/**
+ * Finds each step's owned resource from the log alone, without reading the cloud. Where a step refers to another step's
+ * resource, the id that the log has for that resource is filled in.
+ */
 export class StepResources {
   readonly #ownership: Ownership;
   readonly #steps: ReadonlyMap<string, LinkedStep>;
@@ -37,7 +43,7 @@ export class StepResources {
     this.#steps = steps;
   }
 
-  /** Null where the URN contains an id that the log does not have. */
+  /** The step's URN. Null if the URN contains the id of another step's resource, and the log does not have that id. */
   urnOf(item: LinkedStep): string | null {
     if (item.declaration.urn !== null) return item.declaration.urn;
     const desired = this.#withIds(item, (other) => this.#idOf(other) ?? this.#deletedIdOf(other));
@@ -45,7 +51,10 @@ export class StepResources {
     return urn === null || this.#ownership.entryOf(urn) !== null ? urn : (this.#withNumber(item, urn) ?? urn);
   }
 
-  /** A recorded id has the project's id, where some APIs answer its number. Finds the step's URN in that spelling. */
+  /**
+   * Looks in the log for the step's URN with a project number in place of the project id. `urn` was built from a
+   * recorded id, which names the project by id; but some APIs answer the number, so the step's fact may have that.
+   */
   #withNumber({ declaration, step }: LinkedStep, urn: string): string | undefined {
     const others = referencesIn(declaration.desired).flatMap(({ address }) => this.#steps.get(address) ?? []);
     const id = others
@@ -58,7 +67,7 @@ export class StepResources {
     return owned.findLast((one) => one.step === localAddress(step) && withId(one.urn) === urn)?.urn;
   }
 
-  /** Found by the step's URN, else by its parent and name, else by what `was:` says. */
+  /** The owned resource that the step declares. It is looked up by URN, then by parent and name, then by `was:`. */
   ownedOf(item: LinkedStep): Owned | null {
     const known = this.#owned.get(item.step.address);
     if (known !== undefined) return known;
@@ -69,15 +78,16 @@ export class StepResources {
     return owned;
   }
 
-  /** The owned resource that the step's `was:` names. */
+  /** The owned resource that has the former name or parent which the step's `was:` gives. Null if there is none. */
   formerOf(item: LinkedStep): Owned | null {
     const { was } = item.declaration.options;
     return typeof was === 'object' && was !== null ? this.#byPlace(item, was as ValueObject) : null;
   }
 
   /**
-   * The resource that `was:` names, if its rename is still to be applied: this step declared it last. In a loop keyed
-   * by name the address changes too, so an element that has left the loop counts as this step.
+   * The resource that the step's `was:` names, if this step declared it last, so that its rename is still to be
+   * applied. In a loop that is keyed by name, a rename also changes the address (`team[a]` to `team[b]`). So an address
+   * that has left the loop counts as this step's.
    */
   awaitingRename(item: LinkedStep): Owned | null {
     const { step, stack } = item;
@@ -85,12 +95,12 @@ export class StepResources {
     if (former?.stack !== stackName(stack) || stepNameOf(former) !== step.name) return null;
     const address = `${step.prefix ?? ''}${former.step}`;
     if (this.#steps.has(address)) return address === step.address ? former : null;
-    // A `was:` that the whole loop shares is meant for its new element.
+    // If all elements of the loop share one `was:`, it counts only for the element that takes over the old resource.
     const isHeir = (other: LinkedStep) => other.step.name === step.name && this.ownedOf(other) === former;
     return isHeir(item) || ![...this.#steps.values()].some(isHeir) ? former : null;
   }
 
-  /** The owned resource with the parent id and the name of `desired`. */
+  /** The owned resource that has the parent id and the name in `desired`. Null for a kind that can't be renamed. */
   ownedAt({ catalogue, declaration }: LinkedStep, desired: ValueObject): Owned | null {
     return this.#ownership.atPlace(placeOf(catalogue, declaration, desired));
   }
@@ -118,7 +128,11 @@ export class StepResources {
   }
 }
 
-/** A recorded id is a whole path, but some APIs answer only its last segment as the name: `routers/{{ name }}`. */
+/**
+ * The text to fill in for a reference to another resource's name. A recorded id is a whole path, but some APIs answer
+ * only the last segment as the name. So where the reference follows a collection, as in `routers/{{ name }}`, this
+ * returns the id's last segment.
+ */
 function nameAt(ref: Reference, desired: ValueObject, id: string): string {
   const parts = unknownsIn(desired).find(({ unknown }) => unknown.parts?.includes(ref))?.unknown.parts ?? [];
   const before = parts[parts.indexOf(ref) - 1];
@@ -126,7 +140,10 @@ function nameAt(ref: Reference, desired: ValueObject, id: string): string {
   return followsCollection ? id.slice(id.lastIndexOf('/') + 1) : id;
 }
 
-/** Refuses a loop element that only its position identifies, if that position owns a resource of another name. */
+/**
+ * An error if a loop element without a key has moved to a position that owns a resource of another name, else null. For
+ * example, removing `a` from `[a, b]` moves `b` to position 0, which owns the resource `a`.
+ */
 export function shiftedPosition({ step, declaration }: LinkedStep, owned: Owned | null): Diagnostic | null {
   if (declaration.options['is_positional'] !== true) return null;
   const [recorded, declared] = [objectOf(owned?.lastDesired)['name'], declaration.desired['name']];
