@@ -8,7 +8,7 @@ const FOLDERS = [
 ];
 const WEB = { projectId: 'acme-web', number: '555', displayName: 'Acme Web', parent: 'folders/1' };
 
-it.concurrent('A1 a rename that loses its name to a sibling explains that names are unique, and names the sibling', async () => {
+it.concurrent('a rename that loses its name to a sibling explains that names are unique, and names the sibling', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'three', was: { display_name: 'one' } })] });
   const { plan } = await cloud.plan();
@@ -45,13 +45,13 @@ it.concurrent('A1 a rename that loses its name to a sibling explains that names 
   expect(found?.detail).toContain('folders/3');
 });
 
-it.concurrent("A1 a rename to a sibling's name shows both folders before any write", async () => {
+it.concurrent("a rename to a sibling's name shows both folders before any write", async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'two', was: { display_name: 'one' } })] });
   expect(stepAt((await cloud.plan()).plan, 'f')).toMatchObject({ change: 'blocked', resource_id: 'folders/1' });
 });
 
-it.concurrent('A2 finds an existing folder, and offers one created after the plan for adoption by id', async () => {
+it.concurrent('finds an existing folder, and offers one created after the plan for adoption by id', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   cloud.write({ steps: [folder('one', { parent: ORG, display_name: 'one' })] });
   expect(stepAt((await cloud.plan()).plan, 'one').change).toBe('none');
@@ -86,7 +86,7 @@ it.concurrent('A2 finds an existing folder, and offers one created after the pla
   expect(cloud.writes).toEqual(['POST /v3/folders']);
 });
 
-it.concurrent('A3 the next run finds the resources of a crashed run and changes nothing', async () => {
+it.concurrent('the next run finds the resources of a crashed run and changes nothing', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -104,7 +104,7 @@ it.concurrent('A3 the next run finds the resources of a crashed run and changes 
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('A7 a project removed by hand is "no permission, or it does not exist"; the other steps are still planned', async () => {
+it.concurrent('a project removed by hand is "no permission, or it does not exist"; the other steps are still planned', async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [WEB, { projectId: 'acme-hidden', parent: 'folders/1' }] },
     tokens: { [TOKEN]: { name: 'user:me@example.com', permissions: '*', hidden: ['projects/acme-hidden'] } },
@@ -125,7 +125,7 @@ it.concurrent('A7 a project removed by hand is "no permission, or it does not ex
   expect(plan.digest).not.toBeNull();
 });
 
-it.concurrent('A9 nothing is ever replaced as a side effect: no plan that changes a resource deletes it', async () => {
+it.concurrent('nothing is ever replaced as a side effect: no plan that changes a resource deletes it', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({
     steps: [
@@ -145,7 +145,7 @@ it.concurrent('A9 nothing is ever replaced as a side effect: no plan that change
   expect(cloud.folderNamed('uno').name).toBe('folders/1');
 });
 
-it.concurrent('A9 a changed project id creates a new project and leaves the old one alone', async () => {
+it.concurrent('a changed project id creates a new project and leaves the old one alone', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1' })] });
   await cloud.converge();
@@ -156,7 +156,7 @@ it.concurrent('A9 a changed project id creates a new project and leaves the old 
   expect(cloud.projectOf('acme-web').state).toBe('ACTIVE');
 });
 
-it.concurrent('C3 a 403 about an unfamiliar project identifies it as the quota project, with a command to run', async () => {
+it.concurrent('a 403 about an unfamiliar project identifies it as the quota project, with a command to run', async () => {
   const cloud = await openCloudInside();
   const text = 'Cloud Resource Manager API has not been used in project 764086051850 before or it is disabled.';
   cloud.emulator.addFault({
@@ -191,14 +191,14 @@ it.concurrent('C3 a 403 about an unfamiliar project identifies it as the quota p
   expect(said).toMatch(/gcloud/);
 });
 
-it.concurrent('C5 reads every page of services, folders, projects and billing links', async () => {
+it.concurrent('reads every page of services, folders, projects and billing links', async () => {
   const services = ['dlp', 'iam', 'iap', 'drive', 'gmail', 'docs', 'fcm'].map((name) => `${name}.googleapis.com`);
   const cloud = await openCloudInside({ pageSize: 2, seed: { folders: FOLDERS, projects: [{ ...WEB, services }] } });
   cloud.write({ steps: [enable('apis', { project_id: 'acme-web', services })] });
   expect((await cloud.plan()).plan.summary).toMatchObject({ none: 7, create: 0 });
 });
 
-it.concurrent('D5 a guard reads the ancestry once per run, however many steps it covers', async () => {
+it.concurrent('a guard reads the ancestry once per run, however many steps it covers', async () => {
   const cloud = await openCloudInside({
     seed: { folders: [...FOLDERS, { id: '3', displayName: 'deep', parent: 'folders/1' }] },
   });
@@ -213,7 +213,7 @@ it.concurrent('D5 a guard reads the ancestry once per run, however many steps it
     expect(cloud.requests.filter((request) => request === `GET ${path}`).length).toBeLessThanOrEqual(1);
 });
 
-it.concurrent('D6 a rate limit slows the run down and does not fail it', async () => {
+it.concurrent('a rate limit slows the run down and does not fail it', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS } });
   const limited = {
     kind: 'respond' as const,

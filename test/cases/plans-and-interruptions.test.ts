@@ -23,7 +23,7 @@ async function slowCloud(): Promise<{ readonly cloud: Cloud; readonly digest: st
   return { cloud, digest: plan.digest ?? '' };
 }
 
-it.concurrent("B19 only the declared grant is compared: the policy's other members and bindings are not drift", async () => {
+it.concurrent("only the declared grant is compared: the policy's other members and bindings are not drift", async () => {
   const cloud = await openCloudInside({
     seed: {
       policies: [
@@ -40,7 +40,7 @@ it.concurrent("B19 only the declared grant is compared: the policy's other membe
   expect(stepAt(plan, 'a')).toMatchObject({ change: 'none', diff: {}, drift: 'in_sync' });
 });
 
-it.concurrent('F1 SIGTERM: requests in flight finish and are recorded, nothing new starts, exit 143', async () => {
+it.concurrent('SIGTERM: requests in flight finish and are recorded, nothing new starts, exit 143', async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'delay', delayMs: 600 } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -58,7 +58,7 @@ it.concurrent('F1 SIGTERM: requests in flight finish and are recorded, nothing n
   expect(cloud.folderNamed('inner one').parent).toBe(cloud.folderNamed('outer one').name);
 });
 
-it.concurrent('F2 F3 the second interrupt records "uncertain", unlocks and exits; the next run settles the intent by reading', async () => {
+it.concurrent('the second interrupt records "uncertain", unlocks and exits; the next run settles the intent by reading', async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'hangAfter' } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -82,7 +82,7 @@ it.concurrent('F2 F3 the second interrupt records "uncertain", unlocks and exits
   expect(cloud.writes).toHaveLength(2);
 });
 
-it.concurrent("F5 reports a dead process's lock, with the command that removes it", async () => {
+it.concurrent("reports a dead process's lock, with the command that removes it", async () => {
   const { cloud, digest } = await slowCloud();
   cloud.emulator.addFault({ method: 'POST', path: '^/v3/folders$', action: { kind: 'hang' } });
   const { child, ended } = cloud.start(['apply', 'playbook.yaml', '--confirm', digest]);
@@ -98,7 +98,7 @@ it.concurrent("F5 reports a dead process's lock, with the command that removes i
   expectExit(await cloud.apply(digest), 0);
 });
 
-it.concurrent('F8 a plan never records an adoption or ownership', async () => {
+it.concurrent('a plan never records an adoption or ownership', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [
@@ -117,7 +117,7 @@ it.concurrent('F8 a plan never records an adoption or ownership', async () => {
   expect(() => cloud.rows).toThrow();
 });
 
-it.concurrent('F9 a change of protection alone is shown, confirmed and recorded', async () => {
+it.concurrent('a change of protection alone is shown, confirmed and recorded', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   const input = { project_id: 'acme-web', parent: 'folders/1' };
   cloud.write({ steps: [project('web', input)] });
@@ -138,7 +138,7 @@ it.concurrent('F9 a change of protection alone is shown, confirmed and recorded'
   expect(codesOf(stepAt(gone.plan, 'gone').diagnostics)).toContain('PROTECTED');
 });
 
-it.concurrent('F10 URNs and keys are opaque: roles with slashes, folders with blanks and odd letters', async () => {
+it.concurrent('URNs and keys are opaque: roles with slashes, folders with blanks and odd letters', async () => {
   const cloud = await openCloudInside();
   const name = 'a folder_with-ümläut 1';
   cloud.write({
@@ -170,7 +170,7 @@ it.concurrent('F10 URNs and keys are opaque: roles with slashes, folders with bl
   });
 });
 
-it.concurrent('F11 warns about a local log in CI', async () => {
+it.concurrent('warns about a local log in CI', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [folder('f', { parent: ORG, display_name: 'one more' })] });
   const { plan } = await cloud.plan();
@@ -182,7 +182,7 @@ it.concurrent('F11 warns about a local log in CI', async () => {
   expect(kept.stdout + kept.stderr).not.toContain('LOG_NOT_KEPT');
 });
 
-it.concurrent('G1 a plan ignores changes to anything unmanaged', async () => {
+it.concurrent('a plan ignores changes to anything unmanaged', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({ steps: [project('web', { project_id: 'acme-web', parent: 'folders/1', labels: { team: 'web' } })] });
   expectExit(await cloud.converge(), 0);
@@ -194,7 +194,7 @@ it.concurrent('G1 a plan ignores changes to anything unmanaged', async () => {
   expect([code, stepAt(plan, 'web').diff]).toEqual([0, {}]);
 });
 
-it.concurrent('G5 streamed JSON never holds a secret', async () => {
+it.concurrent('streamed JSON never holds a secret', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [project('web', { project_id: 'acme-web', parent: ORG, labels: { team: 'web' } })],

@@ -228,7 +228,7 @@ it('--plan-destroy writes nothing where there is nothing to delete', async () =>
   expect(existsSync(join(cloud.folder, 'clean-up.yaml'))).toBe(false);
 });
 
-it("B20, B21: --grants lists grants without a fact, except those of Google's service agents", async () => {
+it("--grants lists grants without a fact, except those of Google's service agents", async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },

@@ -9,7 +9,7 @@ const onProject = (step: string, role: string, member = ME) => grant(step, { pro
 const account = google('robot', 'iam.serviceAccounts.ensure', { project: 'acme-web', account_id: 'the-robot' });
 const ROBOT = 'the-robot@acme-web.iam.gserviceaccount.com';
 
-describe('a caller who lacks one permission (D3)', () => {
+describe('a caller who lacks one permission', () => {
   const steps = [topic('audit'), folder('team', { parent: ORG, display_name: 'team' })];
 
   it('learns it from the plan, with the role and the command', async () => {

@@ -72,7 +72,7 @@ describe('billing', () => {
     expect(reasons).toEqual(['compute.googleapis.com needs billing, and the project acme-web has no billing account.']);
   });
 
-  it('says no before a project is made whose link would fail for a disabled API (C11)', async () => {
+  it('says no before a project is made whose link would fail for a disabled API', async () => {
     const cloud = await openAs();
     refuse(
       cloud,

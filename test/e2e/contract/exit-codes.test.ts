@@ -41,13 +41,13 @@ it.concurrent('0 and 2: with --detailed-exitcode a plan with changes is 2, witho
   expect((await cloud.inside.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent('2: an apply that left a held ensure behind', async () => {
+it.concurrent('exit 2: an apply that left a held ensure behind', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED, folder('held', { parent: ORG, display_name: '01-held' }, { dry_run: true })] });
   expectExit(await cloud.converge(), 2);
 });
 
-it.concurrent('2: an apply that left a held delete behind, and not one that left a held read', async () => {
+it.concurrent('exit 2: an apply that left a held delete behind, and not one that left a held read', async () => {
   const cloud = await openCloudInside({ seed: { folders: [{ id: '9', displayName: 'old one', parent: ORG }] } });
   const gone = google(
     'gone',
@@ -63,7 +63,7 @@ it.concurrent('2: an apply that left a held delete behind, and not one that left
   expectExit(await cloud.converge(), 0);
 });
 
-it.concurrent('3: usage, playbook, config', async () => {
+it.concurrent('exit 3: usage, playbook, config', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   cloud.writeText('infra.yaml', 'statefile: x\n');
@@ -80,7 +80,7 @@ it.concurrent('3: usage, playbook, config', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('3: a read-only log, before any request', async () => {
+it.concurrent('exit 3: a read-only log, before any request', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const ended = await cloud.run(['apply', 'playbook.yaml', '--confirm', 'a'.repeat(64), '--eventlog', '-']);
@@ -88,7 +88,7 @@ it.concurrent('3: a read-only log, before any request', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('4: the cloud refuses the identity', async () => {
+it.concurrent('exit 4: the cloud refuses the identity', async () => {
   const cloud = await openCloudInside({ tokens: { other: { name: 'user:a@example.com', permissions: '*' } } });
   cloud.write({ steps: [SHARED] });
   const planned = await cloud.plan();
@@ -105,7 +105,7 @@ it.concurrent('4: the cloud refuses the identity', async () => {
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('4: a permission is missing for the write; nothing was done', async () => {
+it.concurrent('exit 4: a permission is missing for the write; nothing was done', async () => {
   const cloud = await openCloudInside({
     tokens: {
       'token-of-the-test-and-of-nothing-else': {
@@ -120,7 +120,7 @@ it.concurrent('4: a permission is missing for the write; nothing was done', asyn
   expect(codesOf(stepAt(applied.report, 'shared').diagnostics)).toContain('PERMISSION_DENIED');
 });
 
-it.concurrent('5: without a terminal and without --confirm', async () => {
+it.concurrent('exit 5: without a terminal and without --confirm', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const { code, failure } = await cloud.fail(['apply', 'playbook.yaml']);
@@ -128,7 +128,7 @@ it.concurrent('5: without a terminal and without --confirm', async () => {
   expect(cloud.requests).toEqual([]);
 });
 
-it.concurrent('5: a live process holds the lock', async () => {
+it.concurrent('exit 5: a live process holds the lock', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.inside.plan();
@@ -143,7 +143,7 @@ it.concurrent('5: a live process holds the lock', async () => {
   expect(cloud.writes).toEqual(['POST /v3/folders']);
 });
 
-it.concurrent('5: an ambiguous folder name', async () => {
+it.concurrent('exit 5: an ambiguous folder name', async () => {
   const cloud = await openCloudInside({
     seed: {
       folders: [
@@ -164,7 +164,7 @@ it.concurrent('5: an ambiguous folder name', async () => {
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('5: a broken chain of the log; nothing is sent', async () => {
+it.concurrent('exit 5: a broken chain of the log; nothing is sent', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   expectExit(await cloud.converge(), 0);
@@ -177,7 +177,7 @@ it.concurrent('5: a broken chain of the log; nothing is sent', async () => {
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('5: .infra behind a symlink is not followed', async () => {
+it.concurrent('exit 5: .infra behind a symlink is not followed', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   mkdirSync(join(cloud.folder, 'elsewhere'));
@@ -187,7 +187,7 @@ it.concurrent('5: .infra behind a symlink is not followed', async () => {
   expectExit(ended, 5);
 });
 
-it.concurrent('6: the provider fails definitely, nothing was done', async () => {
+it.concurrent('exit 6: the provider fails definitely, nothing was done', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   cloud.emulator.addFault({
@@ -204,7 +204,7 @@ it.concurrent('6: the provider fails definitely, nothing was done', async () => 
   expect(stepAt(applied.report, 'shared').outcome).toBe('failed');
 });
 
-it.concurrent('6: the log is unwritable, so no intent is recorded and nothing is sent', async () => {
+it.concurrent('exit 6: the log is unwritable, so no intent is recorded and nothing is sent', async () => {
   const cloud = await openCloudInside();
   cloud.write({ steps: [SHARED] });
   const { plan } = await cloud.plan();
@@ -221,7 +221,7 @@ it.concurrent('6: the log is unwritable, so no intent is recorded and nothing is
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('7: one step failed, another was done', async () => {
+it.concurrent('exit 7: one step failed, another was done', async () => {
   const cloud = await openCloudInside({
     seed: { projects: [{ projectId: 'acme-web', displayName: 'Web', parent: ORG }] },
   });
@@ -263,7 +263,7 @@ it.runIf(hasPython)('8: the user said no; yes applies exactly what was shown', a
   expect(cloud.writes).toEqual(['POST /v3/folders']);
 });
 
-it.concurrent('130: interrupted, after requests in flight finished and were logged', async () => {
+it.concurrent('exit 130: interrupted, after requests in flight finished and were logged', async () => {
   const cloud = await openCloud();
   cloud.write({
     steps: [SHARED, project('dns', { project_id: 'acme-dns', parent: '{{ steps.shared.resource.name }}' })],

@@ -5,7 +5,7 @@ import { box, boxUrn, playbookOf, readBox } from '../../support/in-memory/playbo
 
 const THREE = playbookOf([box('a'), box('b', {}, { dependsOn: ['a'] }), box('c', {}, { dependsOn: ['b'] })]);
 
-test('the first interrupt starts nothing new and lets writes in flight finish [F1]', async () => {
+test('the first interrupt starts nothing new and lets writes in flight finish', async () => {
   const house = new House();
   const stop = new AbortController();
   const confirm = digestOf(await house.plan(THREE));

@@ -203,7 +203,7 @@ test('a read that waits for a change runs after it and feeds its dependants', as
   expect(house.cloud.boxes.get('child')?.title).toBe('new');
 });
 
-test('a resource that appeared between plan and write is refused, with a hint to adopt it [A2]', async () => {
+test('a resource that appeared between plan and write is refused, with a hint to adopt it', async () => {
   const house = new House();
   const gate = house.cloud.hold(boxUrn('alpha'));
   const running = house.applied(playbookOf([box('alpha')]));

@@ -153,7 +153,7 @@ test('a delete of another resource under the same name is refused', async () => 
   expect(at(report, 'drop_a').outcome).toBe('refused');
 });
 
-test('a folder that was filled meanwhile is not deleted [A13]', async () => {
+test('a folder that was filled meanwhile is not deleted', async () => {
   const house = new House();
   house.cloud.addBox('a');
   const report = await afterAWhile(house, [dropBox('a', AFTER)], () =>

@@ -57,7 +57,7 @@ test('keeps found resources unless they are included', async () => {
   expect(changesOf(all)).toEqual({ found: 'delete', made: 'delete' });
 });
 
-test('keeps protected resources and their dependencies, and deletes the rest [G3]', async () => {
+test('keeps protected resources and their dependencies, and deletes the rest', async () => {
   const house = new House();
   const playbook = playbookOf([
     box('top'),

@@ -104,7 +104,7 @@ describe('a folder', () => {
     ).toMatchObject({ kind: 'present', state: 'DELETE_REQUESTED' });
   });
 
-  it('to be deleted lists its contents by their playbook names (A13)', async () => {
+  it('to be deleted lists its contents by their playbook names', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(
       cloud,
@@ -140,7 +140,7 @@ describe('a project', () => {
     expect(sent(cloud, 'GET', /projects\/acme-prod$/)).toHaveLength(1);
   });
 
-  it('that answers 403 is not visible, and the rest is read all the same (A7)', async () => {
+  it('that answers 403 is not visible, and the rest is read all the same', async () => {
     const cloud = await cloudOf({ seed });
     const session = cloud.provider.openSession();
     expect((await see(cloud, project('nobody-knows'), {}, session)).observation).toMatchObject({
@@ -150,7 +150,7 @@ describe('a project', () => {
     expect((await see(cloud, project('acme-prod'), {}, session)).observation).toMatchObject({ kind: 'present' });
   });
 
-  it('pending deletion is recognised, with its purge date (A5)', async () => {
+  it('pending deletion is recognised, with its purge date', async () => {
     const cloud = await cloudOf({ seed });
     const { observation } = await see(cloud, project('acme-gone'));
     expect(observation).toMatchObject({ kind: 'present', state: 'DELETE_REQUESTED' });
@@ -281,7 +281,7 @@ describe('a billing link', () => {
 });
 
 describe('services', () => {
-  it('of a project are read once, whoever asks (C6)', async () => {
+  it('of a project are read once, whoever asks', async () => {
     const cloud = await cloudOf({ seed });
     const session = cloud.provider.openSession();
     const seen = await Promise.all(
@@ -293,7 +293,7 @@ describe('services', () => {
     expect(cloud.emulator.requests).toHaveLength(1);
   });
 
-  it('are read on all pages (C5)', async () => {
+  it('are read on all pages', async () => {
     const services = ['run', 'dns', 'compute', 'logging', 'monitoring'].map((name) => `${name}.googleapis.com`);
     const cloud = await cloudOf({
       seed: { projects: [{ projectId: 'acme-apis', parent: ORG, services }] },
@@ -326,7 +326,7 @@ describe('a grant', () => {
     });
   });
 
-  it('with a condition differs from one without (B2)', async () => {
+  it('with a condition differs from one without', async () => {
     const cloud = await cloudOf(withPolicy([{ role: 'roles/browser', members: ['user:a@example.com'], condition }]));
     const session = cloud.provider.openSession();
     expect((await see(cloud, grant('roles/browser'), {}, session)).observation).toEqual({ kind: 'absent' });

@@ -213,7 +213,7 @@ describe('authentication', () => {
   });
 
   const STATES: readonly [what: string, fault: FakeYcFault['action'], authenticated: boolean | null, code: string][] = [
-    ['H11: expired', { kind: 'fail', failure: 'token_invalid' }, false, 'AUTHENTICATION'],
+    ['a token that has expired', { kind: 'fail', failure: 'token_invalid' }, false, 'AUTHENTICATION'],
     ['of a kind that is over', { kind: 'fail', failure: 'oauth_end_of_life' }, false, 'AUTHENTICATION'],
     ['without permission', { kind: 'fail', failure: 'permission_denied' }, false, 'PERMISSION_DENIED'],
     ['for a folder that is deleted', { kind: 'patch', set: { status: 'DELETING' } }, false, 'CONFLICT'],

@@ -94,7 +94,7 @@ describe('the gateway', () => {
 });
 
 describe('a deletion', () => {
-  it('H1: of an address is blocked while a machine uses it, and names the machine', async () => {
+  it('of an address is blocked while a machine uses it, and names the machine', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const drop = stepOf('drop', 'vpc.address.delete', {}, { logicalId: 'address' });
@@ -139,7 +139,7 @@ describe('an update', () => {
     expect(changes(await run(cloud, [network({ name: 'renamed', description: 'ours' })]))).toEqual({ network: 'none' });
   });
 
-  it('H3: sends only the difference of rules', async () => {
+  it('sends only the difference of rules', async () => {
     const cloud = await cloudOf();
     await run(cloud, [network(), firewall()]);
     const web = { ...SSH_RULE, from_port: 443, to_port: 443, description: 'web' };
@@ -154,7 +154,7 @@ describe('an update', () => {
     expect(changes(await run(cloud, [network(), firewall({ rules })]))).toEqual({ network: 'none', firewall: 'none' });
   });
 
-  it('H5: grows a disk in place, and refuses to shrink it', async () => {
+  it('grows a disk in place, and refuses to shrink it', async () => {
     const cloud = await cloudOf();
     await run(cloud, [disk()]);
     expect(results(await run(cloud, [disk({ size_gib: 30 })]))).toEqual({ boot_disk: 'done' });
@@ -181,7 +181,7 @@ describe('an update', () => {
     expect(changes(turns)).toEqual({ ...all('none'), instance: 'blocked' });
   });
 
-  it('H7: keeps reporting that changed user data or a changed key needs a new machine', async () => {
+  it('keeps reporting that changed user data or a changed key needs a new machine', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway());
     const other = gateway(instance({ ssh_username: 'somebody' }));

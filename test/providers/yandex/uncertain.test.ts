@@ -79,7 +79,7 @@ async function expectLost(cloud: Cloud, steps: readonly Step[], made: Step, acti
 }
 
 describe('a create that', () => {
-  it.each(LOST)('H10: %s is uncertain, and sent once', async (_what, action, word) => {
+  it.each(LOST)('%s is uncertain, and sent once', async (_what, action, word) => {
     const cloud = await cloudOf();
     const made = network();
     await expectLost(cloud, [made], made, action, word);
@@ -91,7 +91,7 @@ describe('a create that', () => {
     await expectLost(cloud, [made], made, { kind: 'hang', when: 'after' }, 'TIMEOUT');
   });
 
-  it('H8: is bounded by the timeout of its step as well', async () => {
+  it('is bounded by the timeout of its step as well', async () => {
     const cloud = await cloudOf();
     cloud.fake.addFaults({ argv: ' create ', action: { kind: 'hang' } });
     const { declarations } = linked([network()]);

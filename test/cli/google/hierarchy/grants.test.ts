@@ -26,7 +26,7 @@ function sentPolicy(requests: readonly { readonly path: string; readonly body: u
   return sent as { policy: { version: number; etag: string; bindings: unknown[] }; updateMask?: string };
 }
 
-it.concurrent('B1 B2 conditional bindings are read and written with version 3, and kept byte for byte; auditConfigs and deleted: members stay', async () => {
+it.concurrent('conditional bindings are read and written with version 3, and kept byte for byte; auditConfigs and deleted: members stay', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   const before = cloud.policyOf(ORG);
   cloud.write({ steps: [grant('team', { organization: ORG, role: 'roles/viewer', member: TEAM })] });
@@ -95,7 +95,7 @@ it.concurrent('a live condition with a location matches the same condition decla
   ]);
 });
 
-it.concurrent('B12 members are compared without case, and a foreign one is written back as read', async () => {
+it.concurrent('members are compared without case, and a foreign one is written back as read', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   cloud.write({
     steps: [
@@ -112,7 +112,7 @@ it.concurrent('B12 members are compared without case, and a foreign one is writt
   });
 });
 
-it.concurrent('B14 B15 removing a grant removes exactly that one, with the etag of its read; unrelated grants in between are fine', async () => {
+it.concurrent('removing a grant removes exactly that one, with the etag of its read; unrelated grants in between are fine', async () => {
   const cloud = await openCloudInside({ seed: SEED });
   const input = { organization: ORG, role: 'roles/browser', member: 'user:night@example.com' };
   cloud.write({ steps: [google('gone', 'cloudresourcemanager.organizations.iam.remove_binding', input)] });
@@ -152,7 +152,7 @@ it.concurrent('the same digest-gated removal under exec', async () => {
   expect(sentPolicy(cloud.emulator.requests).policy.bindings).toEqual([THEIRS.bindings[0], THEIRS.bindings[2]]);
 });
 
-it.concurrent('B6 B7 a concurrent edit (409 or 412) retries the whole read-modify-write', async () => {
+it.concurrent('a concurrent edit (409 or 412) retries the whole read-modify-write', async () => {
   for (const [status, canonical] of [
     [409, 'ABORTED'],
     [412, 'FAILED_PRECONDITION'],
@@ -177,7 +177,7 @@ it.concurrent('B6 B7 a concurrent edit (409 or 412) retries the whole read-modif
   }
 });
 
-it.concurrent('B8 grants from several steps cost one read and one write per policy, on every kind of resource', async () => {
+it.concurrent('grants from several steps cost one read and one write per policy, on every kind of resource', async () => {
   const cloud = await openCloudInside({
     seed: {
       ...SEED,
@@ -231,7 +231,7 @@ it.concurrent('stops when a policy was read without its conditions', async () =>
   expect(cloud.writes).toEqual([]);
 });
 
-it.concurrent('B4 invalid grants are refused offline: a condition on a basic role, allUsers on a project, a malformed member', async () => {
+it.concurrent('invalid grants are refused offline: a condition on a basic role, allUsers on a project, a malformed member', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     steps: [
@@ -273,7 +273,7 @@ it.concurrent('refuses to remove the last grant that can set the policy, unless 
   expect(cloud.policyOf(ORG)?.bindings).toEqual([]);
 });
 
-it.concurrent('B9 B18 a member that does not exist is dropped from the write and named, the rest goes through', async () => {
+it.concurrent('a member that does not exist is dropped from the write and named, the rest goes through', async () => {
   const cloud = await openCloudInside({
     knobs: { missingMembers: ['serviceAccount:gone@acme.iam.gserviceaccount.com'] },
   });

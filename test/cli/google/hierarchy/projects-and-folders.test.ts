@@ -24,7 +24,7 @@ it.concurrent('a project elsewhere is moved, by one request, to a folder named b
   expect(cloud.projectOf('acme-web').parent).toBe('folders/2');
 });
 
-it.concurrent("G7 an update's mask has only the fields that differ", async () => {
+it.concurrent("an update's mask has only the fields that differ", async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [{ ...WEB, labels: { env: 'x' } }] } });
   cloud.write({
     steps: [
@@ -233,7 +233,7 @@ it.concurrent('an omitted input is never patched and never drift', async () => {
   expect(stepAt((await cloud.plan()).plan, 'web')).toMatchObject({ change: 'none', diff: {} });
 });
 
-it.concurrent('A5 a project in DELETE_REQUESTED shows its purge date, and is undeleted only on request', async () => {
+it.concurrent('a project in DELETE_REQUESTED shows its purge date, and is undeleted only on request', async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [{ ...WEB, state: 'DELETE_REQUESTED' }] },
   });
@@ -254,7 +254,7 @@ it.concurrent('A5 a project in DELETE_REQUESTED shows its purge date, and is und
   expect((await cloud.plan('--detailed-exitcode')).code).toBe(0);
 });
 
-it.concurrent("A4 someone else's project id is planned as a create, which fails with PROJECT_ID_TAKEN", async () => {
+it.concurrent("someone else's project id is planned as a create, which fails with PROJECT_ID_TAKEN", async () => {
   const cloud = await openCloudInside({
     seed: { folders: FOLDERS, projects: [{ projectId: 'taken-by-them', parent: 'organizations/999999999999' }] },
     tokens: {
@@ -412,7 +412,7 @@ it.concurrent('projects.delete reports billing, liens and already deleted projec
   expect(stepAt(plan, 'gone')).toMatchObject({ change: 'none', present: false });
 });
 
-it.concurrent('A13 a folder that is not empty is not deleted: the plan says what is inside, and emptiness is checked again', async () => {
+it.concurrent('a folder that is not empty is not deleted: the plan says what is inside, and emptiness is checked again', async () => {
   const cloud = await openCloudInside({ seed: { folders: FOLDERS, projects: [WEB] } });
   cloud.write({
     steps: [

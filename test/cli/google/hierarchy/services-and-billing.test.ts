@@ -9,7 +9,7 @@ const MANY =
     .split(' ')
     .map((name) => `${name}.googleapis.com`);
 
-it.concurrent('C4 21 services of one project go in batches of 20 and 1', async () => {
+it.concurrent('21 services of one project go in batches of 20 and 1', async () => {
   const cloud = await openCloudInside({ seed: { projects: [WEB] } });
   cloud.write({ steps: [enable('apis', { project_id: 'acme-web', services: MANY })] });
   expect(MANY).toHaveLength(21);
@@ -34,7 +34,7 @@ it.concurrent('C4 21 services of one project go in batches of 20 and 1', async (
   expect(types.filter((type) => type === 'provider.fact')).toHaveLength(21);
 });
 
-it.concurrent('C6 a hundred services of one project cost one read', async () => {
+it.concurrent('a hundred services of one project cost one read', async () => {
   const cloud = await openCloudInside({ seed: { projects: [{ ...WEB, services: MANY }] } });
   cloud.write({ steps: [enable('apis', { project_id: 'acme-web', services: MANY })] });
   const { plan } = await cloud.plan();
@@ -87,7 +87,7 @@ it.concurrent('"another activation is in progress" is waited for', async () => {
   expect(cloud.enabledServices('acme-web')).toEqual(['dlp.googleapis.com']);
 });
 
-it.concurrent('C7 a service with dependants is not disabled, and the plan names them; both can be disabled in order', async () => {
+it.concurrent('a service with dependants is not disabled, and the plan names them; both can be disabled in order', async () => {
   const cloud = await openCloudInside({
     seed: {
       projects: [
@@ -220,7 +220,7 @@ it.concurrent('a closed billing account is a warning in the plan and after the l
   expect(codesOf(stepAt(applied.report, 'money').diagnostics)).toContain('BILLING_DISABLED');
 });
 
-it.concurrent("D1 a billing account's project quota is reported with how to raise it, and other steps continue", async () => {
+it.concurrent("a billing account's project quota is reported with how to raise it, and other steps continue", async () => {
   const cloud = await openCloudInside({
     seed: {
       billingAccounts: [{ id: ACCOUNT_ID, parent: ORG, projectCap: 1 }],
@@ -240,7 +240,7 @@ it.concurrent("D1 a billing account's project quota is reported with how to rais
   expect(stepAt(applied.report, 'free').outcome).toBe('changed');
 });
 
-it.concurrent('E2 an operation pending beyond the poll bound: exit 7, named, recorded; the next run resumes it', async () => {
+it.concurrent('an operation pending beyond the poll bound: exit 7, named, recorded; the next run resumes it', async () => {
   const cloud = await openCloudInside({ operationPolls: 6 });
   cloud.write({
     defaults: { poll: { max_attempts: 2, interval_ms: 1 } },
@@ -272,7 +272,7 @@ it.concurrent('E2 an operation pending beyond the poll bound: exit 7, named, rec
   expect(Object.values(cloud.state.projects)).toHaveLength(1);
 });
 
-it.concurrent("E3 polling continues after 500 and 503; an operation's error becomes the result", async () => {
+it.concurrent("polling continues after 500 and 503; an operation's error becomes the result", async () => {
   const cloud = await openCloudInside({ operationPolls: 3 });
   cloud.write({ steps: [folder('shared', { parent: ORG, display_name: '00-shared' })] });
   const { plan } = await cloud.plan();

@@ -28,7 +28,7 @@ async function converged(protect: boolean | undefined): Promise<Cloud> {
 const unprotected = rewinding(() => converged(false));
 const protectedByDefault = rewinding(() => converged(undefined));
 
-it('A10: a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
+it('a protected project is kept and listed with its billing, APIs and grants; the rest is deleted', async () => {
   const cloud = await protectedByDefault();
   const { planned, done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(planned, 0);
@@ -73,7 +73,7 @@ it("deletes unprotected resources in reverse order, records facts for a project'
   expectExit(await orphans(cloud, 'playbook.yaml'), 0);
 });
 
-it('G3: a protected resource keeps only its dependencies', async () => {
+it('a protected resource keeps only its dependencies', async () => {
   const cloud = await openCloudInside();
   cloud.write({
     defaults: { stack: 'prod' },
@@ -93,7 +93,7 @@ it('G3: a protected resource keeps only its dependencies', async () => {
   expect(human.stdout).toContain('protected');
 });
 
-it('F9: protection declared without another change is recorded, and outlives its declaration', async () => {
+it('protection declared without another change is recorded, and outlives its declaration', async () => {
   const cloud = await unprotected();
   cloud.write({ defaults: { stack: 'prod' }, steps: steps(true) });
   const applied = await cloud.converge();

@@ -109,7 +109,7 @@ test('an invisible box is planned as a create, with present unknown and a note',
   ]);
 });
 
-test('one resource that cannot be read is blocked, all others are still planned [A7]', async () => {
+test('one resource that cannot be read is blocked, all others are still planned', async () => {
   const house = new House();
   house.cloud.unreadable.set('bad', diagnostic('UNAVAILABLE', 'the service answers 503.'));
   const result = await house.plan(playbookOf([box('bad'), box('good'), box('child', {}, { dependsOn: ['bad'] })]));

@@ -65,7 +65,7 @@ describe('grants', () => {
     );
   });
 
-  it('are gone from every binding after being removed, and everything else is as before (B14)', () => {
+  it('are gone from every binding after being removed, and everything else is as before', () => {
     fc.assert(
       fc.property(policies, grants, (policy, unwanted) => {
         const changed = removeGrant(policy as JsonObject, unwanted);
@@ -107,7 +107,7 @@ describe('grants', () => {
     expect(hasGrant(policy, grant('roles/viewer', 'user:a@x.com', CONDITION))).toBe(true);
   });
 
-  it('are found whatever the location of their condition is, in every binding of theirs (B14)', () => {
+  it('are found whatever the location of their condition is, in every binding of theirs', () => {
     const located = { ...CONDITION, location: 'console' };
     const wanted = grant('roles/viewer', 'user:a@x.com', CONDITION);
     const theirs = { role: 'roles/viewer', members: ['user:B@x.com'], condition: located, x_unknown: 1 };
@@ -122,7 +122,7 @@ describe('grants', () => {
     expect(removeGrant(policy, wanted)['bindings']).toEqual([theirs, policy.bindings[2]]);
   });
 
-  it('keep the case in which others wrote a member (B12)', () => {
+  it('keep the case in which others wrote a member', () => {
     const policy = addGrant(
       { bindings: [{ role: 'roles/viewer', members: ['user:Bob@X.com'] }] },
       grant('roles/viewer', 'user:new@x.com'),

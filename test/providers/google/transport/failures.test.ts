@@ -57,13 +57,13 @@ interface Case {
 
 const CASES: readonly Case[] = [
   {
-    what: 'E2, A4: a project id is taken',
+    what: 'a project id is taken',
     failure: decode(CREATE, 409, 'ALREADY_EXISTS', 'Requested entity already exists'),
     code: 'PROJECT_ID_TAKEN',
     says: ['deleted within 30 days', 'never be reused'],
   },
   {
-    what: "A1: a folder is renamed to a sibling's name",
+    what: "a folder is renamed to a sibling's name",
     failure: decode(
       RENAME,
       400,
@@ -83,7 +83,7 @@ const CASES: readonly Case[] = [
     says: [type],
   })),
   {
-    what: 'E5: a folder is not empty',
+    what: 'a folder is not empty',
     failure: decode(RENAME, 400, 'FAILED_PRECONDITION', FAILED, precondition('FOLDER_TO_DELETE_NON_EMPTY_VIOLATION')),
     code: 'FOLDER_NOT_EMPTY',
     says: ['active folders or projects'],
@@ -126,7 +126,7 @@ const CASES: readonly Case[] = [
     says: ['capability'],
   },
   {
-    what: 'E6: a lien',
+    what: 'a lien',
     failure: decode(
       DELETE_PROJECT,
       400,
@@ -165,7 +165,7 @@ const CASES: readonly Case[] = [
     says: ['services/x.endpoints.p.cloud.goog'],
   },
   {
-    what: 'E7: the project quota, answered at once',
+    what: 'the project quota, answered at once',
     failure: decode(
       CREATE,
       429,
@@ -177,7 +177,7 @@ const CASES: readonly Case[] = [
     hint: 'ask for more at https://support.google.com/code/contact/project_quota_increase',
   },
   {
-    what: 'E13, D1: the cap of a billing account',
+    what: 'the cap of a billing account',
     failure: decode(
       LINK,
       400,
@@ -192,7 +192,7 @@ const CASES: readonly Case[] = [
     says: ['billingAccounts/0A0A0A-0B0B0B-0C0C0C', 'Cloud billing quota exceeded'],
   },
   {
-    what: 'E16: billing is required',
+    what: 'billing is required',
     failure: decode(
       ENABLE,
       400,
@@ -228,7 +228,7 @@ const CASES: readonly Case[] = [
     hint: 'gcloud billing accounts list --filter=open=true',
   },
   {
-    what: 'E8, C3: the API is disabled in the quota project',
+    what: 'the API is disabled in the quota project',
     failure: decode(
       READ,
       403,
@@ -261,7 +261,7 @@ const CASES: readonly Case[] = [
     hint: 'gcloud auth application-default set-quota-project PROJECT_ID',
   },
   {
-    what: 'E9: the quota project is denied',
+    what: 'the quota project is denied',
     failure: decode(
       READ,
       403,
@@ -274,7 +274,7 @@ const CASES: readonly Case[] = [
     hint: 'gcloud projects add-iam-policy-binding acme --member=MEMBER --role=roles/serviceusage.serviceUsageConsumer',
   },
   {
-    what: 'E10: the quota project is not valid',
+    what: 'the quota project is not valid',
     failure: decode(
       READ,
       403,
@@ -286,7 +286,7 @@ const CASES: readonly Case[] = [
     says: ['123', 'deleted'],
   },
   {
-    what: 'E1, A7: a read of a resource that may not exist',
+    what: 'a read of a resource that may not exist',
     failure: decode(
       READ,
       403,
@@ -311,7 +311,7 @@ const CASES: readonly Case[] = [
     hint: 'gcloud resource-manager folders add-iam-policy-binding 5 --member=MEMBER --role=roles/resourcemanager.folderViewer',
   },
   {
-    what: 'E15: a permission is missing on a write',
+    what: 'a permission is missing on a write',
     failure: decode(
       ENABLE,
       403,
@@ -344,7 +344,7 @@ const CASES: readonly Case[] = [
     says: ['projects/p1'],
   },
   {
-    what: 'E11, B18: a member does not exist',
+    what: 'a member does not exist',
     failure: decode(
       SET_POLICY,
       400,
@@ -401,7 +401,7 @@ const CASES: readonly Case[] = [
     says: ['only a person'],
   },
   {
-    what: 'E12: a rate limit',
+    what: 'a rate limit',
     failure: decode(
       LINK,
       429,
@@ -426,7 +426,7 @@ const CASES: readonly Case[] = [
     says: ['a/b', 'zero'],
   },
   {
-    what: 'E17, C7: dependents of a service',
+    what: 'dependents of a service',
     failure: decode(
       ENABLE,
       400,
@@ -452,13 +452,13 @@ const CASES: readonly Case[] = [
     says: ['depend on it: container.googleapis.com.'],
   },
   {
-    what: 'E18: a service in use',
+    what: 'a service in use',
     failure: decode(ENABLE, 400, 'FAILED_PRECONDITION', 'x', errorInfo('COMMON_SU_SERVICE_HAS_USAGE')),
     code: 'SERVICE_IN_USE',
     says: ['30 days'],
   },
   {
-    what: 'E14: an unknown service',
+    what: 'an unknown service',
     failure: decode(
       ENABLE,
       403,
@@ -482,7 +482,7 @@ const CASES: readonly Case[] = [
     says: ['gmail-api.googleapis.com does not exist'],
   },
   {
-    what: 'E19: another activation',
+    what: 'another activation',
     failure: decode(
       ENABLE,
       400,
@@ -494,7 +494,7 @@ const CASES: readonly Case[] = [
     retryable: true,
   },
   {
-    what: 'E23: VPC Service Controls',
+    what: 'VPC Service Controls',
     failure: decode(READ, 403, 'PERMISSION_DENIED', 'x', errorInfo('SECURITY_POLICY_VIOLATED', { uid: 'abc-1' })),
     code: 'ORG_POLICY',
     says: ['perimeter'],
@@ -519,7 +519,7 @@ const CASES: readonly Case[] = [
     says: ['organisation policy'],
   },
   {
-    what: 'E21: no valid token',
+    what: 'no valid token',
     failure: decode(READ, 401, 'UNAUTHENTICATED', 'Request had invalid authentication credentials.'),
     code: 'AUTHENTICATION',
     says: ['not accepted'],
@@ -565,14 +565,14 @@ const CASES: readonly Case[] = [
     retryable: true,
   },
   {
-    what: 'B7: 412',
+    what: 'a 412 for a stale etag',
     failure: decode(SET_POLICY, 412, 'FAILED_PRECONDITION', FAILED),
     code: 'CONFLICT',
     says: ['etag', FAILED],
     retryable: true,
   },
   {
-    what: 'E3: a bad field',
+    what: 'a bad field',
     failure: decode(CREATE, 400, 'INVALID_ARGUMENT', 'field [display_name] has issue [too long]', {
       '@type': 'type.googleapis.com/google.rpc.BadRequest',
       fieldViolations: [{ field: 'display_name', description: 'too long' }],
@@ -581,7 +581,7 @@ const CASES: readonly Case[] = [
     says: ['display_name: too long'],
   },
   {
-    what: 'E24: an unknown field',
+    what: 'an unknown field',
     failure: decode(CREATE, 400, 'INVALID_ARGUMENT', 'Invalid JSON payload received.'),
     code: 'REQUEST_REFUSED',
     says: ['Invalid JSON payload'],
@@ -609,7 +609,7 @@ const CASES: readonly Case[] = [
   },
   { what: 'anything else', failure: decode(READ, 418, 'TEAPOT', 'x'), code: 'REQUEST_REFUSED', says: ['HTTP 418'] },
   {
-    what: 'A2: a folder name taken, inside an operation',
+    what: 'a folder name taken, inside an operation',
     failure: failureOfOperationError('crm', {
       code: 9,
       message: 'The folder operation violates display name uniqueness within the parent.',

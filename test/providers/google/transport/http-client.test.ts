@@ -41,7 +41,7 @@ describe('a request', () => {
     expect(server.seen[1]?.headers['content-length']).toBe('0');
   });
 
-  it('D7: carries the quota project on every call, but for calls that leave it out', async () => {
+  it('carries the quota project on every call, but for calls that leave it out', async () => {
     const server = await serve(ok);
     const client = clientFor(server, { quotaProject: 'acme-admin' });
     await client.call(READ);

@@ -106,7 +106,7 @@ describe('concurrency', () => {
   });
 });
 
-describe('D6: a run under a rate limit', () => {
+describe('a run under a rate limit', () => {
   it('slows down as a whole and loses no call', async () => {
     let allowed = 5;
     const limit = refuse(429, 'RESOURCE_EXHAUSTED', 'Quota exceeded for quota metric x');

@@ -71,7 +71,7 @@ describe('a billing link', () => {
     expect(await apply(cloud, link())).toMatchObject({ kind: 'failed', why: { code: 'INVALID_RESPONSE' } });
   });
 
-  it("over the account's quota fails with a hint (D1)", async () => {
+  it("over the account's quota fails with a hint", async () => {
     const cloud = await cloudOf({
       seed: { projects: [...free.projects, { projectId: 'other-prod', parent: ORG, billingAccountName: ACCOUNT }] },
       knobs: { billingProjectCap: 1 },

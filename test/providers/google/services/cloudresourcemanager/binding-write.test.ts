@@ -53,7 +53,7 @@ async function policyOf(cloud: Cloud): Promise<JsonObject> {
 const sets = (cloud: Cloud) => sent(cloud, 'POST', /:setIamPolicy$/);
 
 describe('grants', () => {
-  it('of one policy are one read and one write, whatever their number (B8)', async () => {
+  it('of one policy are one read and one write, whatever their number', async () => {
     const cloud = await cloudOf();
     const steps = Array.from({ length: 100 }, (_, index) => grant('roles/browser', `user:u${index}@example.com`));
     cloud.emulator.resetRequests();
@@ -67,7 +67,7 @@ describe('grants', () => {
     expect(cloud.emulator.requests.map(({ path }) => path.split(':')[1])).toEqual(['getIamPolicy', 'setIamPolicy']);
   });
 
-  it('are sent at version 3 with the etag that was read, and nothing else is in the mask (B1)', async () => {
+  it('are sent at version 3 with the etag that was read, and nothing else is in the mask', async () => {
     const cloud = await cloudOf(withPolicy([{ role: 'roles/browser', members: ['group:g@example.com'], condition }]));
     const before = await policyOf(cloud);
     expect(await apply(cloud, grant('roles/viewer'))).toMatchObject({
@@ -81,7 +81,7 @@ describe('grants', () => {
     });
   });
 
-  it('leave every entry of others as it was read: case, order, conditions, audit configuration, deleted members (B9, B12)', async () => {
+  it('leave every entry of others as it was read: case, order, conditions, audit configuration, deleted members', async () => {
     const theirs = [
       { role: 'roles/editor', members: ['user:Bob@Example.com', 'deleted:user:carol@example.com?uid=123'] },
       { role: 'roles/browser', members: ['group:g@example.com'], condition },
@@ -129,7 +129,7 @@ describe('grants', () => {
 });
 
 describe('a concurrently edited policy', () => {
-  it('is re-read and rewritten after a random delay (B6)', async () => {
+  it('is re-read and rewritten after a random delay', async () => {
     const cloud = await cloudOf({
       faults: [{ ...SET, nth: 1, times: 2, action: { kind: 'respond', status: 409, body: ABORTED } }],
     });
@@ -138,7 +138,7 @@ describe('a concurrently edited policy', () => {
     expect(cloud.sleeps).toEqual([500, 1_000]);
   });
 
-  it('is also retried after a 412 (B7)', async () => {
+  it('is also retried after a 412', async () => {
     const cloud = await cloudOf({
       faults: [
         {
@@ -275,7 +275,7 @@ describe('a refused policy', () => {
     expect(sets(cloud)).toHaveLength(3);
   });
 
-  it('is retried for seven minutes if the stack has just created the member (B18)', async () => {
+  it('is retried for seven minutes if the stack has just created the member', async () => {
     const email = 'app@acme-prod.iam.gserviceaccount.com';
     const body = {
       error: { code: 400, status: 'INVALID_ARGUMENT', message: `Service account ${email} does not exist.` },
@@ -339,7 +339,7 @@ describe("a policy that can't be written safely", () => {
 describe('removing grants', () => {
   const admin = 'roles/resourcemanager.organizationAdmin';
 
-  it('removes exactly those grants (B14)', async () => {
+  it('removes exactly those grants', async () => {
     const cloud = await cloudOf(
       withPolicy([
         { role: 'roles/viewer', members: ['user:A@example.com', 'user:b@example.com'] },

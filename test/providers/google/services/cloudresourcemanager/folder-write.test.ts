@@ -22,7 +22,7 @@ const UNAVAILABLE = {
 };
 
 describe('creating a folder', () => {
-  it('happens once: the next read finds it as desired (A3)', async () => {
+  it('happens once: the next read finds it as desired', async () => {
     const cloud = await cloudOf();
     const noted = { operations: [] as string[] };
     const { declaration, desired, observation } = await see(cloud, ensure('media'));
@@ -97,7 +97,7 @@ describe('creating a folder', () => {
     expect(JSON.stringify(result)).not.toContain('projects');
   });
 
-  it('names the sibling and offers adoption when someone else was faster (A2)', async () => {
+  it('names the sibling and offers adoption when someone else was faster', async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('media'));
     const [result] = await writeAll(cloud, [operationOf(declaration, desired, { kind: 'absent' }, 'create')]);
@@ -234,7 +234,7 @@ describe('changing a folder', () => {
     });
   });
 
-  it("refuses a sibling's name, and names the sibling (A1)", async () => {
+  it("refuses a sibling's name, and names the sibling", async () => {
     const cloud = await cloudOf({ seed });
     const { declaration, desired } = await see(cloud, ensure('shared', { was: { display_name: 'media' } }));
     const { observation: media } = await see(cloud, ensure('media'));

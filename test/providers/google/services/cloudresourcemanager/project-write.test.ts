@@ -84,7 +84,7 @@ describe('creating a project', () => {
     expect(JSON.stringify(result)).toMatch(/folders\/11.*move/);
   });
 
-  it('offers undelete with the purge date when it is pending deletion (A5)', async () => {
+  it('offers undelete with the purge date when it is pending deletion', async () => {
     const result = await create(
       await cloudOf({ seed: { folders, projects: [{ ...existing, state: 'DELETE_REQUESTED' as const }] } }),
     );
@@ -95,7 +95,7 @@ describe('creating a project', () => {
     expect(JSON.stringify(result)).toMatch(/gone for good after \d{4}-\d\d-\d\d/);
   });
 
-  it('reports the id as taken, and claims nothing, when someone else has it (A4)', async () => {
+  it('reports the id as taken, and claims nothing, when someone else has it', async () => {
     const cloud = await cloudOf({
       seed: { folders },
       faults: [{ ...CREATE, action: { kind: 'respond', status: 409, body: TAKEN } }],
@@ -157,7 +157,7 @@ describe('creating a project', () => {
 describe('changing a project', () => {
   const seed = { folders, projects: [existing] };
 
-  it("masks only the differing fields, and keeps other people's labels (G7)", async () => {
+  it("masks only the differing fields, and keeps other people's labels", async () => {
     const cloud = await cloudOf({ seed });
     expect(await apply(cloud, ensure({ display_name: 'Acme Prod', labels: { env: 'prod' } }))).toMatchObject({
       kind: 'done',

@@ -30,7 +30,7 @@ describe('enabling services', () => {
     expect(await apply(cloud, enable('run.googleapis.com'))).toBeNull();
   });
 
-  it('sends batches of twenty, in order (C4)', async () => {
+  it('sends batches of twenty, in order', async () => {
     const names = named(43);
     const cloud = await cloudOf({ seed: { ...seed(), knownServices: names } });
     const results = await applyBatch(cloud, names.map(enable));
@@ -251,7 +251,7 @@ describe('disabling services', () => {
     expect(await apply(cloud, disable('dns.googleapis.com'))).toBeNull();
   });
 
-  it('fails while another service depends on one (C7)', async () => {
+  it('fails while another service depends on one', async () => {
     const cloud = await cloudOf({ seed: seed(['compute.googleapis.com', 'container.googleapis.com']) });
     expect(await apply(cloud, disable('compute.googleapis.com'))).toMatchObject({
       kind: 'failed',
