@@ -2,8 +2,8 @@ import type { FieldDiff } from '../core/changes/change.ts';
 import { dangersBetween } from '../core/changes/dangers.ts';
 import { comparableSides } from '../core/changes/diff.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
+import { mapLeaves } from '../core/paths.ts';
 import { REDACTED } from '../core/secrets/redaction.ts';
-import { mapLeaves } from '../core/secrets/secret.ts';
 import {
   display,
   displayObject,

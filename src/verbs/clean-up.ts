@@ -1,9 +1,10 @@
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import { closureOf, type Edges, topologicalOrder } from '../core/graph.ts';
 import type { Owned } from '../core/log/fold.ts';
+import { textsIn } from '../core/paths.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { EndpointSpec } from '../core/steps/step.ts';
-import type { Json, JsonObject } from '../core/values/value.ts';
+import type { JsonObject } from '../core/values/value.ts';
 import { Containment, usesAmong } from '../ownership/containment.ts';
 import { type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
@@ -109,9 +110,4 @@ function deletedEarlier(removals: readonly Removal[], containment: Containment, 
     for (const dependant of dependants.get(urn) ?? [])
       if (!first.includes(dependant) && !closureOf([dependant], edges).has(urn)) first.push(dependant);
   return edges;
-}
-
-function textsIn(value: Json): readonly string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }

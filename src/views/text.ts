@@ -97,7 +97,7 @@ export function alignColumns(rows: readonly (readonly string[])[], limit: number
 const BREAKABLE_BLANK = /(?<!\d) | (?!(?:ms|s|min)\b)/;
 
 /** A command is one word, together with the brackets and punctuation that touch it. */
-function wordsOf(sentence: Hint): readonly string[] {
+function unbreakableWords(sentence: Hint): readonly string[] {
   const words: string[] = [];
   for (const part of [sentence].flat()) {
     const [first = '', ...rest] = typeof part === 'string' ? part.split(BREAKABLE_BLANK) : [hintText([part])];
@@ -112,7 +112,7 @@ export function wrap(sentence: Hint, width: number): readonly string[] {
   if (!text.startsWith(' ') && displayWidth(text) <= width) return [text];
   const lines: string[] = [];
   let line = '';
-  for (const word of wordsOf(sentence)) {
+  for (const word of unbreakableWords(sentence)) {
     const joined = line === '' ? word : `${line} ${word}`;
     if (line !== '' && displayWidth(joined) > width) {
       lines.push(line);

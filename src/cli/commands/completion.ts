@@ -39,7 +39,7 @@ async function complete(call: Invocation, verbs: readonly Verb[]): Promise<ExitC
       didYouMean(shell, SHELLS),
     );
   if (verb === undefined) {
-    call.host.stdout.write(script(await Promise.all(verbs.map(wordsOf))));
+    call.host.stdout.write(script(await Promise.all(verbs.map(verbCompletions))));
     return EXIT.done;
   }
   const [, , load] = verbs.find(([name]) => name === verb) ?? [];
@@ -56,7 +56,7 @@ async function complete(call: Invocation, verbs: readonly Verb[]): Promise<ExitC
   return EXIT.done;
 }
 
-async function wordsOf([name, help, load]: Verb): Promise<VerbWords> {
+async function verbCompletions([name, help, load]: Verb): Promise<VerbWords> {
   const flags = flagsOf((await load()).command).filter(({ isRefused }) => !isRefused);
   return { name, help, flags: [...flags, HELP_FLAG] };
 }

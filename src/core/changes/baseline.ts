@@ -1,16 +1,7 @@
 import type { Baseline } from '../log/facts.ts';
+import { type Keys, mapLeaves, textsIn, withValue } from '../paths.ts';
 import { REDACTED } from '../secrets/redaction.ts';
-import { type Keys, mapLeaves } from '../secrets/secret.ts';
-import {
-  canonicalJson,
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  listOf,
-  objectOf,
-  omit,
-  sha256Hex,
-} from '../values/value.ts';
+import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } from '../values/value.ts';
 import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
 import type { Omission } from './omissions.ts';
@@ -186,7 +177,7 @@ function changeOf(
   judge: Judge & { readonly counts: typeof countsIfUndeclared },
 ): UnmanagedField {
   const { path, keys, value } = setting;
-  const undone = objectOf(withValueAt(live, keys, restored(remembered, value)));
+  const undone = withValue(live, keys, restored(remembered, value));
   const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, live]);
   const [gravest] = ranked(dangers.filter(judge.counts));
   const isHashed = textsIn(remembered).some((text) => FINGERPRINT.test(text));
@@ -218,17 +209,4 @@ function changeOfKeys({ path, value, mark }: Setting, remembered: Json): Unmanag
 function restored(mark: Json, live: Json): Json {
   const known = new Map<unknown, string>(textsIn(live).map((text) => [fingerprint(text), text]));
   return mapLeaves(mark, (leaf) => (leaf === PRESENT ? REDACTED : (known.get(leaf) ?? leaf))) as Json;
-}
-
-function textsIn(value: Json): readonly string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
-}
-
-export function withValueAt(holder: Json, [key, ...rest]: Keys, value: Json): Json {
-  if (key === undefined) return value;
-  if (Array.isArray(holder))
-    return holder.map((item: Json, at) => (String(at) === key ? withValueAt(item, rest, value) : item));
-  const members = isJsonObject(holder) ? holder : {};
-  return { ...members, [key]: withValueAt(members[key] ?? null, rest, value) };
 }

@@ -1,4 +1,4 @@
-import { redactedPlaces } from '../secrets/secret.ts';
+import { redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json } from '../values/value.ts';
 
 /** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has their words. */

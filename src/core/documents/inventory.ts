@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../diagnostics.ts';
+import { withValue } from '../paths.ts';
 import type { Identified } from '../steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 
@@ -126,18 +127,10 @@ export function byId(a: { readonly id: string }, b: { readonly id: string }): nu
 
 /** A draft's input with a value for each link. Where `valueFor` has none, the input keeps its own. */
 export function linkedInput(draft: StepDraft, valueFor: (link: DraftLink) => Value | undefined): Value {
-  let input: Value = draft.input;
+  let input: ValueObject = draft.input;
   for (const [path, link] of Object.entries(draft.within)) {
     const value = valueFor(link);
     if (value !== undefined) input = withValue(input, path.split('.'), value);
   }
   return input;
-}
-
-function withValue(into: Value, [key, ...rest]: readonly string[], value: Value): Value {
-  if (key === undefined) return value;
-  if (Array.isArray(into))
-    return into.map((item: Value, index) => (String(index) === key ? withValue(item, rest, value) : item));
-  const map = into as ValueObject;
-  return { ...map, [key]: withValue(map[key] ?? {}, rest, value) };
 }

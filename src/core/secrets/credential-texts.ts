@@ -1,8 +1,9 @@
 // Texts that open a door to whoever reads them, although no password is named. A playbook may declare them in plain
 // text; an import does not write them, and a plan does not print a live one.
 
+import { type Keys, memberAt } from '../paths.ts';
 import { namedValueAt } from './named-values.ts';
-import { type Keys, memberAt, type Rendered } from './secret.ts';
+import type { Rendered } from './secret.ts';
 import { isPublicText, isSecretLeaf } from './secret-places.ts';
 import { secretWords } from './secret-words.ts';
 

@@ -3,10 +3,10 @@
 
 import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
+import { eachLeaf, mapLeaves } from '../paths.ts';
 import { localAddress, type Step } from '../steps/step.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
-import { eachLeaf, mapLeaves } from './secret.ts';
 
 /** A shorter secret is too often part of a public text. */
 const SHORTEST_PART = 10;

@@ -2,9 +2,10 @@
 // is shown only as far as the playbook has declared it. So is an argument or a command, and a payload: a request's
 // body, a message or a script.
 
+import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../paths.ts';
 import type { Json } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, placeText, type Rendered } from './secret.ts';
+import type { Rendered } from './secret.ts';
 
 /** The fields that hold named values, as a map or as a list of pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;

@@ -1,8 +1,9 @@
 // Tells from names alone where a value is secret. Playbooks, live resources and log rows share these rules.
 
-import { isJsonObject, type Json, listOf, objectOf } from '../values/value.ts';
+import { eachLeaf, elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
+import { isJsonObject, type Json, listOf, objectOf, type Value } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
-import { elementName, type Keys, mapLeaves, memberAt, type Rendered } from './secret.ts';
+import type { Rendered } from './secret.ts';
 import { secretWords } from './secret-words.ts';
 
 const SECRET_WORD = `\\b([a-z]*${secretWords('word ending')}|${secretWords('word')})`;
@@ -41,7 +42,7 @@ const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
 /** Spares most keys the work of being split into words. */
 const MAY_BE_SECRET = new RegExp(`key|${secretWords('word ending', 'word', 'last word', 'whole name')}`, 'i');
 
-function wordsOf(name: string): string {
+function spacedLowerCase(name: string): string {
   const spaced = name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase();
   return spaced.replace(/[^a-z]+/g, ' ').trim();
 }
@@ -49,7 +50,7 @@ function wordsOf(name: string): string {
 /** For a variable, a header or a pair: `DB_PASSWORD`, `X-Api-Key`, `db-password`. */
 export function isNamedLikeSecret(name: string): boolean {
   if (!MAY_BE_SECRET.test(name)) return false;
-  const words = wordsOf(name);
+  const words = spacedLowerCase(name);
   const isCredential = HAS_SECRET_WORD.test(words) || (KEY_VARIABLE.test(name) && !OPEN_KEY.test(words));
   return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
 }
@@ -57,7 +58,7 @@ export function isNamedLikeSecret(name: string): boolean {
 /** Narrower, for keys of an API or a workload. There `secret`, `db_secret` and `credential` usually hold a name. */
 export function isSecretField(key: string): boolean {
   if (!isNamedLikeSecret(key)) return false;
-  const words = wordsOf(key);
+  const words = spacedLowerCase(key);
   return (MOSTLY_A_NAME.test(words) ? NEVER_A_NAME : ENDS_WITH_SECRET_WORD).test(words);
 }
 
@@ -132,4 +133,13 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
   if (!isJsonObject(value)) return value;
   const modelsAt = (key: string) => models.map((model) => objectOf(model)[key]);
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
+}
+
+/** The keys of each `***redacted***` in a value. */
+export function redactedPlaces(value: Value): readonly Keys[] {
+  const places: Keys[] = [];
+  eachLeaf(value, (leaf, keys) => {
+    if (leaf === REDACTED) places.push(keys);
+  });
+  return places;
 }

@@ -1,5 +1,6 @@
 // A secret that is made from other steps' results is never recorded. The results are, so that a plan sees them change.
 
+import { placeText } from '../paths.ts';
 import type { Step } from '../steps/step.ts';
 import {
   isKnown,
@@ -11,7 +12,8 @@ import {
   type Value,
   type ValueObject,
 } from '../values/value.ts';
-import { placeText, redactedPlaces, type Secret, type Secrets } from './secret.ts';
+import type { Secret, Secrets } from './secret.ts';
+import { redactedPlaces } from './secret-places.ts';
 
 /** The key of `desired` that lists those results. For a payload it has the version's name. */
 export const SOURCES = '@sources';

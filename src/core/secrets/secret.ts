@@ -1,5 +1,5 @@
 import { Decimal } from '../values/decimal.ts';
-import { isUnknown, type Json, mapMembers, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
+import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
 
 /** The source of a secret that is spelt out in a playbook, a data file, `--workload` or `--set`. */
@@ -71,55 +71,4 @@ export interface RenderedObject {
 export function isCollection(value: Rendered | undefined): value is readonly Rendered[] | RenderedObject {
   if (typeof value !== 'object' || value === null) return false;
   return !(value instanceof Secret || value instanceof Decimal || isUnknown(value as Value));
-}
-
-export type Keys = readonly string[];
-
-/** A copy with each scalar, unknown value and secret replaced. */
-export function mapLeaves(
-  value: Rendered,
-  change: (leaf: Rendered, keys: Keys) => Rendered,
-  keys: Keys = [],
-): Rendered {
-  if (!isCollection(value)) return change(value, keys);
-  if (Array.isArray(value)) return value.map((item, index) => mapLeaves(item, change, [...keys, String(index)]));
-  return mapMembers(value as RenderedObject, (item, key) => mapLeaves(item, change, [...keys, key]));
-}
-
-/** Visits the same leaves as `mapLeaves`, and makes no copy. */
-export function eachLeaf(value: Rendered, visit: (leaf: Rendered, keys: Keys) => void, keys: Keys = []): void {
-  if (isCollection(value))
-    for (const key of Object.keys(value)) eachLeaf((value as RenderedObject)[key] as Rendered, visit, [...keys, key]);
-  else visit(value, keys);
-}
-
-export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined {
-  let member = value;
-  for (const key of keys)
-    member = isCollection(member) && Object.hasOwn(member, key) ? (member as RenderedObject)[key] : undefined;
-  return member;
-}
-
-/** The `name` or `key` of a list's element. */
-export function elementName(element: Rendered | undefined): string | null {
-  const name = memberAt(element, ['name']) ?? memberAt(element, ['key']);
-  return typeof name === 'string' || name instanceof Decimal ? String(name) : null;
-}
-
-/** A path as people read it: `containers[app].env[DB_PASSWORD].value`. */
-export function placeText(root: Rendered, keys: Keys): string {
-  const parts = keys.map((key, index) => {
-    const parent = memberAt(root, keys.slice(0, index));
-    return Array.isArray(parent) ? `[${elementName(memberAt(parent, [key])) ?? key}]` : `.${key}`;
-  });
-  return parts.join('').slice(1);
-}
-
-/** The keys of each `***redacted***` in a value. */
-export function redactedPlaces(value: Value): readonly Keys[] {
-  const places: Keys[] = [];
-  eachLeaf(value, (leaf, keys) => {
-    if (leaf === REDACTED) places.push(keys);
-  });
-  return places;
 }

@@ -1,16 +1,18 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { hideMovedValues } from '../../core/secrets/moved-values.ts';
 import { namedValueAt } from '../../core/secrets/named-values.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import { eachLeaf, type Keys, mapLeaves, memberAt, type Rendered, redactedPlaces } from '../../core/secrets/secret.ts';
+import type { Rendered } from '../../core/secrets/secret.ts';
 import {
   hideCopies,
   hideLike,
   hideSecretPlaces,
   isNamedLikeSecret,
   isPublicText,
+  redactedPlaces,
 } from '../../core/secrets/secret-places.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { display, type Json, type JsonObject } from '../../core/values/value.ts';

@@ -38,9 +38,9 @@ function movedOutside(
   { recorded, desired, spellings = [] }: Omit<PlanStep, 'dangers'>,
   { path, actual }: Difference,
 ): boolean {
-  const applied = valueAt(recorded, `.${path}`);
+  const applied = valueAtLeafPath(recorded, `.${path}`);
   if (applied === undefined) return false;
-  if (jsonEquals(applied, valueAt(desired, `.${path}`) ?? null)) return true;
+  if (jsonEquals(applied, valueAtLeafPath(desired, `.${path}`) ?? null)) return true;
   return !spellings.some((one) => one.path === path && one.answered === actual) && certainlyDiffer(applied, actual);
 }
 
@@ -53,16 +53,16 @@ function certainlyDiffer(applied: Json, live: Json): boolean {
 }
 
 /** Follows a leaf's path, such as `.containers[app].image`. A key may hold dots. */
-function valueAt(value: Json | undefined, path: string): Json | undefined {
+function valueAtLeafPath(value: Json | undefined, path: string): Json | undefined {
   if (path === '' || value === undefined) return value;
   if (Array.isArray(value)) {
     const [step, key] = /^\[(.*?)\]/.exec(path) ?? [];
     if (step === undefined) return undefined;
     const keyed = value.find((item: Json) => Object.values(objectOf(item)).some((member) => member === key));
-    return valueAt(keyed ?? value[Number(key)], path.slice(step.length));
+    return valueAtLeafPath(keyed ?? value[Number(key)], path.slice(step.length));
   }
   return Object.entries(objectOf(value))
     .filter(([key]) => path.startsWith(`.${key}`))
-    .map(([key, member]) => valueAt(member, path.slice(key.length + 1)))
+    .map(([key, member]) => valueAtLeafPath(member, path.slice(key.length + 1)))
     .find((found) => found !== undefined);
 }

@@ -1,6 +1,7 @@
 // Which results a plan knows before their step is written, and which values may wait for the others.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { memberAt } from '../../core/paths.ts';
 import {
   display,
   displayObject,
@@ -18,7 +19,7 @@ import {
 import { lateWarnings } from '../../playbook/render/deferring.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import type { PreparedStep } from '../prepare/link.ts';
-import { followKeys, positionOf, type Results, resolveReferences } from '../prepare/references.ts';
+import { positionOf, type Results, resolveReferences } from '../prepare/references.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 
 /** Gives the live value of each result that the step's update can't change. */
@@ -27,14 +28,14 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
   const isTouched = (path: string) => changed.some((one) => isWithin(one, path) || isWithin(path, one));
   const declared = displayObject(desired);
   return (keys: readonly string[]): Json | undefined => {
-    const value = keys.length === 0 ? undefined : followKeys(live?.resource ?? null, keys);
+    const value = keys.length === 0 ? undefined : memberAt(live?.resource ?? null, keys);
     if (value === undefined) return undefined;
     const path = keys.join('.');
     const [, causes] = Object.entries(spec.stableResults ?? {}).find(([stable]) => isWithin(path, stable)) ?? [];
     if (causes !== undefined) return causes.some(isTouched) ? undefined : value;
     // An update of a list may move its elements, and a map may hold members that the cloud sets.
     const mayMove = keys.some((key) => /^\d+$/.test(key)) && isTouched(path);
-    const isAsDeclared = !mayMove && jsonEquals(value, followKeys(declared, keys));
+    const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
     const isFixed = typeof value !== 'object' && spec.generic?.isFixed?.(keys) === true;
     return isAsDeclared || (isFixed && !isTouched(path)) ? value : undefined;
   };

@@ -13,7 +13,7 @@ import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.t
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts';
-import { memberAt } from '../../core/secrets/secret.ts';
+import { memberAt } from '../../core/paths.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import type { ComparedResource } from '../../core/steps/resource.ts';

@@ -1,5 +1,6 @@
 // A placeholder has only the start of its expression's hash. The digest has all that decides the expression's value.
-import { mapLeaves } from '../../core/secrets/secret.ts';
+
+import { mapLeaves } from '../../core/paths.ts';
 import {
   isUnknown,
   type JsonObject,

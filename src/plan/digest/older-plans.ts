@@ -1,8 +1,8 @@
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
+import { mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { undeclaredValues } from '../../core/secrets/named-values.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import { mapLeaves, memberAt } from '../../core/secrets/secret.ts';
 import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';

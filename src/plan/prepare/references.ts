@@ -6,13 +6,13 @@ import {
   failure,
   type SourcePosition,
 } from '../../core/diagnostics.ts';
+import { memberAt } from '../../core/paths.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import {
   type DeferredTemplate,
-  isJsonObject,
   type Json,
   type JsonObject,
   type LateExpression,
@@ -69,8 +69,8 @@ function lookUp(result: StepResult | undefined, { address, path }: Reference): J
     throw failure('SECRET_MISPLACED', `${path} of step ${address} is a secret, which a result does not hold.`, hint);
   }
   if (found !== undefined || !result.complete) return found;
-  const depth = keys.findIndex((_, index) => followKeys(result.data, keys.slice(0, index + 1)) === undefined);
-  const known = Object.keys(objectOf(followKeys(result.data, keys.slice(0, depth))));
+  const depth = keys.findIndex((_, index) => memberAt(result.data, keys.slice(0, index + 1)) === undefined);
+  const known = Object.keys(objectOf(memberAt(result.data, keys.slice(0, depth))));
   const listed = known.length === 0 ? '' : `it has ${known.join(', ')}; `;
   const hint = didYouMean(keys[depth] ?? '', known) ?? `${listed}use \`| default(...)\` if the value is optional`;
   throw failure('TEMPLATE_UNDEFINED', `the result of step ${address} has no ${JSON.stringify(path)}.`, hint);
@@ -79,7 +79,7 @@ function lookUp(result: StepResult | undefined, { address, path }: Reference): J
 /** Undefined if the result lacks the path, for now or for good. */
 export function resultAt(result: StepResult | undefined, path: string): Json | undefined {
   const keys = pathKeys(path);
-  const found = result && followKeys(result.data, keys);
+  const found = result && memberAt(result.data, keys);
   return found === undefined && keys[0] === 'resource' ? result?.stable?.(keys.slice(1)) : found;
 }
 
@@ -95,17 +95,7 @@ export function expressionValue({ template }: LateExpression, results: Results):
 
 /** Follows a path such as `resource.items[0].name`. */
 export function followPath(data: Json, path: string): Json | undefined {
-  return followKeys(data, pathKeys(path));
-}
-
-export function followKeys(data: Json, keys: readonly string[]): Json | undefined {
-  let current: Json | undefined = data;
-  for (const key of keys) {
-    if (Array.isArray(current)) current = (current as readonly Json[])[Number(key)];
-    else if (isJsonObject(current) && Object.hasOwn(current, key)) current = current[key];
-    else return undefined;
-  }
-  return current;
+  return memberAt(data, pathKeys(path));
 }
 
 export function pathKeys(path: string): readonly string[] {

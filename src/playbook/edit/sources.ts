@@ -32,7 +32,7 @@ function follow(node: TreeNode, keys: Keys, scope: WrittenScope, texts: Editable
     return follow(variables.node, [...variable, ...keys], variables.scope, texts);
   }
   if (key === undefined) return node;
-  const next = memberAt(node, key)?.value;
+  const next = entryOf(node, key)?.value;
   if (next === undefined) return hasTemplate(node) ? 'template' : 'not_written';
   return follow(next, rest, scope, texts);
 }
@@ -49,7 +49,7 @@ export function nodesRead({ positions }: Step, inputKeys: Keys): readonly NodeRe
   const { tool, context, dataReads } = positions.rendered;
   const readsAt = (node: TreeNode, keys: Keys, scope: WrittenScope): readonly NodeRead[] => {
     const [key, ...rest] = keys;
-    const member = key === undefined ? undefined : memberAt(node, key);
+    const member = key === undefined ? undefined : entryOf(node, key);
     if (member !== undefined) return [{ node, key: member.key }, ...readsAt(member.value, rest, scope)];
     const template = node.kind === 'scalar' && hasTemplate(node) ? String(node.value) : '';
     const inside = soleVariable(template) === null ? [] : keys;
@@ -67,7 +67,7 @@ export function nodesRead({ positions }: Step, inputKeys: Keys): readonly NodeRe
 }
 
 function plainReads(node: TreeNode, [key, ...rest]: Keys): readonly NodeRead[] {
-  const member = key === undefined ? undefined : memberAt(node, key);
+  const member = key === undefined ? undefined : entryOf(node, key);
   return [{ node, key: member?.key ?? null }, ...(member === undefined ? [] : plainReads(member.value, rest))];
 }
 
@@ -80,7 +80,7 @@ function variablesWith(name: Keys[number] | undefined, written: WrittenScope) {
   return { node: written.variables.workload, scope: written };
 }
 
-function memberAt(node: TreeNode, key: Keys[number]): { readonly key: string; readonly value: TreeNode } | undefined {
+function entryOf(node: TreeNode, key: Keys[number]): { readonly key: string; readonly value: TreeNode } | undefined {
   if (node.kind === 'scalar') return undefined;
   const name = String(key);
   if (node.kind === 'map')

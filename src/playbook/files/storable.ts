@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
+import { eachLeaf } from '../../core/paths.ts';
 import { containsSecret, isSensitiveKey, REDACTED } from '../../core/secrets/redaction.ts';
-import { eachLeaf } from '../../core/secrets/secret.ts';
 import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-places.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 

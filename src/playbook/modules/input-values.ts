@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
-import { type Keys, mapLeaves, memberAt, placeText, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
+import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isUnknown, type Value } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import { type InputSource, secretByKey, type Variables } from '../render/variables.ts';

@@ -2,7 +2,8 @@
 
 import * as z from 'zod/mini';
 import type { Code } from '../../core/diagnostics.ts';
-import { isCollection, type Keys, mapLeaves, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import {

@@ -1,7 +1,8 @@
 // One use of a module: its variables, defaults and steps, in a context of their own.
 
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { isCollection, memberAt } from '../../core/secrets/secret.ts';
+import { memberAt } from '../../core/paths.ts';
+import { isCollection } from '../../core/secrets/secret.ts';
 import { printAddress } from '../../core/steps/address.ts';
 import { didYouMean, nearest } from '../../core/text/nearest.ts';
 import { Renderer } from '../render/render.ts';

@@ -1,4 +1,4 @@
-import { mapLeaves } from '../../core/secrets/secret.ts';
+import { mapLeaves } from '../../core/paths.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';

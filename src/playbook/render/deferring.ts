@@ -1,7 +1,8 @@
 // Templates that compute with a step's result. They are evaluated again once it is known.
 
 import { type Diagnostic, DiagnosticError, failure } from '../../core/diagnostics.ts';
-import { isCollection, mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { mapLeaves } from '../../core/paths.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { Reference, ReferenceLookup, Unknown, Value } from '../../core/values/value.ts';
 import {
   DeferredTemplate,

@@ -2,7 +2,7 @@ import type { SourcePosition } from '../../core/diagnostics.ts';
 import type { StepPositions } from '../../core/steps/step.ts';
 import { displayObject, type ValueObject } from '../../core/values/value.ts';
 import { isTemplate } from '../template/compiler.ts';
-import { valueAt } from '../template/paths.ts';
+import { descendantOf } from '../template/paths.ts';
 import {
   childrenOf,
   entryOf,
@@ -50,7 +50,7 @@ export class Positions implements StepPositions {
     const keys = path.split('.');
     const list = keys[0] === 'input' && keys.length === 2 ? writtenAs[keys[1] ?? ''] : undefined;
     const written = list === undefined ? keys : ['input', list];
-    const value = valueAt({ input: displayObject(this.#input) }, keys);
+    const value = descendantOf({ input: displayObject(this.#input) }, keys);
     const text = typeof value === 'object' || value === undefined ? null : String(value);
     const node = nodesByPath(tool).get(written.join('.'));
     if (node !== undefined && list !== undefined) return this.#inList(node, list, text);

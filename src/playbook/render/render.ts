@@ -1,4 +1,5 @@
-import { elementName, mapLeaves, type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
+import { elementName, mapLeaves } from '../../core/paths.ts';
+import { type Rendered, type RenderedObject, Secret } from '../../core/secrets/secret.ts';
 import type { Json, Reference, Value, ValueObject } from '../../core/values/value.ts';
 import { isKnown, OMITTED, unknownOf } from '../../core/values/value.ts';
 import { closePayload } from '../secrets/late-secrets.ts';

@@ -1,4 +1,5 @@
-import { memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { memberAt } from '../../core/paths.ts';
+import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { isPublicText, isSecretField } from '../../core/secrets/secret-places.ts';
 import { type JsonObject, OMITTED } from '../../core/values/value.ts';
 import { type AttributeUse, AttributeUses } from '../template/attributes.ts';

@@ -53,9 +53,9 @@ interface Mentions {
 const MENTIONS = new WeakMap<TreeNode, Mentions>();
 
 function findMentions(root: TreeNode): Mentions {
-  const textsIn = (node: TreeNode): readonly string[] =>
-    node.kind === 'scalar' ? [String(node.value)] : childrenOf(node).flatMap(([, item]) => textsIn(item));
-  const texts = textsIn(root).filter((text) => text.includes('workload'));
+  const scalarsOfTree = (node: TreeNode): readonly string[] =>
+    node.kind === 'scalar' ? [String(node.value)] : childrenOf(node).flatMap(([, item]) => scalarsOfTree(item));
+  const texts = scalarsOfTree(root).filter((text) => text.includes('workload'));
   const words = new Set(texts.flatMap((text) => text.split(/\W/)));
   const mentions = { texts, words, readsAnyKey: texts.some((text) => READS_ANY_KEY.test(text)) };
   MENTIONS.set(root, mentions);

@@ -1,5 +1,7 @@
 // Secrets that wait for other steps: a payload, or a secret that is joined with a result.
-import { mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
+
+import { mapLeaves } from '../../core/paths.ts';
+import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import {
   isKnown,
   isUnknown,

@@ -1,15 +1,7 @@
 import { compareText } from '../../core/graph.ts';
+import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../../core/paths.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import {
-  eachLeaf,
-  type Keys,
-  mapLeaves,
-  memberAt,
-  placeText,
-  type Rendered,
-  Secret,
-  WRITTEN,
-} from '../../core/secrets/secret.ts';
+import { type Rendered, Secret, WRITTEN } from '../../core/secrets/secret.ts';
 import { isSecretLeaf, isSecretPlace } from '../../core/secrets/secret-places.ts';
 import { placedSecrets } from '../../core/secrets/secret-sources.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';

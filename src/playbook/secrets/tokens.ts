@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import { mapLeaves } from '../../core/paths.ts';
 import { containsSecret, REDACTED } from '../../core/secrets/redaction.ts';
-import { mapLeaves, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { AuthSpec, Step } from '../../core/steps/step.ts';
 import type { Findings } from '../yaml/findings.ts';
 

@@ -1,5 +1,6 @@
 import { advice, finished } from '../../core/advice.ts';
-import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+import { memberAt } from '../../core/paths.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { canonicalJson } from '../../core/values/value.ts';
 import { type LoopVariables, type RenderContext, Renderer } from '../render/render.ts';

@@ -218,13 +218,14 @@ function split(value: Known, args: Arguments, budget: Budget): Known {
   const separator = args.get('sep') ?? null;
   if (separator === '') throw invalid('split needs a separator that is not empty.');
   const count = integerArgument(args.get('maxsplit'), -1, 'split');
-  const pieces = separator === null ? wordsOf(text, count) : splitAtMost(text, textArgument(separator, 'split'), count);
+  const pieces =
+    separator === null ? splitAtBlanks(text, count) : splitAtMost(text, textArgument(separator, 'split'), count);
   budget.steps(pieces.length);
   return pieces;
 }
 
 /** After `count` words, the rest of the text is one piece. */
-function wordsOf(text: string, count: number): readonly string[] {
+function splitAtBlanks(text: string, count: number): readonly string[] {
   const words: string[] = [];
   for (const { 0: word, index } of text.matchAll(WORDS)) {
     if (words.length === count) return [...words, text.slice(index)];

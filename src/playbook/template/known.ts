@@ -1,6 +1,7 @@
 // The values that operators and filters compute with: JSON, and decimals.
 
-import { isCollection, mapLeaves, type Rendered } from '../../core/secrets/secret.ts';
+import { mapLeaves } from '../../core/paths.ts';
+import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
 import { Decimal } from '../../core/values/decimal.ts';
 import type { Json } from '../../core/values/value.ts';
 

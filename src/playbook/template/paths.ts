@@ -65,13 +65,13 @@ export function follow(
 
 function followSecret(secret: Secret, path: Path): Rendered | Missing {
   const plain = revealed(secret);
-  if (plain !== undefined && valueAt(plain, path) === undefined) {
+  if (plain !== undefined && descendantOf(plain, path) === undefined) {
     const lack = `secret from ${secret.sources.join(', ')} has no ${formatPath(path)}`;
     // With `is defined`, a position in a text would tell the secret's length.
     if (typeof plain === 'string' && typeof path[0] === 'number') throw invalid(`The ${lack}.`, 'use a slice');
     return new Missing(`the ${lack}`);
   }
-  return secretOf(plain === undefined ? plain : valueAt(plain, path), ...secret.sources);
+  return secretOf(plain === undefined ? plain : descendantOf(plain, path), ...secret.sources);
 }
 
 function missing(value: Known, key: Segment, where: string, place: SourceLocation | null): Missing {
@@ -114,7 +114,7 @@ export function itemOf(value: Known | undefined, key: Segment): Known | undefine
   throw invalid(`A position in a list is a number, not the text ${JSON.stringify(key)}.`, 'use `| int`');
 }
 
-export function valueAt(value: Known, path: Path): Known | undefined {
+export function descendantOf(value: Known, path: Path): Known | undefined {
   return path.reduce<Known | undefined>(childOf, value);
 }
 

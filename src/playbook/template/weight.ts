@@ -1,5 +1,7 @@
 // How much there is to read in a value. A part that is shared counts each time, but is visited once.
-import { isCollection, memberAt, type Rendered, Secret } from '../../core/secrets/secret.ts';
+
+import { memberAt } from '../../core/paths.ts';
+import { isCollection, type Rendered, Secret } from '../../core/secrets/secret.ts';
 import { Decimal } from '../../core/values/decimal.ts';
 import { unlessFailing } from './expression.ts';
 

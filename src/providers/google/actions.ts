@@ -9,7 +9,7 @@ import { GenericKinds } from './generic/definition.ts';
 import type { Refinement } from './generic/model/refine.ts';
 import { RuleBook } from './generic/model/rule-book.ts';
 import type { Service } from './generic/model/service-rules.ts';
-import { wordsOf } from './words.ts';
+import { planWordsFor } from './words.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
 
@@ -94,7 +94,7 @@ function actionsOf(definition: Kind): readonly (readonly [string, GoogleAction])
       waitsLong: typeof resource?.write === 'function' && resource.traits?.isGrant !== true,
       ...(action.generic === undefined ? {} : { generic: action.generic }),
       ...(action.secrets === undefined ? {} : { secrets: action.secrets }),
-      words: wordsOf(definition, action, RULE_BOOK),
+      words: planWordsFor(definition, action, RULE_BOOK),
       stableResults: { ...SET_AT_CREATION, ...RULE_BOOK.ofService(definition.service).stableResults },
       inputKeys: [...new Set([...inputKeysOf(action.input), ...(action.expand?.keys ?? [])])],
       takesFile: action.takesFile,

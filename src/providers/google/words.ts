@@ -12,7 +12,7 @@ const PLACE_KEYS: readonly PlaceKey[] = [
 ];
 
 /** Only the kinds from the API tables need their product: a project, a grant or a billing link is clear without. */
-export function wordsOf(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
+export function planWordsFor(kind: ReadDefinition, action: ActionDefinition, book: RuleBook): Words {
   const { alsoDeletes, holdsData, losesData } = book.ofKind(kind.type).deletion;
   return {
     nameKeys: NAME_KEYS,

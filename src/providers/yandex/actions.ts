@@ -78,7 +78,7 @@ function defineAction(
     converge: { ensure: `ensure_${resourceType}`, delete: 'destroy', read: 'single' }[kind],
     inputKeys: inputKeysOf(input),
     stableResults: { ...SET_AT_CREATION, ...definition?.stableResults },
-    ...(definition === null ? {} : { words: wordsOf(definition, verb === 'ensure') }),
+    ...(definition === null ? {} : { words: planWordsFor(definition, verb === 'ensure') }),
     ...(definition !== null && kind !== 'read' ? writeTraits(definition, input) : {}),
   };
   return { spec, verb, definition, input };
@@ -97,7 +97,7 @@ const PRODUCTS: Readonly<Record<string, string>> = {
   vpc: 'VPC',
 };
 
-function wordsOf(definition: KindDefinition, hasFields: boolean): Words {
+function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
   const { isBasic, isGrant, service, subject } = definition;
   const noun = isBasic ? shortName(definition).replaceAll('_', ' ') : definition.noun;
   const product = PRODUCTS[service];

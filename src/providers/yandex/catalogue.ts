@@ -26,7 +26,7 @@ import {
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, kindOf } from './actions.ts';
-import { AT_REST, isChild, wordsOf } from './children/child.ts';
+import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
 import { parentsOf } from './children/identity.ts';
 import { emptyingWords } from './emptying.ts';
@@ -244,7 +244,7 @@ function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
   if (definition === null) return [];
   const planned = (words: Words, logical = words) => plannedRequest(asSent(definition, words), declaration, logical);
   if (isChild(definition))
-    return childCommands(definition, context, '<nonce>').map((command) => planned(wordsOf(command)));
+    return childCommands(definition, context, '<nonce>').map((command) => planned(argvOfCommand(command)));
   const id = observation?.id ?? '<resolved id>';
   if (change === 'delete')
     return [...emptyingWords(declaration, id), deleteWords(definition, id)].map((words) => planned(words));

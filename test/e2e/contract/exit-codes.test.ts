@@ -32,7 +32,7 @@ sys.stdout.buffer.write(said)
 sys.exit(os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]))
 `;
 
-it.concurrent('0 and 2: with --detailed-exitcode a plan with changes is 2, without it 0', async () => {
+it.concurrent('exit 0 and 2: with --detailed-exitcode a plan with changes is 2, without it 0', async () => {
   const cloud = await openCloud();
   cloud.write({ steps: [SHARED] });
   expect((await cloud.inside.plan()).code).toBe(0);

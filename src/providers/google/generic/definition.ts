@@ -1,17 +1,16 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
+import { textsIn } from '../../../core/paths.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, FieldRule } from '../../../core/steps/resource.ts';
 import type { DeclaredResult, ResultShape } from '../../../core/steps/result-shape.ts';
 import { nearest } from '../../../core/text/nearest.ts';
 import {
   isKnown,
-  isUnknown,
   type JsonObject,
   objectOf,
   omit,
   once,
   textAt,
-  type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import { type DangerRules, protects } from '../../kit/dangers.ts';
@@ -361,11 +360,6 @@ function withoutEncoding(resource: Resource): Resource {
     { ...collection, rules: { ...rules, requests: { ...rules.requests, encode: undefined } } },
     desired,
   );
-}
-
-function textsIn(value: Value): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value !== 'object' || value === null || isUnknown(value) ? [] : Object.values(value).flatMap(textsIn);
 }
 
 /** The resource's container, and the organisations and billing accounts in its top-level fields. */

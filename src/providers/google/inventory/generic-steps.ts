@@ -1,8 +1,8 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
+import { mapLeaves } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { mapLeaves } from '../../../core/secrets/secret.ts';
 import {
   isJsonObject,
   type Json,

@@ -1,4 +1,5 @@
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import { valueAt } from '../../../core/paths.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/resource.ts';
 import {
   isJsonObject,
@@ -17,7 +18,7 @@ import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
 import type { Rules } from '../generic/model/refine.ts';
-import { createWrite, listMember, listRequest, valueAt } from '../generic/model/requests.ts';
+import { createWrite, listMember, listRequest } from '../generic/model/requests.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { isGone } from '../generic/read/observe.ts';
 import { whyDefault } from '../iam/kept-grants.ts';
@@ -90,14 +91,10 @@ function whyNotCreatable({ next, rules, name, live }: Replacing): readonly Diagn
   ];
   // Google's documents call too much required. A field that the old resource does without is not.
   const isUsed = (path: string) =>
-    path === rules.needsInput || valueAt(live, path) != null || fieldAt(next.schema, path).isWriteOnly;
+    path === rules.needsInput || valueAt(live, path) != null || next.schema.atPath(path).isWriteOnly;
   const missing = [...new Set(needed)].filter((path) => valueAt(sent, path) == null && isUsed(path)).join(', ');
   if (missing === '') return [];
   return [refusal(`The create needs ${missing}, which the step does not declare.`, `Add ${missing} to the input.`)];
-}
-
-function fieldAt(schema: Field, path: string): Field {
-  return path.split('.').reduce((field, key) => field.at(key), schema);
 }
 
 /** The required members of the resource, and of the objects in it that are sent. */

@@ -1,4 +1,6 @@
 // A step's resource in the spelling of Google's API, as it is and as it will be.
+
+import { withValue } from '../../../core/paths.ts';
 import {
   type FieldDefaults,
   type FieldShape,
@@ -15,7 +17,7 @@ import { mergeBehind } from '../generic/merge/comparison.ts';
 import { ofKind } from '../generic/merge/field-node.ts';
 import { merge } from '../generic/merge/merge.ts';
 import { ApiKind, type Collection } from '../generic/model/collections.ts';
-import { carriedName, withValue } from '../generic/model/requests.ts';
+import { carriedName } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';

@@ -9,7 +9,7 @@ import { containerService } from '../names.ts';
 import { ACT_AS, accountsIn } from '../services/iam/acting-as.ts';
 import { relativeName } from '../tables/names.ts';
 import type { ApiRequest } from '../transport/client.ts';
-import { permissionFor, wordsOf } from './permission-names.ts';
+import { collectionsIn, permissionFor } from './permission-names.ts';
 import { existing, genericResource, isContainer, type ResourceScope, type ScopeFinder } from './places.ts';
 import { knownPermission } from './roles.ts';
 import { PAYLOAD_ACCESS, preflightRulesOf } from './service-rules.ts';
@@ -74,11 +74,11 @@ function policyPermission({ desired }: PlannedWrite, { created: [creator] }: Res
   if (written === '' && creator !== undefined) {
     const [permission = ''] = kindOf(creator.declaration).permissions.create;
     const own = genericResource(creator)?.collection;
-    if (own !== undefined) return permissionFor(own.service, wordsOf(own.pattern), 'setIamPolicy');
+    if (own !== undefined) return permissionFor(own.service, collectionsIn(own.pattern), 'setIamPolicy');
     return knownPermission(permission.replace(/\w+$/, 'setIamPolicy'));
   }
   const { service, name } = splitFullName(written) ?? { service: containerService(written), name: written };
-  return permissionFor(service, wordsOf(name), 'setIamPolicy');
+  return permissionFor(service, collectionsIn(name), 'setIamPolicy');
 }
 
 function containerNeeds(write: PlannedWrite, request: ApiRequest, places: ScopeFinder): readonly Need[] {
@@ -98,7 +98,7 @@ const USUAL_VERBS = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'update'
 function methodPermission(write: PlannedWrite, resource: Resource, request: ApiRequest): string | undefined {
   const { collection, rules, isSingleton, fields } = resource;
   const { service, own = {} } = collection;
-  const words = wordsOf(collection.pattern);
+  const words = collectionsIn(collection.pattern);
   const method = Object.keys(own).find((suffix) => request.path.endsWith(suffix));
   const isCreate = write.change === 'create' && !isSingleton && method === undefined && request.method !== 'PATCH';
   const ofChange = write.change === 'delete' ? 'delete' : isCreate ? 'create' : 'update';
@@ -139,7 +139,7 @@ function ruledNeeds(write: PlannedWrite, { fields }: Resource, places: ScopeFind
     desired: write.desired,
     fields,
     live: write.observation?.actual ?? {},
-    permissionOn: (service, name, method) => permissionFor(service, wordsOf(name), method),
+    permissionOn: (service, name, method) => permissionFor(service, collectionsIn(name), method),
   });
   return needs?.map(({ permission, on, declared }) => ({ permission, place: places.of(on, declared) }));
 }

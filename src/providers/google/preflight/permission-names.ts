@@ -24,7 +24,7 @@ export function permissionFor(service: string, words: readonly string[], verb: s
 }
 
 /** The collections in a name or pattern: `projects`, `global`, `networks`. */
-export function wordsOf(name: string): readonly string[] {
+export function collectionsIn(name: string): readonly string[] {
   return name
     .replace(/(?<=^projects\/[^/]+\/global)\//, '/-/')
     .split('/')

@@ -1,6 +1,6 @@
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
-import { memberAt } from '../../kit/terraform/json.ts';
+import { memberOrNull } from '../../kit/terraform/json.ts';
 
 /** The reasons under which the playbook and `left_out` list things. */
 export const WHY = {
@@ -117,7 +117,7 @@ export class Attributes {
   isConfigured(path: readonly string[], block = this.#expressions): boolean {
     const [key, ...rest] = path;
     if (key === undefined) return block !== null;
-    const sets = (one: Json) => this.isConfigured(rest, memberAt(one, key));
+    const sets = (one: Json) => this.isConfigured(rest, memberOrNull(one, key));
     // Until Terraform has read the resource, a block that leaves the attribute out has null for it.
     return this.isStored ? [block].flat().every(sets) : [block].flat().some(sets);
   }

@@ -1,12 +1,12 @@
 import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/translation.ts';
 import { append } from '../../../core/graph.ts';
+import { valueAt } from '../../../core/paths.ts';
 import { isAuthoritative } from '../../../core/steps/authority.ts';
 import type { JsonObject } from '../../../core/values/value.ts';
 import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
 import { type Instance, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
-import { valueAt } from '../generic/model/requests.ts';
 import {
   type Attribute,
   Attributes,

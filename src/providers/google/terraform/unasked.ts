@@ -1,8 +1,8 @@
+import { valueAt } from '../../../core/paths.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, objectOf } from '../../../core/values/value.ts';
 import type { Collection } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { isAt } from '../generic/model/reported.ts';
-import { valueAt } from '../generic/model/requests.ts';
 import { without, withoutReported } from '../inventory/reported.ts';
 import { singular } from '../tables/names.ts';
 import { folded } from './locate.ts';

@@ -1,7 +1,7 @@
 import type { Json } from '../../../core/values/value.ts';
 import type { Configuration, Target } from '../../kit/terraform/configuration.ts';
 import type { Instance, Secrets } from '../../kit/terraform/document.ts';
-import { memberAt } from '../../kit/terraform/json.ts';
+import { memberOrNull } from '../../kit/terraform/json.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import {
   type Attribute,
@@ -36,9 +36,9 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
   return attributes;
 
   function read(path: readonly string[]): Attribute {
-    const value = memberAt(instance.values, ...path);
-    const unknown = memberAt(instance.unknown, ...path);
-    const isSensitive = memberAt(instance.sensitive, ...path) === true;
+    const value = memberOrNull(instance.values, ...path);
+    const unknown = memberOrNull(instance.unknown, ...path);
+    const isSensitive = memberOrNull(instance.sensitive, ...path) === true;
     if (unknown === true) return isSensitive ? hidden(resolve(path)) : resolve(path);
     if (isSensitive) return hidden(value);
     if (typeof value === 'string') return checkedText(value);
@@ -59,16 +59,16 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
     const attribute = isElement ? path.slice(0, -1) : path;
     const key = attribute.at(-1) ?? '';
     const block = expressionsAt(attribute.slice(0, -1));
-    const expression = memberAt(block, key);
+    const expression = memberOrNull(block, key);
     if (expression === null) return withoutExpression(path, key, block);
     // Only a reference to an unknown value makes a value unknown.
     const targets = configuration
       .targetsOf(expression, instance)
-      .filter((one) => one === null || memberAt(one.instance.values, one.attribute) === null);
+      .filter((one) => one === null || memberOrNull(one.instance.values, one.attribute) === null);
     // A resource's own name is never just another resource's.
     const use = path.join() === 'name' ? '' : key;
     const values = targets.map((target) => (target && referenceTo(target, use)) ?? UNKNOWN);
-    const mask = itemsOf(memberAt(instance.unknown, ...attribute));
+    const mask = itemsOf(memberOrNull(instance.unknown, ...attribute));
     const positions = isElement ? mask.flatMap((one, index) => (one === true ? String(index) : [])) : [key];
     const own = values.length === positions.length ? values[positions.indexOf(path.at(-1) ?? '')] : undefined;
     const value = own ?? (key === 'members' && !isElement && values.length > 0 ? values : UNKNOWN);
@@ -90,14 +90,14 @@ export function attributesOf(instance: Instance, { configuration, secrets, refer
   function expressionsAt(path: readonly string[]): Json {
     let found = configuration.expressionsOf(instance);
     for (const [depth, key] of path.entries()) {
-      const value = memberAt(instance.values, ...path.slice(0, depth + 1));
-      if (!Array.isArray(found)) found = memberAt(found, key);
+      const value = memberOrNull(instance.values, ...path.slice(0, depth + 1));
+      if (!Array.isArray(found)) found = memberOrNull(found, key);
       else {
         const fitting: Json[] = found.filter((block) => hasLiteralsOf(block, value));
         found = new Set(fitting.map((block) => JSON.stringify(block))).size === 1 ? (fitting[0] ?? null) : null;
       }
     }
-    return memberAt(found, 'references') === null ? found : null;
+    return memberOrNull(found, 'references') === null ? found : null;
   }
 }
 
@@ -134,8 +134,8 @@ function withDefaultLabels(values: Attribute): Block {
 
 function hasLiteralsOf(expressions: Json, value: Json): boolean {
   if (typeof expressions !== 'object' || expressions === null || 'references' in expressions) return true;
-  const literal = memberAt(expressions, 'constant_value');
+  const literal = memberOrNull(expressions, 'constant_value');
   if ('constant_value' in expressions) return typeof literal === 'object' || String(literal) === String(value);
   if (Array.isArray(expressions) && expressions.length > 1) return true;
-  return Object.entries(expressions).every(([key, inner]) => hasLiteralsOf(inner, memberAt(value, key)));
+  return Object.entries(expressions).every(([key, inner]) => hasLiteralsOf(inner, memberOrNull(value, key)));
 }

@@ -1,6 +1,6 @@
+import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { elementName, type Keys, mapLeaves, memberAt, placeText } from '../../../core/secrets/secret.ts';
 import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';

@@ -1,7 +1,8 @@
 import { hinted, hintOf, reword } from '../../../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { mapLeaves, scalarTextsIn } from '../../../core/paths.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { mapLeaves, type Secrets } from '../../../core/secrets/secret.ts';
+import type { Secrets } from '../../../core/secrets/secret.ts';
 import { ResolvedSecrets } from '../../../core/secrets/secret-sources.ts';
 import { type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
@@ -20,7 +21,7 @@ export class OpenSecrets {
 
   constructor(values: ReadonlyMap<string, Json>, payloads: Iterable<string>) {
     this.#values = values;
-    this.#texts = [...values.values(), ...payloads].flatMap(textsIn);
+    this.#texts = [...values.values(), ...payloads].flatMap(scalarTextsIn);
   }
 
   /** Declared values with each secret back in its place. Use the result for requests alone. */
@@ -32,15 +33,13 @@ export class OpenSecrets {
 
   /** Google's refusals may quote a secret, a part of it, or a live value that the request `carried`. */
   scrub(why: Diagnostic, carried: readonly Json[] = []): Diagnostic {
-    const forms = [...this.#texts, ...carried.flatMap(textsIn)].flatMap(formsOf).sort((a, b) => b.length - a.length);
+    const forms = [...this.#texts, ...carried.flatMap(scalarTextsIn)]
+      .flatMap(formsOf)
+      .sort((a, b) => b.length - a.length);
     const hint = hintOf(why);
     const scrubbed = hinted(hint && reword(hint, (text) => scrub(text, forms)));
     return { ...why, detail: scrub(why.detail, forms), ...scrubbed };
   }
-}
-
-function textsIn(value: Json): string[] {
-  return typeof value === 'object' ? Object.values(value ?? {}).flatMap(textsIn) : [String(value)];
 }
 
 function formsOf(text: string): string[] {

@@ -1,7 +1,7 @@
 import { append } from '../../../core/graph.ts';
 import type { Json } from '../../../core/values/value.ts';
 import type { Instance, TerraformDocument } from './document.ts';
-import { memberAt, objectsIn, textsIn } from './json.ts';
+import { memberOrNull, nonEmptyTextsIn, objectsIn } from './json.ts';
 
 // A plan's `configuration` has the references of each expression, but neither its text nor any `locals`.
 
@@ -42,28 +42,29 @@ export class Configuration {
         append(this.#byDependency, module.slice(0, call.index + call[0].length), instance);
     }
     for (const module of new Set(document.instances.map((one) => one.module)))
-      for (const block of objectsIn(memberAt(this.#moduleAt(module), 'resources')))
-        this.#blocks.set(module + textsIn(block['address'] ?? null), block);
+      for (const block of objectsIn(memberOrNull(this.#moduleAt(module), 'resources')))
+        this.#blocks.set(module + nonEmptyTextsIn(block['address'] ?? null), block);
   }
 
   expressionsOf(instance: Instance): Json {
-    return memberAt(this.#scopeOf(instance).block, 'expressions');
+    return memberOrNull(this.#scopeOf(instance).block, 'expressions');
   }
 
   /** The provider block's `project`, `region` or `zone`. */
   providerSetting(instance: Instance, key: string): Json {
-    const [provider = 'google'] = textsIn(memberAt(this.#scopeOf(instance).block, 'provider_config_key'));
-    const all = memberAt(this.#document.configuration, 'provider_config');
-    const block = memberAt(all, provider) ?? memberAt(all, provider.replace(/.*:/, ''));
-    const [module] = textsIn(memberAt(block, 'module_address'));
-    return this.#constant(memberAt(block, 'expressions', key), module === undefined ? '' : `${module}.`);
+    const [provider = 'google'] = nonEmptyTextsIn(memberOrNull(this.#scopeOf(instance).block, 'provider_config_key'));
+    const all = memberOrNull(this.#document.configuration, 'provider_config');
+    const block = memberOrNull(all, provider) ?? memberOrNull(all, provider.replace(/.*:/, ''));
+    const [module] = nonEmptyTextsIn(memberOrNull(block, 'module_address'));
+    return this.#constant(memberOrNull(block, 'expressions', key), module === undefined ? '' : `${module}.`);
   }
 
   /** The instances of each block or module that this one depends on. */
   dependenciesOf(instance: Instance): (readonly Instance[])[] {
     const addresses = [...instance.dependsOn];
     for (let scope: Scope | null = this.#scopeOf(instance); scope !== null; scope = this.#callOf(scope.module))
-      for (const address of textsIn(memberAt(scope.block, 'depends_on'))) addresses.push(scope.module + address);
+      for (const address of nonEmptyTextsIn(memberOrNull(scope.block, 'depends_on')))
+        addresses.push(scope.module + address);
     const named = addresses.map((address) => this.#byDependency.get(address.replace(INDEXES, '')) ?? []);
     const used = expressionsIn(this.expressionsOf(instance)).flatMap((one) => this.targetsOf(one, instance));
     return [...named, ...used.flatMap((target) => (target === null ? [] : [[target.instance]]))];
@@ -82,7 +83,7 @@ export class Configuration {
     if (named.length > 0)
       return named.flatMap((one) => this.#resolve(one, scope, this.#keyOf(iterator, scope), hops + 1));
     if (!iterator.startsWith('each.value')) return [];
-    const sources = referencesOf(memberAt(scope.block, 'for_each_expression'));
+    const sources = referencesOf(memberOrNull(scope.block, 'for_each_expression'));
     return sources
       .flatMap((one) => this.#resolve(one, scope, scope.index, hops + 1))
       .map((target) => target && { ...target, attribute: target.attribute || (iterator.split('.')[2] ?? '') });
@@ -92,11 +93,11 @@ export class Configuration {
     const [, block = '', index = '', attribute = ''] = REFERENCE.exec(reference) ?? [];
     if (block.startsWith('var.')) {
       const call = this.#callOf(scope.module);
-      return call === null ? [] : this.#follow(memberAt(call.block, 'expressions', block.slice(4)), call, hops);
+      return call === null ? [] : this.#follow(memberOrNull(call.block, 'expressions', block.slice(4)), call, hops);
     }
     if (block.startsWith('module.')) {
       const module = `${scope.module}${block}${index}.`;
-      const output = memberAt(this.#moduleAt(module), 'outputs', attribute, 'expression');
+      const output = memberOrNull(this.#moduleAt(module), 'outputs', attribute, 'expression');
       return output === null ? [null] : this.#follow(output, { module, block: null, index: null }, hops);
     }
     const all = this.#byBlock.get(scope.module + block) ?? [];
@@ -107,21 +108,21 @@ export class Configuration {
 
   #keyOf(iterator: string, { block, module, index }: Scope): Json {
     if (!iterator.startsWith('each.value')) return iterator === '' ? null : index;
-    const elements = this.#constant(memberAt(block, 'for_each_expression'), module);
-    const element = Array.isArray(elements) ? index : memberAt(elements, String(index));
-    return memberAt(element, ...iterator.split('.').slice(2));
+    const elements = this.#constant(memberOrNull(block, 'for_each_expression'), module);
+    const element = Array.isArray(elements) ? index : memberOrNull(elements, String(index));
+    return memberOrNull(element, ...iterator.split('.').slice(2));
   }
 
   /** The value of a literal, or of a variable that is not sensitive. */
   #constant(expression: Json, module: string): Json {
     const name = /^var\.([\w-]+)$/.exec(referencesOf(expression).join())?.[1];
-    if (name === undefined) return memberAt(expression, 'constant_value');
-    const variable = memberAt(this.#moduleAt(module), 'variables', name);
-    if (memberAt(variable, 'sensitive')) return null;
+    if (name === undefined) return memberOrNull(expression, 'constant_value');
+    const variable = memberOrNull(this.#moduleAt(module), 'variables', name);
+    if (memberOrNull(variable, 'sensitive')) return null;
     const call = this.#callOf(module);
-    if (call === null) return memberAt(this.#document.variables, name, 'value');
-    const argument = memberAt(call.block, 'expressions', name);
-    return argument === null ? memberAt(variable, 'default') : this.#constant(argument, call.module);
+    if (call === null) return memberOrNull(this.#document.variables, name, 'value');
+    const argument = memberOrNull(call.block, 'expressions', name);
+    return argument === null ? memberOrNull(variable, 'default') : this.#constant(argument, call.module);
   }
 
   #scopeOf({ module, block, index }: Instance): Scope {
@@ -130,7 +131,9 @@ export class Configuration {
 
   #moduleAt(module: string): Json {
     const call = this.#callOf(module);
-    return call === null ? memberAt(this.#document.configuration, 'root_module') : memberAt(call.block, 'module');
+    return call === null
+      ? memberOrNull(this.#document.configuration, 'root_module')
+      : memberOrNull(call.block, 'module');
   }
 
   #callOf(module: string): Scope | null {
@@ -138,7 +141,7 @@ export class Configuration {
     if (match === null) return null;
     const [, name = '', index = ''] = match;
     const caller = module.slice(0, match.index);
-    return { module: caller, block: memberAt(this.#moduleAt(caller), 'module_calls', name), index: indexIn(index) };
+    return { module: caller, block: memberOrNull(this.#moduleAt(caller), 'module_calls', name), index: indexIn(index) };
   }
 }
 
@@ -149,7 +152,7 @@ export function indexIn(brackets: string): Json {
 
 /** Terraform lists each reference together with its prefixes: `a.b.id`, then `a.b`. */
 function referencesOf(expression: Json): string[] {
-  const all = [...new Set(textsIn(memberAt(expression, 'references')))];
+  const all = [...new Set(nonEmptyTextsIn(memberOrNull(expression, 'references')))];
   return all.filter((one) => !all.some((other) => other.startsWith(`${one}.`) || other.startsWith(`${one}[`)));
 }
 

@@ -2,7 +2,7 @@ import { failure } from '../../../core/diagnostics.ts';
 import type { DraftRequest } from '../../../core/documents/inventory.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
-import { memberAt, objectsIn, textsIn } from './json.ts';
+import { memberOrNull, nonEmptyTextsIn, objectsIn } from './json.ts';
 import { asShown } from './raw-state.ts';
 import { type IsSensitive, markedIn, maskOf, WELL_KNOWN_SECRET } from './sensitive.ts';
 
@@ -52,7 +52,7 @@ export function readDocument(source: string, path: string, isSensitive: IsSensit
   const values = objectOf(root[isPlan ? 'planned_values' : 'values']);
   const changes = objectsIn(root['resource_changes']).filter((one) => !('deposed' in one));
   const changeAt = new Map(changes.map((one) => [textAt(one, 'address'), objectOf(one['change'])]));
-  const prior = resourcesIn(memberAt(root, 'prior_state', 'values', 'root_module'));
+  const prior = resourcesIn(memberOrNull(root, 'prior_state', 'values', 'root_module'));
   const current = resourcesIn(values['root_module']);
   // A plan has the data sources that it has already read in its prior state only.
   const resources = [...prior.filter(({ mode }) => mode === 'data'), ...current.filter((one) => !one['deposed_key'])];
@@ -63,9 +63,9 @@ export function readDocument(source: string, path: string, isSensitive: IsSensit
   const configuration = objectOf(root['configuration']);
   const variables = objectOf(root['variables']);
   const marked = [
-    ...Object.values(objectOf(values['outputs'])).filter((output) => memberAt(output, 'sensitive')),
+    ...Object.values(objectOf(values['outputs'])).filter((output) => memberOrNull(output, 'sensitive')),
     ...Object.keys(variables)
-      .filter((name) => memberAt(configuration, 'root_module', 'variables', name, 'sensitive'))
+      .filter((name) => memberOrNull(configuration, 'root_module', 'variables', name, 'sensitive'))
       .map((name) => variables[name]),
   ].map((one) => textAt(objectOf(one), 'value'));
   const leaving = [
@@ -133,7 +133,7 @@ function instanceOf(resource: JsonObject, change: JsonObject, path: string, isSe
     values,
     sensitive: maskOf(values, masks, isMarked),
     unknown: change['after_unknown'] ?? null,
-    dependsOn: textsIn(resource['depends_on'] ?? null),
+    dependsOn: nonEmptyTextsIn(resource['depends_on'] ?? null),
   };
 }
 

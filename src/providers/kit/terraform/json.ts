@@ -1,18 +1,16 @@
-import { isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
+// Terraform writes null or '' for an attribute that is not set, so its readers treat a missing member alike.
 
-export function textsIn(value: Json): string[] {
-  if (typeof value === 'string') return value === '' ? [] : [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+import { memberAt, textsIn } from '../../../core/paths.ts';
+import { isJsonObject, type Json, type JsonObject, listOf } from '../../../core/values/value.ts';
+
+export function nonEmptyTextsIn(value: Json): string[] {
+  return textsIn(value).filter((text) => text !== '');
 }
 
 export function objectsIn(list: Json | undefined): JsonObject[] {
-  return Array.isArray(list) ? list.filter(isJsonObject) : [];
+  return listOf(list).filter(isJsonObject);
 }
 
-/** Follows keys and list positions. Null where the path ends early. */
-export function memberAt(root: Json | undefined, ...path: readonly string[]): Json {
-  let value = root ?? null;
-  for (const key of path)
-    value = typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Object(value)[key] : null;
-  return value;
+export function memberOrNull(root: Json | undefined, ...keys: readonly string[]): Json {
+  return memberAt(root, keys) ?? null;
 }

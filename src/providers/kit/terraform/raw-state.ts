@@ -1,5 +1,5 @@
 import { isJsonObject, type Json, type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
-import { memberAt, objectsIn } from './json.ts';
+import { memberOrNull, objectsIn } from './json.ts';
 
 /** A `.tfstate` of version 4 in the layout of `terraform show -json`. */
 export function asShown({ resources, outputs = {} }: JsonObject): JsonObject {
@@ -29,7 +29,7 @@ function shownInstance(resource: JsonObject, instance: JsonObject): JsonObject {
 
 /** A path into a set names the element by its whole value. That marks the set. */
 function withMark(mask: Json, [step, ...rest]: readonly Json[]): Json {
-  const key = memberAt(step, 'value', 'value') ?? memberAt(step, 'value');
+  const key = memberOrNull(step, 'value', 'value') ?? memberOrNull(step, 'value');
   if (mask === true || typeof key === 'object') return true;
-  return { ...(isJsonObject(mask) && mask), [String(key)]: withMark(memberAt(mask, String(key)), rest) };
+  return { ...(isJsonObject(mask) && mask), [String(key)]: withMark(memberOrNull(mask, String(key)), rest) };
 }

@@ -1,6 +1,6 @@
 import { secretWords } from '../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json } from '../../../core/values/value.ts';
-import { memberAt, textsIn } from './json.ts';
+import { memberOrNull, nonEmptyTextsIn } from './json.ts';
 
 /** Whether the provider's schema marks an attribute. Older states don't repeat those marks. */
 export type IsSensitive = (type: string, path: readonly string[]) => boolean;
@@ -22,8 +22,8 @@ export function maskOf(
   if (masks.includes(true) || isMarked(path)) return true;
   if (typeof value !== 'object' || value === null) return null;
   const members = Object.keys(Object.assign({}, value, ...masks)).map((key) => {
-    const inner = masks.map((mask) => memberAt(mask, key));
-    return [key, maskOf(memberAt(value, key), inner, isMarked, Array.isArray(value) ? path : [...path, key])];
+    const inner = masks.map((mask) => memberOrNull(mask, key));
+    return [key, maskOf(memberOrNull(value, key), inner, isMarked, Array.isArray(value) ? path : [...path, key])];
   });
   return Object.fromEntries(members);
 }
@@ -35,9 +35,9 @@ function isPairList(value: Json): value is readonly Json[] {
 /** The marked texts, each under the name of its attribute, map entry or pair. */
 export function markedIn(value: Json, mask: Json, name = ''): { readonly name: string; readonly text: string }[] {
   if (typeof value !== 'object' || value === null)
-    return mask === true ? textsIn(value).map((text) => ({ name, text })) : [];
+    return mask === true ? nonEmptyTextsIn(value).map((text) => ({ name, text })) : [];
   return Object.entries(value).flatMap(([key, item]) => {
-    const own = key === 'value' ? String(memberAt(value, 'name') ?? key) : key;
-    return markedIn(item, mask === true || memberAt(mask, key), Array.isArray(value) ? name : own);
+    const own = key === 'value' ? String(memberOrNull(value, 'name') ?? key) : key;
+    return markedIn(item, mask === true || memberOrNull(mask, key), Array.isArray(value) ? name : own);
   });
 }

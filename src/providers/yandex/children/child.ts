@@ -32,6 +32,6 @@ export function defineChild<Row>(traits: KindTraits, { row, item, ...rest }: Chi
   return { ...definition, fieldRules: { ...definition.fieldRules, ...derived }, child: { ...rest, items } };
 }
 
-export function wordsOf(command: Words | SecretCommand): Words {
+export function argvOfCommand(command: Words | SecretCommand): Words {
   return 'words' in command ? command.words : command;
 }

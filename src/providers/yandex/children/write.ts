@@ -10,7 +10,7 @@ import { checkDependencies } from '../writes/create.ts';
 import { revealSecrets } from '../writes/secrets.ts';
 import type { Write } from '../writes/write.ts';
 import { nullIfGone, openReads, type Reads, readOne } from '../yc/reads.ts';
-import { type ChildKind, wordsOf } from './child.ts';
+import { argvOfCommand, type ChildKind } from './child.ts';
 import { childCommands } from './commands.ts';
 import { declaredParent, markerOf, parseChildId } from './identity.ts';
 import { type ChildTarget, describeChild, findChild, removalOf } from './observe.ts';
@@ -117,7 +117,7 @@ async function send(write: Write, definition: ChildKind, commands: ChildCommands
     if (index > 0) await checkAdded(write, definition);
     const secret = 'stdin' in command ? await command.stdin({ secrets, answer, itemsOf }) : undefined;
     if (secret === null) throw write.uncertain('the answer lacks the new secret (INVALID_RESPONSE).');
-    answer = await write.send(wordsOf(command), secret);
+    answer = await write.send(argvOfCommand(command), secret);
   }
 }
 

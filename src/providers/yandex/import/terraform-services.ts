@@ -1,6 +1,6 @@
 // Terraform's resources of the kinds beyond the basic ones, as `yc` would show them.
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import { memberAt, objectsIn } from '../../kit/terraform/json.ts';
+import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
 import { GIB, oneDocument } from '../yc/answers.ts';
 import { specificationIn } from '../yc/specification.ts';
 import { blockOf, inSeconds, type TerraformType } from './terraform-rows.ts';
@@ -270,7 +270,7 @@ function deployment(values: JsonObject): JsonObject {
 
 function clusterRow(cluster: JsonObject): JsonObject {
   const master = blockOf(cluster['master']);
-  const spellings = [master['master_location'], memberAt(master, 'regional', '0', 'location'), master['zonal']];
+  const spellings = [master['master_location'], memberOrNull(master, 'regional', '0', 'location'), master['zonal']];
   const locations = spellings.map(objectsIn).find(({ length }) => length > 0) ?? [];
   return {
     kms_provider: blockOf(cluster['kms_provider']),

@@ -1,7 +1,7 @@
 // The resources of a Terraform state, each as the live resource that the state describes.
 import { isJsonObject, type JsonObject, jsonEquals, textAt } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
-import { memberAt, objectsIn } from '../../kit/terraform/json.ts';
+import { memberOrNull, objectsIn } from '../../kit/terraform/json.ts';
 import { kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
@@ -106,7 +106,7 @@ function withSeparateRules(group: JsonObject, all: readonly Instance[]): JsonObj
 
 function undeclaredIn(values: JsonObject, paths: readonly string[] = []): readonly string[] {
   return paths.filter((path) => {
-    const value = memberAt(values, ...path.split('.'));
+    const value = memberOrNull(values, ...path.split('.'));
     const isEmptyMap = isJsonObject(value) && Object.keys(value).length === 0;
     return Boolean(value) && !isEmptyMap && !jsonEquals(value, USUAL[path] ?? []);
   });

@@ -4,7 +4,7 @@ import { append, groupBy } from '../../../core/graph.ts';
 import { type JsonObject, unknownOf } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport, TerraformDocument } from '../../kit/terraform/document.ts';
-import { textsIn } from '../../kit/terraform/json.ts';
+import { nonEmptyTextsIn } from '../../kit/terraform/json.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
 import { BASIC_KINDS, kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
@@ -122,7 +122,7 @@ export function yandexTranslator(request: LiveImport, listed: readonly Live[] | 
     const input = linkedInput(draft, ({ key }) => unknownOf([{ address: keys.get(key) ?? key, path: '' }]));
     const { undeclared, values } = source;
     const isLive = listed !== null;
-    const untouched = UNMANAGED.filter((key) => textsIn(values[key] ?? null).length > 0);
+    const untouched = UNMANAGED.filter((key) => nonEmptyTextsIn(values[key] ?? null).length > 0);
     return {
       ...originOf(source.instance, document, source.suffix),
       tool: { action: draft.action, ...settings, ...draft.tool, input },
@@ -150,7 +150,7 @@ function liveOf(stored: Stored, listed: readonly Live[] | null, { secrets }: Ter
   if (found === undefined) return 'it is not in the folder that was read';
   const unshown = stored.fromState.map((key) => [key, found.fields[key] || (stored.live?.fields[key] ?? '')]);
   const live = { ...found, fields: { ...found.fields, ...Object.fromEntries(unshown) } };
-  if (textsIn(live.fields).some((text) => secrets.areIn(text, instance)))
+  if (nonEmptyTextsIn(live.fields).some((text) => secrets.areIn(text, instance)))
     return 'a Yandex step takes no sensitive value';
   if (live.name !== '') return live;
   const name = `${kind.replaceAll('_', '-')}-${id}`;

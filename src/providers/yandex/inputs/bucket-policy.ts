@@ -1,18 +1,15 @@
 // The dangers of a bucket's policy, which has the form of Amazon S3's.
+
+import { scalarTextsIn } from '../../../core/paths.ts';
 import { inlineValue } from '../../../core/text/inline-value.ts';
 import { matchesPattern } from '../../../core/text/pattern.ts';
-import { canonicalJson, isJsonObject, type Json, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
+import { canonicalJson, type Json, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
 import type { DangerRule } from '../../kit/dangers.ts';
 import { widening } from '../../kit/widening.ts';
 
 const PARTS = ['Principal', 'Action', 'Resource'];
 
-function namesIn(value: Json | undefined): readonly string[] {
-  if (Array.isArray(value) || isJsonObject(value)) return Object.values(value).flatMap(namesIn);
-  return value == null ? [] : [String(value)];
-}
-
-const partOf = (statement: Json, part: string) => namesIn(objectOf(statement)[part]);
+const partOf = (statement: Json, part: string) => scalarTextsIn(objectOf(statement)[part]);
 const withEffect = (effect: string, statements: readonly Json[]) =>
   statements.filter((statement) => objectOf(statement)['Effect'] === effect);
 

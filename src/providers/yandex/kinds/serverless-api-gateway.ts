@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { eachLeaf } from '../../../core/secrets/secret.ts';
+import { eachLeaf } from '../../../core/paths.ts';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import {
   isJsonObject,

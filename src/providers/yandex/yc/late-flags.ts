@@ -23,13 +23,16 @@ export function withoutGuessedFlags(
   if (late.length === 0) return requests;
   const trials = [true, false].map((isOn) => {
     const values = late.map((input) => [input.key, tried(input, desired[input.key] ?? null, isOn)]);
-    return plan({ ...desired, ...Object.fromEntries(values) }).map(wordsOf);
+    return plan({ ...desired, ...Object.fromEntries(values) }).map(argvOfRequest);
   });
   const keys = late.map(({ key }) => key);
-  return requests.map((request) => ({ ...request, call: { argv: certainWords(wordsOf(request), trials, keys) } }));
+  return requests.map((request) => ({
+    ...request,
+    call: { argv: certainWords(argvOfRequest(request), trials, keys) },
+  }));
 }
 
-function wordsOf({ call }: PlannedRequest): Words {
+function argvOfRequest({ call }: PlannedRequest): Words {
   return 'argv' in call ? call.argv : [];
 }
 

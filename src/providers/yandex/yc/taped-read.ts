@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { CODES } from '../../../core/diagnostics.ts';
+import { mapLeaves } from '../../../core/paths.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { mapLeaves } from '../../../core/secrets/secret.ts';
 import { hideSecretPlaces } from '../../../core/secrets/secret-places.ts';
 import type { Json } from '../../../core/values/value.ts';
 import type { TapedRead } from '../../tape.ts';

@@ -19,7 +19,7 @@ export function historyView(
 }
 
 function rowEntry(row: HistoryEntry): Entry {
-  const [what = '', ...details] = wordsOf(row).map(escapeText);
+  const [what = '', ...details] = historyPhrases(row).map(escapeText);
   const text = row.actor === null ? what : `${what}  by ${escapeText(row.actor)}`;
   const { item } = row;
   const rule = item.kind === 'fact' ? item.fact.outcome : item.kind;
@@ -35,7 +35,7 @@ function rowEntry(row: HistoryEntry): Entry {
 
 const ROW_INKS: Readonly<Record<string, Ink>> = { changed: 'change', adopted: 'add', deleted: 'remove' };
 
-function wordsOf({ item }: HistoryEntry): readonly string[] {
+function historyPhrases({ item }: HistoryEntry): readonly string[] {
   switch (item.kind) {
     case 'fact':
       return factWords(item.fact);

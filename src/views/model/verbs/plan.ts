@@ -47,7 +47,7 @@ const WORDS = {
   },
 };
 const confirmingVerb = ({ command }: Plan) => (command === 'plan' ? 'apply' : command);
-const wordsOf = (plan: Plan) => WORDS[confirmingVerb(plan)];
+const verbWording = (plan: Plan) => WORDS[confirmingVerb(plan)];
 
 const MODES = { live: 'read live', offline: 'offline, nothing was read', mixed: 'partly read live' } as const;
 
@@ -120,7 +120,7 @@ function titleLine(plan: Plan): string {
   const { path, name } = plan.playbook;
   const title = name === '' || plan.playbooks.length > 1 ? playbookPaths(plan) : `${path} (${name})`;
   const mode = plan.replay ? escapeText(`as recorded at ${plan.replay.recorded_at}`) : MODES[plan.mode];
-  const parts = [escapeText(`${wordsOf(plan).title} ${title}`), `on ${targetWords(plan.target)}`, mode];
+  const parts = [escapeText(`${verbWording(plan).title} ${title}`), `on ${targetWords(plan.target)}`, mode];
   const { stacks } = plan;
   if (stacks.length > 0) parts.push(escapeText(`${stacks.length === 1 ? 'stack' : 'stacks'} ${stacks.join(', ')}`));
   return parts.join(', ');
@@ -139,7 +139,7 @@ function summaryLine(plan: Plan): string {
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
   ];
   const rest = nonZero({
-    [wordsOf(plan).unchanged]: none - recorded - doubted.length - left,
+    [verbWording(plan).unchanged]: none - recorded - doubted.length - left,
     'left to another stack': left,
     ...countDoubts(doubted),
     'to read': read,
@@ -206,7 +206,7 @@ function idleVerdict(plan: Plan): Verdict | string {
     return 'An apply would leave the undeclared resources in place, and no step needs a change.';
   const doubts = nonZero(countDoubts(plan.steps)).join(', ');
   if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
-  const { nothing, partly } = wordsOf(plan);
+  const { nothing, partly } = verbWording(plan);
   return (
     heldDestroyLine(plan) ?? leftoverLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
   );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { allServicesAt } from '../../../../src/core/steps/services.ts';
 import { type GoogleEmulatorOptions, startGoogleEmulator } from '../../../../src/emulator/google/server.ts';
-import { permissionFor, wordsOf } from '../../../../src/providers/google/preflight/permission-names.ts';
+import { collectionsIn, permissionFor } from '../../../../src/providers/google/preflight/permission-names.ts';
 import { smallestRoles } from '../../../../src/providers/google/preflight/roles.ts';
 import { checkSetup } from '../../../../src/providers/google/preflight/setup.ts';
 import { testPermissions } from '../../../../src/providers/google/preflight/test-permissions.ts';
@@ -71,7 +71,7 @@ it.each([
   ['pubsub', 'projects/*/topics/*', 'get', undefined],
   ['pubsub', 'projects/*/inventions/*', 'create', undefined],
 ])('the permission for %s %s %s is %s', (service, pattern, verb, permission) => {
-  expect(permissionFor(service, wordsOf(pattern), verb)).toBe(permission);
+  expect(permissionFor(service, collectionsIn(pattern), verb)).toBe(permission);
 });
 
 it.each([

@@ -1,6 +1,7 @@
 import type { Hint } from '../../../../core/advice.ts';
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import {
   isKnown,
   isUnknown,
@@ -12,7 +13,6 @@ import {
 import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
 import { CHANGE_REVISION } from '../model/issued-secret.ts';
-import { valueAt } from '../model/requests.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
 import { sourcedPaths } from '../secrets/declared-secrets.ts';
 import { type Decided, editToShow, pathOfChange, revisedFields, writeOnlyFields } from '../write/edit.ts';

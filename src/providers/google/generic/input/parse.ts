@@ -1,4 +1,5 @@
 import type { Code } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import { didYouMean } from '../../../../core/text/nearest.ts';
 import {
   display,
@@ -16,7 +17,7 @@ import { showPattern } from '../../tables/names.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
-import { carriedName, valueAt } from '../model/requests.ts';
+import { carriedName } from '../model/requests.ts';
 import { MODIFIER, Resource } from '../model/resource.ts';
 import { Validator } from './validate.ts';
 

@@ -1,8 +1,8 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
 import { asSet, fingerprint, isAtOrBelow, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
-import { memberAt } from '../../../../core/secrets/secret.ts';
-import { type Json, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { valueAt } from '../../../../core/paths.ts';
+import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { MergeInput } from './field-node.ts';
 
 /** `sshKeys` is the older name, which guests still read. */
@@ -20,7 +20,7 @@ const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
 export function withLoginKeys(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
   const list = schema.rules.lists.loginKeys;
   if (list === undefined) return fields;
-  const items = listOf(memberAt(live, list.split('.')) as Json).map(objectOf);
+  const items = listOf(valueAt(live, list)).map(objectOf);
   const watched = LOGIN_ITEMS.map((name) => ({ name, path: `${list}[${name}]` }))
     .filter(({ path }) => ![...fields.skipped].some((outer) => isAtOrBelow(path, outer)))
     .map(({ name, path }) => {

@@ -64,9 +64,11 @@ function isSameButForLayout({ sent, answered }: Pair): boolean {
 }
 
 function keepsCase(sent: string, answered: string): boolean {
-  const wordsOf = (text: string) => text.match(/[\p{L}\p{N}]+/gu) ?? [];
-  const answeredWords = new Set(wordsOf(withoutIdleCase(answered)));
-  return (withoutIdleCase(sent).match(CASE_MATTERS) ?? []).flatMap(wordsOf).every((word) => answeredWords.has(word));
+  const splitIntoWords = (text: string) => text.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const answeredWords = new Set(splitIntoWords(withoutIdleCase(answered)));
+  return (withoutIdleCase(sent).match(CASE_MATTERS) ?? [])
+    .flatMap(splitIntoWords)
+    .every((word) => answeredWords.has(word));
 }
 
 function withoutIdleCase(text: string): string {

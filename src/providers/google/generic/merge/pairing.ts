@@ -1,4 +1,5 @@
 import { groupBy } from '../../../../core/graph.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import { canonicalJson, type Json, memberOf, scalarText } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 
@@ -90,11 +91,8 @@ export function isKnownByMembers({ rules, path }: Field): boolean {
 /** An element that no member identifies is paired only if it keeps its place. Any other is a new one. */
 function pairByMembers(list: Field, declared: readonly Json[], live: readonly Json[], sure: Pairs, fits: Fits): Pairs {
   const agreeIn = (path: string) => (our: number, their: number) => {
-    const keys = path.split('.');
-    const [wanted, found] = [declared[our], live[their]].map((element) =>
-      keys.reduce<Json | undefined>(memberOf, element),
-    );
-    const field = keys.reduce((outer, key) => outer.at(key), list.item);
+    const [wanted, found] = [declared[our], live[their]].map((element) => valueAt(element, path));
+    const field = list.item.atPath(path);
     return wanted != null && wanted !== '' && fits(wanted, found, field);
   };
   const keepsPlace = (our: number, their: number) => our === their && declared.length === live.length;

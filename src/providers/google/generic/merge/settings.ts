@@ -1,5 +1,6 @@
 import { asSet, markOfText, PRESENT, type Setting, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
+import { type Keys, mapLeaves, memberAt } from '../../../../core/paths.ts';
 import {
   hideAt,
   holdsNamedValues,
@@ -10,7 +11,6 @@ import {
   pairName,
 } from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
-import { type Keys, mapLeaves, memberAt } from '../../../../core/secrets/secret.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
@@ -81,7 +81,7 @@ class SettingsWalk {
   }
 
   visit(node: Node, declared: Json | undefined): void {
-    const live = memberAt(this.live, node.keys) as Json | undefined;
+    const live = memberAt(this.live, node.keys);
     if (node.path !== '' && !this.#watches(node, live, declared)) this.skipped.add(node.path);
     else if (Array.isArray(declared)) this.#declaredList(node, declared);
     else if (isJsonObject(declared) || (declared === undefined && isJsonObject(live)))
@@ -132,7 +132,7 @@ class SettingsWalk {
   /** The comparison of the declared fields reports the elements that come or go, unless the list is shared. */
   #declaredList(node: Node, declared: readonly Json[]): void {
     const { field, path, keys } = node;
-    const live = listOf(memberAt(this.#input.live, keys) as Json);
+    const live = listOf(memberAt(this.#input.live, keys));
     const isSharedHolder = this.#holdsNames(node) && field.rules.lists.shared?.[field.path] !== undefined;
     if (!isSharedHolder) this.skipped.add(path);
     if (!isSharedHolder && field.rules.lists.shared?.[field.path] !== undefined) {

@@ -1,6 +1,6 @@
-import { type Setting, type UndeclaredFields, withValueAt } from '../../../../core/changes/baseline.ts';
-import { memberAt } from '../../../../core/secrets/secret.ts';
-import { type Json, listOf, objectOf, once } from '../../../../core/values/value.ts';
+import type { Setting, UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import { memberAt, withValue } from '../../../../core/paths.ts';
+import { type Json, listOf, once } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import { switchIn } from '../../../kit/switches.ts';
 import type { MergeInput } from './field-node.ts';
@@ -23,13 +23,13 @@ export function withSwitches(fields: UndeclaredFields, { schema, live }: MergeIn
 function withSwitch(fields: UndeclaredFields, live: Json, list: string, name: string): UndeclaredFields {
   const [path, listKeys] = [`${list}[${name}]`, list.split('.')];
   if (fields.skipped.has(path) || fields.skipped.has(list)) return fields;
-  const itemsIn = (resource: Json) => listOf(memberAt(resource, listKeys) as Json);
+  const itemsIn = (resource: Json) => listOf(memberAt(resource, listKeys));
   const [state, items] = [switchIn(itemsIn(live), name), itemsIn(fields.live)];
   const keys = [...listKeys, String(items.length), 'value'];
   const own: Setting[] = state === null ? [] : [{ path, keys, value: state, mark: state }];
   return {
     ...fields,
-    live: objectOf(withValueAt(fields.live, listKeys, [...items, { key: name, value: state }])),
+    live: withValue(fields.live, listKeys, [...items, { key: name, value: state }]),
     settings: [...fields.settings.filter((setting) => setting.path !== path), ...own],
     elements: new Map([...fields.elements, [path, keys]]),
   };

@@ -1,7 +1,7 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Change } from '../../../../core/changes/change.ts';
 import { type InputEdit, LEFT_AS_IT_IS, touches, type Unsent } from '../../../../core/changes/edits.ts';
-import { memberAt } from '../../../../core/secrets/secret.ts';
+import { memberAt } from '../../../../core/paths.ts';
 import { type Json, jsonEquals, listOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
@@ -40,7 +40,7 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
   if (top.startsWith(MODIFIER) || (top in resource.desired && !(top in resource.fields))) return null;
 
   const { live, applied } = decided.input;
-  if (after !== null && jsonEquals(memberAt(live, keys) as Json, after)) return null;
+  if (after !== null && jsonEquals(memberAt(live, keys), after)) return null;
   const isAmong = (paths: readonly Json[]) => paths.some((path) => isAtOrBelow(field, String(path)));
   // A step lets go of a field by removing it and naming it in create_only.
   if (isAmong(resource.createOnly))

@@ -262,6 +262,11 @@ export class Field {
     return member;
   }
 
+  /** `at` for a dotted path. */
+  atPath(path: string): Field {
+    return path.split('.').reduce<Field>((field, key) => field.at(key), this);
+  }
+
   #namesOf(key: string): FactNames {
     const { shape, member } = this.names;
     const word = this.type === 'map' ? '*' : key;

@@ -1,3 +1,4 @@
+import { valueAt, withValue } from '../../../../core/paths.ts';
 import {
   displayObject,
   isJsonObject,
@@ -39,14 +40,6 @@ interface Call {
   readonly always?: JsonObject | undefined;
   readonly body?: JsonObject | undefined;
   readonly slots?: Slots;
-}
-
-export function valueAt(value: Json | undefined, path: string): Json | undefined {
-  return path.split('.').reduce((inner, key) => objectOf(inner)[key], value);
-}
-
-export function withValue(object: JsonObject, [key = '', ...rest]: readonly string[], value: Json): JsonObject {
-  return { ...object, [key]: rest.length === 0 ? value : withValue(objectOf(object[key]), rest, value) };
 }
 
 export function carriedName(resource: Resource, { carries = {} }: Method, name: string): Slots {

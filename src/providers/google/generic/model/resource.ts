@@ -1,3 +1,4 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import {
   canonicalJson,
@@ -157,7 +158,7 @@ export class Resource {
       .find((name) => idsIn(name, pattern, slashes !== undefined) !== null);
     if (full !== undefined) return full.replace(/^projects\/\d+(?=\/)/, `projects/${this.project}`);
     const carriers = Object.entries(create?.carries ?? {}).filter(([slot]) => !/^\?|projectId$/.test(slot));
-    const carried = carriers.map(([slot]) => slot.split('.').reduce<unknown>((value, key) => Object(value)[key], live));
+    const carried = carriers.map(([slot]) => valueAt(live, slot));
     const ownId = carried.slice(pattern.endsWith('/*/*') ? -2 : -1).join('/');
     const id = ownId || String(live[rules.naming.part?.key ?? 'name'] ?? live['id'] ?? '');
     return id === ''

@@ -1,6 +1,6 @@
+import { valueAt } from '../../../../core/paths.ts';
 import type { PresentObservation } from '../../../../core/steps/resource.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { valueAt } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 
 const STATE_PATHS = ['state', 'status', 'status.state', 'managed.status', 'managed.state'];

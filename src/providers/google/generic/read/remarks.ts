@@ -1,10 +1,10 @@
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import type { JsonObject } from '../../../../core/values/value.ts';
 import { fixedButUnknown, insteadOfReplacement, sentDespiteProvider } from '../deletion/obstacles.ts';
 import { type Finding, ofKind, type Stay } from '../merge/field-node.ts';
 import { isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
-import { valueAt } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Decided, writeOnlyFields } from '../write/edit.ts';
 import { ailmentIn } from './failed-state.ts';

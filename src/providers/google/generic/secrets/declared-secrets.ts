@@ -1,5 +1,6 @@
 import { DiagnosticError } from '../../../../core/diagnostics.ts';
-import type { Keys, Secret } from '../../../../core/secrets/secret.ts';
+import type { Keys } from '../../../../core/paths.ts';
+import type { Secret } from '../../../../core/secrets/secret.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import { isJsonObject, type Json, listAt, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';

@@ -1,8 +1,8 @@
+import { eachLeaf, type Keys, memberAt } from '../../../../core/paths.ts';
 import { isCredentialText } from '../../../../core/secrets/credential-texts.ts';
 import { namedValuesIn, undeclaredPayloads, undeclaredValues } from '../../../../core/secrets/named-values.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
-import { eachLeaf, type Keys, memberAt, redactedPlaces } from '../../../../core/secrets/secret.ts';
-import { hideCopies, hideLike, hideSecretPlaces } from '../../../../core/secrets/secret-places.ts';
+import { hideCopies, hideLike, hideSecretPlaces, redactedPlaces } from '../../../../core/secrets/secret-places.ts';
 import { secretWords } from '../../../../core/secrets/secret-words.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -118,5 +118,5 @@ export function concealer(live: JsonObject, schema: Field, known: KnownSecrets &
 export function fieldsAlong(field: Field, [key, ...rest]: Keys, value: Json = null): Field[] {
   if (key === undefined) return [field];
   const inner = field.type === 'list' || Array.isArray(value) ? field.item : field.at(key);
-  return [field, ...fieldsAlong(inner, rest, memberAt(value, [key]) as Json)];
+  return [field, ...fieldsAlong(inner, rest, memberAt(value, [key]))];
 }

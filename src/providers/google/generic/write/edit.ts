@@ -1,14 +1,13 @@
+import { type Keys, withValue } from '../../../../core/paths.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import { type Changed, type Merged, type MergeInput, ofKind, sentBack } from '../merge/field-node.ts';
 import { merge } from '../merge/merge.ts';
 import type { Field } from '../model/field.ts';
-import { filtered, withValue } from '../model/requests.ts';
+import { filtered } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { repairFields } from '../read/failed-state.ts';
-
-type Keys = readonly string[];
 
 /** One update, as the merge decided it. update-requests.ts turns it into requests. */
 export interface Edit {

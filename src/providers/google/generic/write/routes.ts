@@ -1,15 +1,14 @@
 import { groupBy } from '../../../../core/graph.ts';
+import { type Keys, valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { type CallsFor, type FieldEdit, listCalls, type MethodCall } from '../model/calls.ts';
 import { Field, type FieldType } from '../model/field.ts';
 import type { Setter } from '../model/refine.ts';
-import { guardsOf, valueAt } from '../model/requests.ts';
+import { guardsOf } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Edit, narrowed } from './edit.ts';
 
 // Says which method writes a changed field. The refinement is asked first, then the API table.
-
-type Keys = readonly string[];
 
 export interface Route {
   /** The changes with the same id are written together. */
@@ -70,7 +69,7 @@ function setterByName({ rules, collection }: Resource, keys: Keys): Setter | und
     const prefix = prefixes[keys.slice(0, depth).join('.')];
     if (prefix === undefined) continue;
     const slot = prefix === '' ? key : prefix + key.charAt(0).toUpperCase() + key.slice(1);
-    if (fieldAt(request, slot).type !== 'any') return { slots: { [keys.slice(0, depth + 1).join('.')]: slot } };
+    if (request.atPath(slot).type !== 'any') return { slots: { [keys.slice(0, depth + 1).join('.')]: slot } };
   }
   return undefined;
 }
@@ -82,14 +81,10 @@ function setterCalls({ collection, schema }: Resource, setter: Setter, { paths }
   const method = setter.method ?? (collection.customUpdate && { verb: 'PATCH' as const, ...collection.customUpdate });
   if (method === undefined) return null;
   const changed = Object.entries(setter.slots).filter(([path]) => paths.some((keys) => isWithin(keys, path)));
-  const sent = (after: JsonObject, path: string) => valueAt(after, path) ?? EMPTY[fieldAt(schema, path).type];
+  const sent = (after: JsonObject, path: string) => valueAt(after, path) ?? EMPTY[schema.atPath(path).type];
   return [
     { method, content: (after) => ({ body: {}, slots: changed.map(([path, slot]) => [slot, sent(after, path)]) }) },
   ];
-}
-
-function fieldAt(object: Field, path: string): Field {
-  return path.split('.').reduce((field, key) => field.at(key), object);
 }
 
 /** The call of a top-level field's own method. Null: it has none for the declared value. */

@@ -1,17 +1,8 @@
+import { valueAt, withValue } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { elementChanges, type Slots } from '../model/calls.ts';
 import type { Field } from '../model/field.ts';
-import {
-  guardsOf,
-  type Live,
-  ownWrite,
-  partWrite,
-  pathOf,
-  standardRequest,
-  valueAt,
-  type Write,
-  withValue,
-} from '../model/requests.ts';
+import { guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest, type Write } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import { repairFields } from '../read/failed-state.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';

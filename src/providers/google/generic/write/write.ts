@@ -1,9 +1,10 @@
 import { backoff } from '../../../../core/backoff.ts';
 import { departureFrom, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { type Keys, memberAt } from '../../../../core/paths.ts';
 import { isOtherMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { displayObject, type Json, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
+import { displayObject, type JsonObject, jsonEquals, omit } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
@@ -329,8 +330,7 @@ class Writer {
   /** Null if all were carried out. Each write changes the etag, so the next one needs a new read. */
   async #sendUpdates(first: Found): Promise<Unfinished | null> {
     const { fields } = this.#toSend;
-    const secretAt = (keys: readonly string[]) =>
-      keys.reduce<Json | undefined>((inner, key) => Object(inner)[key], fields);
+    const secretAt = (keys: Keys) => memberAt(fields, keys);
     const edit = editToSend(this.#resource, mergeBehind(first.seen), secretAt);
     const written: string[] = [];
     for (const [index, write] of updateWrites(this.#resource, edit).entries()) {

@@ -1,5 +1,5 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('billingbudgets', { product: 'Cloud Billing' });

@@ -1,8 +1,8 @@
+import { valueAt } from '../../../../core/paths.ts';
 import type { Json, JsonObject } from '../../../../core/values/value.ts';
 import { opensToInternet, protects, restricts } from '../../../kit/dangers.ts';
 import { within } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('composer', {

@@ -1,8 +1,8 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { isKnown, isUnknown, mapAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { usersAmong } from './users.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];

@@ -1,5 +1,7 @@
 // A workload names its network or subnet, but not the resources that carry its traffic.
-import { isJsonObject, type Json, type JsonObject, listAt, listOf, textAt } from '../../../../core/values/value.ts';
+
+import { textsIn } from '../../../../core/paths.ts';
+import { type JsonObject, listAt, textAt } from '../../../../core/values/value.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 import { PRIVATE_ACCESS } from '../servicenetworking/private-connection.ts';
 
@@ -56,9 +58,4 @@ export function networkApisOf(service: string): readonly string[] {
 export function sharedVpcRoles(network: string, project: string): readonly string[] {
   const host = projectOf(network);
   return host === project ? [] : [`projects/${host}/xpnHost`, `projects/${host}/xpnHost/${project}`];
-}
-
-function textsIn(value: Json): readonly string[] {
-  if (typeof value === 'string') return [value];
-  return (isJsonObject(value) ? Object.values(value) : listOf(value)).flatMap(textsIn);
 }

@@ -1,6 +1,6 @@
-import { memberAt } from '../../../../core/secrets/secret.ts';
+import { memberAt, valueAt } from '../../../../core/paths.ts';
 import { contains, parseCidr } from '../../../../core/values/cidr.ts';
-import { canonicalJson, type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
+import { canonicalJson, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { denies, opensToInternet } from '../../../kit/dangers.ts';
 import { ALL_PORTS, containsPorts, implies, type Ports } from '../../../kit/narrowing.ts';
 import { guardsUntilDeleted } from '../../../kit/widening.ts';
@@ -65,7 +65,7 @@ const SCOPES: Readonly<Record<string, readonly string[]>> = {
 
 /** One text for each address range, tag, or port of a protocol: `tcp:22`. */
 function scopeOf(rule: JsonObject, paths: readonly string[]): readonly string[] {
-  const items = paths.flatMap((path) => listOf(memberAt(rule, path.split('.')) as Json));
+  const items = paths.flatMap((path) => listOf(valueAt(rule, path)));
   return items.flatMap((item) => {
     if (typeof item === 'string') return item;
     const { IPProtocol, ipProtocol = IPProtocol, ports, name } = objectOf(item);

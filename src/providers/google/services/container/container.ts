@@ -1,3 +1,4 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { displayObject, type Json, listOf, objectOf, type ValueObject } from '../../../../core/values/value.ts';
 import {
   opensToInternet,
@@ -12,7 +13,6 @@ import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { loosens } from '../../../kit/widening.ts';
 import { anyCpuPlatform, synonyms, within } from '../../generic/model/common-rules.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('container', {

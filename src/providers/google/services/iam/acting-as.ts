@@ -1,4 +1,4 @@
-import { eachLeaf } from '../../../../core/secrets/secret.ts';
+import { eachLeaf } from '../../../../core/paths.ts';
 import type { ValueObject } from '../../../../core/values/value.ts';
 
 /** Whoever has a resource run as an account needs this permission on the account. */

@@ -1,9 +1,9 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { allowsFor, allowsOnly, loosens } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { EVERYBODY } from '../../iam/field-grants.ts';
 import { relativeName } from '../../tables/names.ts';

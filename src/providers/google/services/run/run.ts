@@ -1,9 +1,9 @@
+import { valueAt } from '../../../../core/paths.ts';
 import { type Json, type JsonObject, listOf, objectOf } from '../../../../core/values/value.ts';
 import { opensWith, protects, restricts, stopsAt } from '../../../kit/dangers.ts';
 import { allowsEach, loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
-import { valueAt } from '../../generic/model/requests.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 import { PINNABLE_REVISIONS } from './revisions.ts';
 

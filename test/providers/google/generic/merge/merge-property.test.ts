@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { valueAt } from '../../../../../src/core/paths.ts';
 import { REDACTED } from '../../../../../src/core/secrets/redaction.ts';
 import {
   isJsonObject,
@@ -10,7 +11,6 @@ import {
 import { GENERIC_KINDS } from '../../../../../src/providers/google/actions.ts';
 import { type Collection, kindNames } from '../../../../../src/providers/google/generic/model/collections.ts';
 import { Field } from '../../../../../src/providers/google/generic/model/field.ts';
-import { valueAt } from '../../../../../src/providers/google/generic/model/requests.ts';
 import { mergePatch, serviceNames } from '../../../../../src/providers/google/tables/tables.ts';
 import type { ApiRequest } from '../../../../../src/providers/google/transport/client.ts';
 import { casesOf } from '../../../../support/soak.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { withValue } from '../../../../../src/core/paths.ts';
 import type { Json, JsonObject } from '../../../../../src/core/values/value.ts';
-import { withValue } from '../../../../../src/providers/google/generic/model/requests.ts';
 import { merging } from '../../support/merging.ts';
 
 const LINK = 'https://www.googleapis.com/compute/v1/projects/p/global/networks/main';

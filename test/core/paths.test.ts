@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { memberAt, scalarTextsIn, textsIn, valueAt, withValue } from '../../src/core/paths.ts';
+import { Secret } from '../../src/core/secrets/secret.ts';
+import { unknownOf } from '../../src/core/values/value.ts';
+
+const LATE = unknownOf(['projects/', { address: 'project', path: 'resource.id' }]);
+const SERVICE = { containers: [{ image: 'app:1', port: 8080 }], 'a.b': true, note: '', gone: null };
+
+describe('a read', () => {
+  it('follows keys and list positions, and tells null from a missing member', () => {
+    expect(valueAt(SERVICE, 'containers.0.image')).toBe('app:1');
+    expect(memberAt(SERVICE, ['a.b'])).toBe(true);
+    expect(valueAt(SERVICE, 'gone')).toBeNull();
+    expect(valueAt(SERVICE, 'gone.deeper')).toBeUndefined();
+  });
+
+  it.each(['constructor', '__proto__', 'containers.length', 'containers.image', 'note.length'])(
+    'finds nothing at %s',
+    (path) => expect(valueAt(SERVICE, path)).toBeUndefined(),
+  );
+
+  it('does not enter a secret or an unknown value', () => {
+    expect(memberAt({ password: Secret.of('x', 'env.PASSWORD') }, ['password', 'sources'])).toBeUndefined();
+    expect(memberAt({ name: LATE }, ['name', 'parts'])).toBeUndefined();
+  });
+});
+
+describe('a replacement', () => {
+  it('changes one element of a list, in a copy', () => {
+    expect(withValue(SERVICE, ['containers', '0', 'port'], 80)['containers']).toEqual([{ image: 'app:1', port: 80 }]);
+    expect(SERVICE.containers[0]?.port).toBe(8080);
+  });
+
+  it('makes missing maps, and no element of a list', () => {
+    expect(withValue({ gone: null }, ['gone', 'a', 'b'], 1)).toEqual({ gone: { a: { b: 1 } } });
+    expect(withValue(SERVICE, ['containers', '1', 'port'], 80)).toEqual(SERVICE);
+  });
+
+  it('treats __proto__ as an ordinary key', () => {
+    expect(JSON.stringify(withValue({}, ['__proto__', 'isAdmin'], true))).toBe('{"__proto__":{"isAdmin":true}}');
+    expect('isAdmin' in {}).toBe(false);
+  });
+});
+
+it('lists the strings of a value, without the parts of an unknown value', () => {
+  expect(textsIn({ ...SERVICE, name: LATE })).toEqual(['app:1', '']);
+});
+
+it('lists numbers and booleans too where scalars are asked for', () => {
+  expect(scalarTextsIn(SERVICE)).toEqual(['app:1', '8080', 'true', '']);
+});
