@@ -4,8 +4,8 @@
 // `kind`. So no two members may accept the same action, and no pattern may cover an action that is known.
 
 export const PLAYBOOK_TYPE_EXPORTS = `
-export { playbookSchemaText } from './src/library/schema/playbook.ts';
-export { shippedInputs } from './src/library/schema/shipped.ts';
+export { playbookSchemaText } from './src/cli/commands/schema/playbook.ts';
+export { shippedInputs } from './src/cli/commands/schema/shipped.ts';
 export { providerSchemas } from './src/library/wiring/providers.ts';
 export { SHORT_KEYS } from './src/playbook/syntax/keys.ts';
 export { USE_KEYS } from './src/playbook/modules/use-step.ts';

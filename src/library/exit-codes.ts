@@ -9,8 +9,8 @@ import {
   type PlanStep,
 } from '../core/documents/plan.ts';
 import { isPolicyError } from '../core/policies/findings.ts';
+import type { ExecLine } from '../verbs/exec/lines.ts';
 import type { ExecReport } from '../verbs/exec.ts';
-import type { ExecLine } from '../verbs/exec-lines.ts';
 
 export type SignalName = 'SIGINT' | 'SIGTERM';
 

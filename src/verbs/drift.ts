@@ -36,12 +36,12 @@ import { type DeclaredResource, declaredResources } from '../plan/decide/live-st
 import { findUndeclared, type Resolved } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
-import { countOmissions } from './drift-omissions.ts';
-import { faultOf, remarksOn } from './drift-remarks.ts';
-import { uncomparedSecrets, withSecretsOf } from './drift-secrets.ts';
-import { undeclaredDrift } from './drift-undeclared.ts';
-import { violationsOf } from './drift-violations.ts';
-import { logGaps, type ReportRequest, refuseUnknown, stackNotice } from './owned.ts';
+import { countOmissions } from './drift/omissions.ts';
+import { faultOf, remarksOn } from './drift/remarks.ts';
+import { uncomparedSecrets, withSecretsOf } from './drift/secrets.ts';
+import { undeclaredDrift } from './drift/undeclared.ts';
+import { violationsOf } from './drift/violations.ts';
+import { logGaps, type ReportRequest, refuseUnknown, stackNotice } from './watching/owned.ts';
 
 export interface DriftRequest extends ReportRequest, Pick<EnginePorts, 'otherPlaybooks' | 'policies'> {
   /** Null: every stack. */

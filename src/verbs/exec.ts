@@ -31,7 +31,7 @@ import type { PreparedStep } from '../plan/prepare/link.ts';
 import { checkLocally, type Prepared, prepare } from '../plan/prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../plan/prepare/references.ts';
 import { type Settlement, type StepEnd, StepRun } from '../plan/step-run.ts';
-import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec-lines.ts';
+import { diagnosticsOfLine, type ExecLine, execLine, isDry, isPreview, onlyLooks, resultOfLine } from './exec/lines.ts';
 
 export interface ExecReport {
   readonly lines: readonly ExecLine[];

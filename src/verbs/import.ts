@@ -12,7 +12,7 @@ import { type Json, type JsonObject, unknownOf, type ValueObject } from '../core
 import { MAX_BYTES } from '../playbook/files/read-bytes.ts';
 import { MAX_STEPS } from '../playbook/steps/loops.ts';
 import { type StepText, writePlaybook } from '../playbook/syntax/write-playbook.ts';
-import { nameSteps } from './import-names.ts';
+import { nameSteps } from './import/names.ts';
 import type { InventoryRequest } from './inventory.ts';
 
 export interface ImportRequest extends InventoryRequest {

@@ -22,8 +22,8 @@ import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { logGapIn } from '../plan/deletion/deletion-guards.ts';
 import { isOutdated, type OutdatedUser, PINNED } from '../plan/deletion/former-users.ts';
-import type { CleanUpRequest } from './clean-up.ts';
-import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './owned.ts';
+import type { CleanUpRequest } from './orphans/plan-destroy.ts';
+import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
 
 export interface OrphansRequest extends ReportRequest {
   readonly stack: string;

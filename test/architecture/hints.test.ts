@@ -5,12 +5,12 @@ const SRC = new URL('../../src/', import.meta.url);
 const COMMAND = /['`( ]infra (plan|apply|adopt|destroy|drift|orphans|recover|forget|why|unlock|doctor|log)\b/;
 const COMMENT = /^\s*(\/\*\*|\*|\/\/)/;
 /** Help, reference texts, layouts, and the first steps after `init`, which has no cloud or log. */
-const NOT_SEARCHED = /^(cli|views|forge|core\/codes|library\/init)\//;
+const NOT_SEARCHED = /^(cli|views|forge|core\/codes)\//;
 
 /** These name a verb in prose, or build their command from the run's flags themselves. */
 const EXCEPTIONS = [
   'library/flag-values.ts',
-  'library/methods/orphans-plan-destroy.ts',
+  'library/methods/orphans/plan-destroy.ts',
   'library/playbooks/overruled-flags.ts',
   'providers/google/terraform/attributes.ts',
 ];

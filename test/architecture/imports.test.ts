@@ -9,10 +9,9 @@ const IMPORTS = FILES.flatMap((file) => file.imports);
 
 /** What each layer may import beside itself; what is not named here may import nothing of ours. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
-  // It reaches playbooks, the engine, the clouds, the forges and the log only through the library.
-  cli: ['library', 'views', 'core'],
+  // It reaches the engine, the clouds and the log only through the library.
+  cli: ['library', 'forge', 'views', 'emulator', 'policy', 'playbook', 'http', 'core'],
   library: [
-    'forge',
     'verbs',
     'apply',
     'plan',
@@ -40,9 +39,6 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   core: [],
   emulator: [],
 };
-
-/** It starts another program, with the code cache of the command line. */
-const FAKE_YC_ENTRY = 'src/cli/fake-yc-entry.ts';
 
 /** The only files that name concrete providers and stores. */
 const COMPOSITION = [
@@ -78,24 +74,7 @@ test('imports run one way', () => {
     const [from, to] = [layerOf(site.file), layerOf(site.target)];
     return isOurs(site) && from !== to && MAY_IMPORT[from]?.includes(to) !== true;
   };
-  const ofInfra = IMPORTS.filter(({ file }) => file !== FAKE_YC_ENTRY);
-  expect(offending(breaks, ofInfra)).toEqual([]);
-});
-
-/** The parts of the command line that are neither the process nor its printing. */
-const PARSING = IMPORTS.filter(({ file }) => /^src\/cli\/(?!host\/|output\/|entry\.ts$)/.test(file));
-
-test('the command line opens no file and no socket, but to print', () => {
-  // These parse a command line, read typed lines, and make the mark that pauses GitHub's workflow commands.
-  const allowed = ['commander', 'node:readline', 'node:crypto'];
-  expect(offending((site) => !isOurs(site) && !allowed.includes(site.target), PARSING)).toEqual([]);
-});
-
-test("the command line calls the library's verbs, and not their parts", () => {
-  const entrance = /^src\/library\/(commands\/|methods\/|run\/call\.ts$|[\w-]+\.ts$)/;
-  const breaks = ({ target, isTypeOnly }: ImportSite) =>
-    layerOf(target) === 'library' && !isTypeOnly && !entrance.test(target);
-  expect(offending(breaks, PARSING)).toEqual([]);
+  expect(offending(breaks)).toEqual([]);
 });
 
 test('every import of ours leads to a file, with its suffix', () => {

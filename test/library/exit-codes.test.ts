@@ -17,7 +17,7 @@ import {
   exitOfPlan,
   strongest,
 } from '../../src/library/exit-codes.ts';
-import type { ExecLine } from '../../src/verbs/exec-lines.ts';
+import type { ExecLine } from '../../src/verbs/exec/lines.ts';
 
 const STEP: PlanStep = {
   address: 'folder',

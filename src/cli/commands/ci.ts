@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { failure } from '../../core/diagnostics.ts';
-import type { JobRunner } from '../../library/ci/job.ts';
-import { runJob } from '../../library/commands/ci.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
+import type { JobRunner } from './ci/job.ts';
+import { runJob } from './ci/jobs.ts';
 
 export const command: CommandSpec = {
   operands: [

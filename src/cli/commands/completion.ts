@@ -4,9 +4,9 @@ import { didYouMean } from '../../core/text/nearest.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation, Verb } from '../command.ts';
-import { flagsOf, readLine } from '../completion/line.ts';
-import { SCRIPTS, type VerbWords } from '../completion/scripts.ts';
-import { valuesFor } from '../completion/values.ts';
+import { flagsOf, readLine } from './completion/line.ts';
+import { SCRIPTS, type VerbWords } from './completion/scripts.ts';
+import { valuesFor } from './completion/values.ts';
 
 const SHELLS = [...SCRIPTS.keys()];
 const HELP_FLAG = { name: '--help', help: 'show the help' };

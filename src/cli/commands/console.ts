@@ -1,10 +1,10 @@
 import { createInterface } from 'node:readline';
-import { type Evaluation, openConsole } from '../../library/commands/console.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
+import { type Evaluation, openConsole } from '../../library/methods/console.ts';
 import { jsonLine } from '../../views/json/render.ts';
 import type { CommandSpec } from '../command.ts';
-import { type PrintingCall, withOutput } from '../run/with-output.ts';
+import { type PrintingCall, withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [

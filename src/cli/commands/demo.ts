@@ -1,10 +1,10 @@
 import { failure } from '../../core/diagnostics.ts';
-import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from '../../library/commands/demo.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, flagWords } from '../../library/flags.ts';
 import { shellCommand } from '../../views/shell.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from './demo/files.ts';
 
 export const command: CommandSpec = {
   operands: [],

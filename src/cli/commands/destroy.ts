@@ -1,7 +1,7 @@
 import { PLAN_OUTPUT_FLAGS, refusingOffline } from '../../library/flags.ts';
 import { method } from '../../library/methods/destroy.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', "the playbooks whose resources to delete (default: the stack's in infra.yaml)"]],

@@ -1,7 +1,7 @@
-import { doctor } from '../../library/commands/doctor.ts';
 import { CONNECTION_FLAGS, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { doctor } from '../../library/methods/doctor.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],

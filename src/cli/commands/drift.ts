@@ -1,7 +1,7 @@
 import { OUTPUT_FLAGS } from '../../library/flags.ts';
 import { method } from '../../library/methods/drift.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'use their auth, and also report unowned and no longer declared resources']],

@@ -1,10 +1,10 @@
-import { installYc, prepareGoogle, resetEmulators } from '../../library/commands/emulator.ts';
 import { EXIT } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { printAnswer } from '../output/answer.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
+import { installYc, prepareGoogle, resetEmulators } from './emulator/actions.ts';
 
 const ACTIONS = 'google: run the emulator; yc: install a fake yc; reset: delete the state of --emulator';
 

@@ -1,9 +1,9 @@
-import { runExec } from '../../library/commands/exec.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
 import { ANSWER_FLAGS, PLAYBOOK_FLAGS } from '../../library/flags.ts';
+import { runExec } from '../../library/methods/exec.ts';
 import { jsonLine } from '../../views/json/render.ts';
 import type { CommandSpec } from '../command.ts';
-import { type PrintingCall, withOutput } from '../run/with-output.ts';
+import { type PrintingCall, withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook>', 'the playbook']],

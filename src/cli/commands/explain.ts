@@ -1,9 +1,9 @@
-import { answerOn } from '../../library/commands/explain.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { printAnswer } from '../output/answer.ts';
+import { answerOn } from './explain/answers.ts';
 
 export const command: CommandSpec = {
   operands: [

@@ -1,7 +1,7 @@
-import { formatFiles } from '../../library/commands/fmt.ts';
 import { reworded } from '../../library/flags.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
+import { formatFiles } from './fmt/files.ts';
 
 export const command: CommandSpec = {
   operands: [['<file...>', 'playbooks, or YAML files of their data']],

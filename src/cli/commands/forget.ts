@@ -1,7 +1,7 @@
-import { runForget } from '../../library/commands/forget.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { runForget } from '../../library/methods/forget.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<urn>', 'the resource to stop owning']],

@@ -1,8 +1,8 @@
-import { showGraph } from '../../library/commands/graph.ts';
 import { formatsOf } from '../../library/flag-values.ts';
 import { reworded, TERMINAL_FLAGS } from '../../library/flags.ts';
+import { showGraph } from '../../library/methods/graph.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one graph']],

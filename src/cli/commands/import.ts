@@ -1,8 +1,8 @@
-import { SCOPE_FLAGS } from '../../library/commands/cloud-scope.ts';
-import { writeImport } from '../../library/commands/import.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { writeImport } from '../../library/methods/import.ts';
+import { SCOPE_FLAGS } from '../../library/run/cloud-scope.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],

@@ -1,14 +1,14 @@
 import { type Hint, hintText } from '../../core/advice.ts';
-import { type Initialised, init } from '../../library/commands/init.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
-import type { Question } from '../../library/init/answers.ts';
 import { paragraph, type Room } from '../../views/human/fit.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { styleOf } from '../host/host.ts';
 import { printAnswer } from '../output/answer.ts';
+import type { Question } from './init/answers.ts';
+import { type Initialised, init } from './init/write-files.ts';
 
 export const command: CommandSpec = {
   operands: [],

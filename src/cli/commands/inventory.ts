@@ -1,8 +1,8 @@
-import { SCOPE_FLAGS } from '../../library/commands/cloud-scope.ts';
-import { inventory } from '../../library/commands/inventory.ts';
 import { OUTPUT_FLAGS } from '../../library/flags.ts';
+import { inventory } from '../../library/methods/inventory.ts';
+import { SCOPE_FLAGS } from '../../library/run/cloud-scope.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [],

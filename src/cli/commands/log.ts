@@ -1,12 +1,12 @@
 import { failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
-import { showOwned, verifyChain } from '../../library/commands/log.ts';
-import { showRows } from '../../library/commands/log-show.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { showRows } from '../../library/methods/log/show.ts';
+import { showOwned, verifyChain } from '../../library/methods/log.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [
@@ -43,7 +43,7 @@ const SUBCOMMANDS = new Map([
   ['show', withOutput('log show', showRows)],
   ['verify', withOutput('log verify', verifyChain)],
   ['owned', withOutput('log owned', showOwned)],
-  ['copy', withOutput('log copy', async (call) => (await import('../../library/commands/log-copy.ts')).copyRows(call))],
+  ['copy', withOutput('log copy', async (call) => (await import('../../library/methods/log/copy.ts')).copyRows(call))],
 ]);
 
 function runSubcommand(invocation: Invocation): Promise<ExitCode> {

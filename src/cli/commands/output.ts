@@ -1,7 +1,7 @@
 import { OUTPUT_FLAGS } from '../../library/flags.ts';
 import { method } from '../../library/methods/output.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [

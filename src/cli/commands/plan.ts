@@ -1,7 +1,7 @@
 import { PLAN_OUTPUT_FLAGS } from '../../library/flags.ts';
 import { method } from '../../library/methods/plan.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', "one playbook, or several for one plan (default: the stack's in infra.yaml)"]],

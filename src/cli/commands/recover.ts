@@ -1,7 +1,7 @@
-import { runRecover } from '../../library/commands/recover.ts';
 import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, POLICY_FLAGS, reworded } from '../../library/flags.ts';
+import { runRecover } from '../../library/methods/recover.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'playbooks whose auth is used']],

@@ -1,7 +1,7 @@
-import { SCHEMA_NAMES, schemaOf } from '../../library/commands/schema.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { SCHEMA_NAMES, schemaOf } from './schema/subjects.ts';
 
 export const command: CommandSpec = {
   operands: [[`<${SCHEMA_NAMES.join('|')}>`, 'the file or output to describe']],

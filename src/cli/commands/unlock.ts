@@ -1,7 +1,7 @@
-import { unlock } from '../../library/commands/unlock.ts';
 import { EXIT } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { unlock } from '../../library/methods/unlock.ts';
 import { block, escapeText } from '../../views/text.ts';
 import type { CommandSpec } from '../command.ts';
 import { printAnswer } from '../output/answer.ts';

@@ -1,7 +1,7 @@
-import { why } from '../../library/commands/why.ts';
 import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
+import { why } from '../../library/methods/why.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../run/with-output.ts';
+import { withOutput } from '../with-output.ts';
 
 export const command: CommandSpec = {
   operands: [['<resource>', "a step's name or address, or the resource's URN, current or former"]],

@@ -29,7 +29,7 @@ async function adopt(call: Call): Promise<ExitCode> {
       '--baseline accepts no declared field, so --write has nothing to edit.',
       'run them one after the other',
     );
-  const { editingPart } = await import('./adopt-write.ts');
+  const { editingPart } = await import('./adopt/write.ts');
   return planOrApply(call, (run) => editingPart(run, differingLines(run)));
 }
 

@@ -6,9 +6,9 @@ import type { OwnershipModel } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
-import { withOrphanAuthors } from '../../verbs/authors.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
-import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/unmanaged.ts';
+import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
+import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/watching/unmanaged.ts';
 import { orphansDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
 import { orphansView, type WrittenRemoval } from '../../views/model/verbs/orphans.ts';
@@ -28,7 +28,7 @@ import { authorityOf } from '../workspace/authority.ts';
 import { readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { configuredPaths } from '../workspace/configured-playbooks.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
-import { writeRemoval } from './orphans-plan-destroy.ts';
+import { writeRemoval } from './orphans/plan-destroy.ts';
 
 export const method: Method = {
   flags: [

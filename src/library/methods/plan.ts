@@ -12,7 +12,7 @@ export const method: Method = {
 
 async function plan(call: Call): Promise<ExitCode> {
   const { record, replay } = call.flags;
-  if (record !== null) return (await import('../recording/plan.ts')).recordPlan(call, record);
-  if (replay !== null) return (await import('../recording/plan.ts')).replayPlan(call, replay);
+  if (record !== null) return (await import('./plan/recorded.ts')).recordPlan(call, record);
+  if (replay !== null) return (await import('./plan/recorded.ts')).replayPlan(call, replay);
   return runPlaybook(call, await openPlaybook(call), printPlan);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ExecLine } from '../../../src/verbs/exec-lines.ts';
+import type { ExecLine } from '../../../src/verbs/exec/lines.ts';
 import { boxFact, House, lineOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, dropBox, playbookOf, readBox, ref, type StepMaker } from '../../support/in-memory/playbooks.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { unknownOf } from '../../../src/core/values/value.ts';
 import { writePlaybook } from '../../../src/playbook/syntax/write-playbook.ts';
-import { nameSteps } from '../../../src/verbs/import-names.ts';
+import { nameSteps } from '../../../src/verbs/import/names.ts';
 import { load } from './support.ts';
 
 const ACTION = 'google.cloudresourcemanager.projects.ensure';

@@ -13,8 +13,8 @@ import {
   type VerbOptions,
 } from '../../../src/plan/ports.ts';
 import { applyPlaybook } from '../../../src/verbs/apply.ts';
+import type { ExecLine } from '../../../src/verbs/exec/lines.ts';
 import { type ExecReport, execPlaybook } from '../../../src/verbs/exec.ts';
-import type { ExecLine } from '../../../src/verbs/exec-lines.ts';
 import { planPlaybook } from '../../../src/verbs/plan.ts';
 import { PROVIDER } from './actions.ts';
 import { memoryCatalogue } from './catalogue.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { foldFacts } from '../../../../src/core/log/fold.ts';
 import { Ownership } from '../../../../src/ownership/identity.ts';
 import { googleCatalogue } from '../../../../src/providers/google/catalogue.ts';
-import { planCleanUp } from '../../../../src/verbs/clean-up.ts';
+import { planCleanUp } from '../../../../src/verbs/orphans/plan-destroy.ts';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
 import { enable, folder, grant, link, project, type Step } from '../../../support/e2e/playbooks.ts';
 

@@ -1,0 +1,26 @@
+import type { Forge } from '../../../forge/forge.ts';
+import type { ExitCode } from '../../../library/exit-codes.ts';
+import type { Call } from '../../../library/run/call.ts';
+import type { System } from '../../../library/system/system.ts';
+
+/** The job's log, and the program that writes to it. */
+export interface JobRunner {
+  /** Runs a command line of infra, which prints as usual. */
+  run(argv: readonly string[], env: System['env']): Promise<ExitCode>;
+  /** A line for the person who reads the log. */
+  say(line: string): void;
+  /** Workflow commands for GitHub's runner. */
+  annotate(commands: string): void;
+}
+
+export interface JobRequest extends Pick<Call, 'host' | 'flags'> {
+  readonly runner: JobRunner;
+  /** It names the comment and the issue. */
+  readonly name: string;
+  /** The verb's playbooks and flags. */
+  readonly words: readonly string[];
+}
+
+export interface Job extends JobRequest {
+  readonly forge: Forge;
+}

@@ -1,0 +1,106 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { advice, finished } from '../../../core/advice.ts';
+import { failure } from '../../../core/diagnostics.ts';
+import { listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { trackDrift } from '../../../forge/drift-issue.ts';
+import type { Clock } from '../../../forge/forge.ts';
+import { openGithub } from '../../../forge/github.ts';
+import { openGitlab } from '../../../forge/gitlab.ts';
+import { publishPlan, requireSameInQueue, reviewedDigest } from '../../../forge/plan-comment.ts';
+import { HttpClient } from '../../../http/client.ts';
+import { readProxy } from '../../../http/proxy.ts';
+import { EXIT, type ExitCode } from '../../../library/exit-codes.ts';
+import { withGapTexts } from '../../../views/model/all-clear.ts';
+import { count } from '../../../views/text.ts';
+import type { Job, JobRequest } from './job.ts';
+import { requireStacksInMatrix } from './matrix.ts';
+import { applyPreview, destroyPreview } from './previews.ts';
+import { runVerb, type VerbResult } from './run-verb.ts';
+
+const JOBS: Readonly<Record<string, (job: Job) => Promise<ExitCode>>> = {
+  plan,
+  apply,
+  drift,
+  preview: applyPreview,
+  destroy: destroyPreview,
+};
+
+export async function runJob(request: JobRequest, verb: string): Promise<ExitCode> {
+  const { env } = request.host;
+  const { words } = request;
+  if (words.includes('--untrusted') && verb !== 'preview' && verb !== 'destroy')
+    return exitOfPlanJob(await runVerb(request, verb, words));
+  if (!env['GITHUB_ACTIONS'] && !env['GITLAB_CI'])
+    throw failure(
+      'USAGE',
+      'infra ci runs in a job of GitHub Actions or GitLab CI.',
+      advice`elsewhere, run ${finished(`infra ${verb}`)}`,
+    );
+
+  const http = new HttpClient({}, readProxy(env));
+  try {
+    const forge = await (env['GITHUB_ACTIONS'] ? openGithub : openGitlab)(env, http, clockOf(request));
+    const job = { ...request, forge };
+    const code = await (JOBS[verb] ?? plan)(job);
+    if ((verb === 'plan' || verb === 'drift') && isComplete(code)) await requireStacksInMatrix(job);
+    return code;
+  } finally {
+    await http.close();
+  }
+}
+
+function clockOf({ host, runner }: JobRequest): Clock {
+  return {
+    now: () => host.now(),
+    wait: (seconds, why) => {
+      runner.say(`Waiting ${seconds} s: ${why}.`);
+      return host.timing?.sleep(1000 * seconds) ?? pause(1000 * seconds);
+    },
+  };
+}
+
+/** A failed plan also replaces the comment, so that no older digest stays on show. */
+async function plan(job: Job): Promise<ExitCode> {
+  // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
+  const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
+  const { code, markdown, digest } = result;
+  const shown = { markdown, digest: isComplete(code) ? digest : null };
+  job.runner.say(await publishPlan(job.forge, job.name, shown));
+  if (isComplete(code) && digest === null && !job.words.includes('--offline'))
+    throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
+  if (shown.digest !== null) await requireSameInQueue(job.forge, job.name, shown.digest);
+  return exitOfPlanJob(result);
+}
+
+/** `plan` counts a blocked step as a valid result. A passed job would let a change be merged whose apply fails. */
+function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
+  const blocked = Number(mapAt(json, 'summary')['blocked']);
+  if (!(isComplete(code) && blocked > 0)) return code;
+  const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
+  throw failure('BLOCKED', detail, 'fix the problems that the plan lists');
+}
+
+async function apply(job: Job): Promise<ExitCode> {
+  const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
+  return (await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words])).code;
+}
+
+/** Drift and unrecorded grants go into the issue. The job fails only if the check did, and then the issue stays as it is. */
+async function drift(job: Job): Promise<ExitCode> {
+  const { code, markdown, json } = await runVerb(
+    job,
+    'drift',
+    job.words.includes('--grants') ? job.words : ['--grants', ...job.words],
+  );
+  if (!isComplete(code)) return code;
+  if (listAt(json, 'resources').length === 0)
+    throw failure('USAGE', 'The drift check found no resource to compare.', "give --stack the playbook's own stack");
+  const done = await trackDrift(job.forge, job.name, code === EXIT.pending ? markdown : null);
+  const gaps = listAt(json, 'not_checked').map((gap) => textAt(objectOf(gap), 'text'));
+  job.runner.say(withGapTexts(done, gaps));
+  return EXIT.done;
+}
+
+function isComplete(code: ExitCode): boolean {
+  return code === EXIT.done || code === EXIT.pending;
+}

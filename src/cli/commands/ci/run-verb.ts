@@ -1,0 +1,42 @@
+import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
+import type { ShownPlan } from '../../../forge/plan-comment.ts';
+import { prepareSignIn } from '../../../forge/sign-in.ts';
+import type { ExitCode } from '../../../library/exit-codes.ts';
+import type { JobRequest } from './job.ts';
+
+export interface VerbResult extends ShownPlan {
+  readonly code: ExitCode;
+  readonly json: JsonObject;
+}
+
+/** The verb does not get these, so no playbook can see them. */
+const JOB_TOKENS = ['GITHUB_TOKEN', 'ACTIONS_ID_TOKEN_REQUEST_TOKEN', 'GITLAB_TOKEN', 'GITLAB_ID_TOKEN'];
+
+/** Signs in unless the playbook is untrusted, runs the verb, and shows its result in the job. */
+export async function runVerb(
+  { host, runner }: JobRequest,
+  verb: string,
+  words: readonly string[],
+): Promise<VerbResult> {
+  const { env } = host;
+  // GitHub empties RUNNER_TEMP even after a job that was killed.
+  const folder = await mkdtemp(join(env['RUNNER_TEMP'] || tmpdir(), 'infra-ci-'));
+  const read = (format: string) => readFile(join(folder, format), 'utf8').catch(() => '');
+  try {
+    const signIn = words.includes('--untrusted') ? {} : await prepareSignIn(env, folder);
+    const outs = ['markdown', 'json', 'github'].flatMap((format) => ['--out', `${format}=${join(folder, format)}`]);
+    const code = await runner.run([verb, ...outs, ...words], { ...omit(env, JOB_TOKENS), ...signIn });
+    const markdown = (await read('markdown')) || `infra ${verb} failed. The job's log says why.\n`;
+    const json = objectOf(JSON.parse((await read('json')) || '{}'));
+    const digest = textAt(json, 'digest') || null;
+    if (env['GITHUB_ACTIONS']) runner.annotate(await read('github'));
+    if (env['GITHUB_STEP_SUMMARY']) await appendFile(env['GITHUB_STEP_SUMMARY'], markdown);
+    if (env['GITHUB_OUTPUT'] && digest !== null) await appendFile(env['GITHUB_OUTPUT'], `digest=${digest}\n`);
+    return { code, markdown, json, digest };
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,91 @@
+import { join } from 'node:path';
+import type { CodeEntry } from '../../../core/codes/entry.ts';
+import { RETIRED_CODES } from '../../../core/codes/retired.ts';
+import { CODES, failure } from '../../../core/diagnostics.ts';
+import { terraformTypeOf } from '../../../core/documents/terraform-words.ts';
+import { didYouMean } from '../../../core/text/nearest.ts';
+import { scalarText } from '../../../core/values/value.ts';
+import { EXIT } from '../../../library/exit-codes.ts';
+import { packageRoot } from '../../../library/system/package-root.ts';
+import { explanationText } from '../../../views/human/explanation.ts';
+import { terraformWordsText } from '../../../views/human/terraform-words.ts';
+
+export async function answerOn(cwd: string, subject: string, version: string | null) {
+  if (subject === 'infra' || subject === 'infra/') return listModules();
+  if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule(subject);
+  const policies = mayBePolicy(subject) ? await (await import('./policies.ts')).explainPolicies(cwd, subject) : null;
+  if (policies !== null) return policies;
+  if (terraformTypeOf(subject) !== null && !isCode(subject)) return explainType(subject);
+  if (isForeignType(subject)) throw foreignType(subject);
+  const isKind = subject === 'google' || subject === 'yandex' || subject.includes('.');
+  return isKind ? explainKind(subject, version) : explainCode(subject.toUpperCase());
+}
+
+/** A path, or a name that is no code and no kind. */
+function mayBePolicy(subject: string): boolean {
+  if (/\/|\.(ya?ml|json)$|^custom\./.test(subject)) return true;
+  return !(isCode(subject) || subject.includes('.') || subject === 'google' || subject === 'yandex');
+}
+
+function isCode(subject: string): boolean {
+  return Object.hasOwn({ ...RETIRED_CODES, ...CODES }, subject.toUpperCase()) || /^[A-Z_]*$/.test(subject);
+}
+
+/** `random_id` or `random_id.suffix`. A code may be typed in lower case too, and misspelt. */
+function isForeignType(subject: string): boolean {
+  const type = /^[a-z][a-z\d]*_[a-z\d_]+(?=\.|$)/.exec(subject)?.[0];
+  return type !== undefined && !isCode(type) && !didYouMean(type.toUpperCase(), Object.keys(CODES));
+}
+
+function foreignType(subject: string) {
+  const detail = `${subject} is no code, and no type of Terraform's providers for Google or Yandex.`;
+  const guide = join(packageRoot(), 'docs/guides/from-terraform.md');
+  const hint = `for random_id, random_password, provisioners and data "external", see ${guide}; keep the resources of other services in Terraform`;
+  return failure('USAGE', detail, hint);
+}
+
+async function listModules() {
+  const modules = (await import('../../../playbook/modules/describe-shipped.ts')).shippedModules();
+  return { text: `${modules.join('\n')}\n`, keys: { modules } };
+}
+
+async function explainModule(name: string) {
+  const module = (await import('../../../playbook/modules/describe-shipped.ts')).describeShipped(name);
+  const inputs = module.inputs.map((input) => {
+    const optional = input.default === null ? 'optional' : `default ${scalarText(input.default)}`;
+    return `  ${input.name} (${input.type}, ${input.required ? 'required' : optional})\n      ${input.description}`;
+  });
+  const paragraphs = [
+    name,
+    module.description,
+    ['Inputs:', ...inputs].join('\n'),
+    `Outputs: ${module.outputs.join(', ')}`,
+    ['Steps:', ...module.steps.map(({ step, action }) => `  ${step}: ${action}`)].join('\n'),
+  ];
+  return { text: `${paragraphs.join('\n\n')}\n`, keys: module };
+}
+
+async function explainKind(name: string, version: string | null) {
+  const { explainGoogle, explainYandex } = await import('../../../library/wiring/catalogues.ts');
+  const { facts, ...kind } = await (/^yandex\b/.test(name)
+    ? explainYandex(name)
+    : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? ''));
+  return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
+}
+
+async function explainType(name: string) {
+  const words = await (await import('../../../library/wiring/catalogues.ts')).explainTerraform(name);
+  return { text: terraformWordsText(words), keys: words };
+}
+
+async function explainCode(code: string) {
+  const entry = new Map<string, CodeEntry>(Object.entries({ ...RETIRED_CODES, ...CODES })).get(code);
+  if (entry === undefined) throw failure('USAGE', `There is no code ${code}.`, didYouMean(code, Object.keys(CODES)));
+  const { severity, summary, explanation, fault } = entry;
+  const exit = severity === 'error' ? EXIT[fault] : null;
+  const effect = exit === null ? `A ${severity}; it does not change the exit code.` : `Exit code ${exit}.`;
+  const { REMEDIES } = await import('../../../core/codes/remedies.ts');
+  const remedy = new Map(Object.entries(REMEDIES)).get(code);
+  const keys = { code, severity, summary, explanation, exit_code: exit };
+  return { text: `${code}: ${summary}\n\n${explanation}\n\nRemedy: ${remedy}\n\n${effect}\n`, keys };
+}

@@ -1,0 +1,126 @@
+import { advice, finished } from '../../../core/advice.ts';
+import { failure } from '../../../core/diagnostics.ts';
+import { FLAGS, type Flags, flagWords } from '../../../library/flags.ts';
+
+export interface Question {
+  /** Answers go into YAML, shell lines and IAM conditions, so no pattern admits a quote, a space or `$`. */
+  readonly pattern: RegExp;
+  readonly expected: string;
+  readonly fallback: string;
+  /** Only a flag can answer a question without a prompt. */
+  readonly prompt?: string;
+  /** The fallback works on the emulator only. */
+  readonly isPlaceholder?: true;
+  readonly needsPipeline?: true;
+}
+
+/** By the flag that answers it, in the order of asking. */
+const QUESTIONS = {
+  project: {
+    prompt: 'Google Cloud project id',
+    pattern: /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/,
+    expected: 'a project id of 6 to 30 lower-case letters, digits and hyphens',
+    fallback: 'your-project-id',
+    isPlaceholder: true,
+  },
+  stack: {
+    prompt: 'Stack',
+    pattern: /^(?!bootstrap$)\w[\w.-]{0,62}$/,
+    expected: 'a name of letters, digits, dots and hyphens, other than bootstrap',
+    fallback: 'prod',
+  },
+  ci: {
+    prompt: 'Pipeline (github, gitlab or none)',
+    pattern: /^(github|gitlab|none)$/,
+    expected: 'github, gitlab or none',
+    fallback: 'none',
+  },
+  repositoryId: {
+    prompt: "The repository's numeric id",
+    pattern: /^\d{1,18}$/,
+    expected: 'a number: see `gh api repos/OWNER/NAME --jq .id`, or "Project ID" in GitLab\'s settings',
+    fallback: '0',
+    isPlaceholder: true,
+    needsPipeline: true,
+  },
+  parent: {
+    prompt: "The project's organisation or folder",
+    pattern: /^(organizations|folders)\/\d{1,25}$/,
+    expected: 'organizations/<number> or folders/<number>',
+    fallback: 'organizations/123456789012',
+    isPlaceholder: true,
+  },
+  billingAccount: {
+    prompt: 'Billing account, if the project has none yet',
+    pattern: /^([0-9A-F]{6}(-[0-9A-F]{6}){2})?$/,
+    expected: 'an id such as 0A1B2C-3D4E5F-6A7B8C',
+    fallback: '',
+    needsPipeline: true,
+  },
+  location: {
+    prompt: "Location of the log's bucket",
+    pattern: /^[a-z][a-z0-9-]{1,40}$/i,
+    expected: 'a location such as EU or us-central1',
+    fallback: 'US',
+    needsPipeline: true,
+  },
+  branch: {
+    prompt: 'Branch to apply from',
+    pattern: /^\w[\w./-]{0,99}$/,
+    expected: 'a name of letters, digits, dots, slashes and hyphens',
+    fallback: 'main',
+    needsPipeline: true,
+  },
+  source: {
+    // npm would look a bare name up in a registry, where anybody could publish it.
+    pattern: /^(\.\/|https:\/\/[\w.-]+(:\d+)?\/)[\w./@%+~-]+\.(tgz|tar\.gz)$/,
+    expected: 'a tarball, as ./path/infra.tgz or https://host/path/infra.tgz',
+    fallback: './vendor/infra.tgz',
+    needsPipeline: true,
+  },
+  issuer: {
+    pattern: /^(https:\/\/[\w.-]+(:\d+)?[\w./-]*)?$/,
+    expected: 'an https:// URL',
+    fallback: '',
+    needsPipeline: true,
+  },
+} as const satisfies Record<string, Question>;
+
+type Key = keyof typeof QUESTIONS;
+export type Answers = Readonly<Record<Key, string>>;
+const ENTRIES = Object.entries(QUESTIONS) as readonly [Key, Question][];
+
+const SEE_HELP = advice`see ${finished('infra init --help')}`;
+
+interface Collected {
+  readonly answers: Answers;
+  /** The flags whose values in the files are made up. */
+  readonly placeholders: readonly string[];
+}
+
+/** Gives an answer that fits the pattern, or an empty one for the fallback. Null if the person gave up. */
+export type Ask = (question: Question) => Promise<string | null>;
+
+/** Takes each answer from its flag, else from `ask`, else its fallback. Null if the person gave up. */
+export async function collectAnswers(flags: Flags, ask: Ask): Promise<Collected | null> {
+  for (const [key, { pattern, expected }] of ENTRIES) {
+    if (flags[key] !== null && !pattern.test(flags[key]))
+      throw failure('USAGE', `${flagWords(flags, key).join(' ')}: expected ${expected}.`, SEE_HELP);
+  }
+  const answers: Partial<Record<Key, string>> = {};
+  const placeholders: string[] = [];
+  for (const [key, question] of ENTRIES) {
+    const isIdle = question.needsPipeline && answers.ci === 'none';
+    if (isIdle && flags[key] !== null)
+      throw failure('USAGE', `${flagOf(key)} is for a pipeline.`, 'add --ci github or --ci gitlab');
+    const answer = flags[key] ?? (isIdle ? '' : await ask(question));
+    if (answer === null) return null;
+    if (answer === '' && question.isPlaceholder && !isIdle) placeholders.push(flagOf(key));
+    answers[key] = answer || question.fallback;
+  }
+  return { answers: answers as Answers, placeholders };
+}
+
+function flagOf(key: Key): string {
+  return FLAGS[key].syntax.replace(/ .*/, '');
+}

@@ -1,0 +1,102 @@
+import type { Answers } from './answers.ts';
+
+/** The parts that differ between the forges. */
+interface Pipeline {
+  /** The file that has the matrix. */
+  readonly file: string;
+  /** The template of each file. */
+  readonly files: Readonly<Record<string, string>>;
+  /** For the bootstrap playbook. The claims are those of a job's ID token. */
+  readonly trust: Readonly<
+    Record<'issuer' | 'idClaim' | 'runClaim' | `${'plan' | 'apply' | 'watch' | 'preview'}Condition`, string>
+  >;
+  /** The settings that a person must make in the forge. */
+  readonly settings: readonly string[];
+  /** Where the project's number goes. */
+  readonly variable: string;
+}
+
+const GITHUB_FILE = '.github/workflows/infra.yml';
+export const GITLAB_FILE = '.gitlab-ci.yml';
+const GITLAB_INCLUDE = '.gitlab/infra.yml';
+const INCLUDE_STEPS = [
+  `Add to ${GITLAB_FILE}: include: [{ local: ${GITLAB_INCLUDE} }]. If it lists its stages, they need test and deploy.`,
+  `Check your own jobs: from now on, only the merge request pipeline decides a merge. The workflow rules of ${GITLAB_INCLUDE} put jobs without rules into it. Your own workflow rules, and tests with rules, only or except, must admit merge_request_event.`,
+];
+/** Starts another item of `conditions` in the bootstrap playbook. */
+const NEXT_CONDITION = '\n        - ';
+
+export function githubPipeline({ branch, issuer }: Answers, stacks: readonly string[], hasPreviews: boolean): Pipeline {
+  return {
+    file: GITHUB_FILE,
+    files: {
+      [GITHUB_FILE]: 'src/cli/commands/init/templates/github.yml',
+      '.github/workflows/infra-drift.yml': 'src/cli/commands/init/templates/github-drift.yml',
+      ...(hasPreviews && {
+        '.github/workflows/infra-previews.yml': 'src/cli/commands/init/templates/github-previews.yml',
+      }),
+      '.github/actions/infra/action.yml': 'action.yml',
+    },
+    trust: {
+      issuer: issuer || 'https://token.actions.githubusercontent.com',
+      idClaim: 'repository_id',
+      runClaim: 'run_id',
+      // A stranger can start other events, such as pull_request_target and issue_comment.
+      // The last two are for workflows of earlier releases, whose drift check signs in as the planner.
+      planCondition: "assertion.event_name in ['pull_request', 'merge_group', 'schedule', 'workflow_dispatch']",
+      previewCondition: "assertion.event_name == 'pull_request'",
+      applyCondition: [
+        "assertion.environment == 'infra-apply'",
+        `assertion.ref == 'refs/heads/${branch}'`,
+        "assertion.event_name == 'push'",
+      ].join(NEXT_CONDITION),
+      watchCondition: [`assertion.ref == 'refs/heads/${branch}'`, "assertion.event_name == 'schedule'"].join(
+        NEXT_CONDITION,
+      ),
+    },
+    settings: [
+      `Protect the branch ${branch}, and require ${stacks.map((stack) => `the check "plan (${stack})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
+      'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
+      'For a private repository on GitHub Free, delete the condition on assertion.environment from bootstrap.yaml. Everyone who can push can then apply.',
+    ],
+    variable: "the repository's variable INFRA_PROJECT_NUMBER",
+  };
+}
+
+/** GitLab reads one file, so a repository that has other jobs must include ours. */
+export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolean): Pipeline {
+  const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
+  return {
+    file,
+    files: { [file]: 'src/cli/commands/init/templates/gitlab.yml' },
+    trust: {
+      issuer: issuer || 'https://gitlab.com',
+      idClaim: 'project_id',
+      runClaim: 'job_id',
+      planCondition: "assertion.pipeline_source in ['merge_request_event', 'schedule']",
+      previewCondition: "assertion.pipeline_source == 'merge_request_event'",
+      applyCondition: [
+        "assertion.environment == 'infra-apply'",
+        "assertion.environment_protected == 'true'",
+        `assertion.ref_path == 'refs/heads/${branch}'`,
+        "assertion.ref_protected == 'true'",
+        "assertion.pipeline_source == 'push'",
+      ].join(NEXT_CONDITION),
+      watchCondition: [
+        `assertion.ref_path == 'refs/heads/${branch}'`,
+        "assertion.ref_protected == 'true'",
+        "assertion.pipeline_source == 'schedule'",
+      ].join(NEXT_CONDITION),
+    },
+    settings: [
+      ...(hasOtherJobs ? INCLUDE_STEPS : []),
+      `Protect the branch ${branch} and the environment infra-apply, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
+      'The Free tier has no protected environments: there, delete the condition on assertion.environment_protected from bootstrap.yaml.',
+      "Set the masked, unprotected variable GITLAB_TOKEN, for the environments infra-*, to a project access token (Reporter, api). On GitLab.com's Free tier, use a service account's token.",
+      'Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Otherwise whoever starts a job can change what it runs, so apply and drift refuse to start.',
+      'Then set the masked, protected variable GITLAB_SETTINGS_TOKEN, for the environment infra-settings alone, to an access token (Maintainer, read_api). GitLab shows that setting to no lower role.',
+      'Turn ci_allow_fork_pipelines_to_run_in_parent_project off.',
+    ],
+    variable: 'the variable INFRA_PROJECT_NUMBER, with "Protect variable" off,',
+  };
+}

@@ -1,0 +1,175 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { advice, finished, type Hint } from '../../../core/advice.ts';
+import { failure } from '../../../core/diagnostics.ts';
+import { packageRoot } from '../../../library/system/package-root.ts';
+import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
+import { shellQuote } from '../../../views/shell.ts';
+import type { Answers } from './answers.ts';
+import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
+import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
+
+export interface Scaffold {
+  /** The text of each file, by its path. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly nextSteps: readonly Hint[];
+}
+
+/** The state of the folder before `init` writes to it. */
+interface Existing {
+  /** Null without an infra.yaml. */
+  readonly stacks: ReadonlyMap<string, StackSettings> | null;
+  /** The playbooks of its infra.yaml, which take the example's place. */
+  readonly playbooks: readonly string[];
+  /** Its infra.yaml names no stack, or another one than the answers. */
+  readonly hasOtherStack: boolean;
+  readonly eventlog: string;
+}
+
+interface Request {
+  readonly cwd: string;
+  readonly answers: Answers;
+  readonly hasPreviews: boolean;
+  readonly existing: Existing;
+}
+
+const TEMPLATES = 'src/cli/commands/init/templates';
+const STARTER = 'playbook.yaml';
+const BOOTSTRAP = 'bootstrap.yaml';
+
+export async function scaffoldOf(request: Request): Promise<Scaffold> {
+  const { answers, existing } = request;
+  const own = existing.playbooks.filter((path) => path !== BOOTSTRAP);
+  const playbooks = own.length === 0 && !existing.stacks?.size ? [STARTER] : own;
+  const stackValue = yamlText(answers.stack);
+  const newStacks = [
+    ...(existing.stacks === null ? lastingStacks(answers) : []),
+    ...(request.hasPreviews ? [previewStack(answers)] : []),
+  ];
+  const part =
+    answers.ci === 'none' ? await withoutPipeline(answers, playbooks) : await withPipeline(request, playbooks);
+  const templates = {
+    ...(playbooks.includes(STARTER) && { [STARTER]: `${TEMPLATES}/playbook.yaml` }),
+    'infra.yaml': `${TEMPLATES}/config.yaml`,
+    ...part.templates,
+  };
+  const stackLines = newStacks.map((stack) => `  ${stackLine(stack)}`).join('\n');
+  const files = { ...(await fill(templates, { ...answers, ...part.values, stackValue, stackLines })) };
+  for (const { key, file, project } of newStacks)
+    Object.assign(files, await fill({ [file]: `${TEMPLATES}/workload.yaml` }, { name: key, project }));
+  const setStack =
+    existing.hasOtherStack && existing.stacks?.size === 0
+      ? [`Set stack: ${stackValue} in infra.yaml, unless the playbooks name it in defaults.stack.`]
+      : [];
+  return { files, nextSteps: [...setStack, ...part.nextSteps] };
+}
+
+interface Part extends Pick<Scaffold, 'nextSteps'> {
+  readonly templates: Texts;
+  readonly values: Texts;
+}
+
+async function withoutPipeline(answers: Answers, playbooks: readonly string[]): Promise<Part> {
+  const steps = await fill({ projectSteps: `${TEMPLATES}/project-steps.yaml` }, answers);
+  return { templates: {}, values: { ...steps, bucket: 'BUCKET' }, nextSteps: [tryOut(playbooks)] };
+}
+
+async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
+  const { cwd, answers, existing, hasPreviews } = request;
+  const named =
+    existing.stacks === null ? lastingStacks(answers).map(({ key }) => key) : pipelineStacks(existing.stacks);
+  const stacks = named.length === 0 ? [answers.stack] : named;
+  if (named.length === 0) playbooks.forEach(requirePlainPath);
+  const { file, files, trust, settings, variable } =
+    answers.ci === 'github'
+      ? githubPipeline(answers, stacks, hasPreviews)
+      : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
+  const bucket = `${answers.project}-infra-${answers.repositoryId}`;
+  const previews = await previewPart(request, trust);
+  const projectSteps = `  # ${BOOTSTRAP} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
+  const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
+  const otherProjects = `The identities have roles only in ${answers.project}. Give them the same in the project of each other stack.`;
+  return {
+    templates: { [BOOTSTRAP]: `${TEMPLATES}/bootstrap.yaml`, ...files },
+    values: {
+      ...trust,
+      ...previews.values,
+      ...matrixValues(stacks, named.length === 0 ? playbooks : null),
+      bucket,
+      pipelineFile: file,
+      billingAccount: answers.billingAccount || 'null',
+      projectSteps,
+    },
+    nextSteps: [
+      ...(existing.playbooks.some((path) => path !== BOOTSTRAP) ? [handOver] : []),
+      ...(existing.stacks !== null && stacks.length > 1 ? [otherProjects] : []),
+      ...previews.nextSteps,
+      tryOut([BOOTSTRAP, ...playbooks]),
+      ...settings,
+      advice`As an administrator: ${finished(`infra apply ${BOOTSTRAP}`)}`,
+      advice`Share the log: ${finished(`infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`)}`,
+      `Set in infra.yaml: eventlog: gs://${bucket}/infra`,
+      advice`Set ${variable} to the result of: ${finished(`infra output ${BOOTSTRAP} project_number`)}`,
+      `Run npm pack in a clone of infra, and put the tarball at ${answers.source}`,
+      ...(answers.source.startsWith('./')
+        ? [advice`A .gitignore often hides it, so: ${finished(`git add --force ${answers.source}`)}`]
+        : []),
+      'Commit the files on a branch, and ask for a review. docs/ci.md of infra explains each step.',
+    ],
+  };
+}
+
+async function previewPart(
+  { cwd, answers, existing, hasPreviews }: Request,
+  trust: Texts,
+): Promise<Omit<Part, 'templates'>> {
+  if (!hasPreviews) return { values: { previewValues: '', previewSteps: '', previewJobs: '' }, nextSteps: [] };
+  const stack = previewStack(answers);
+  const names = { previewProject: stack.project, previewBucket: `${answers.project}-previews-${answers.repositoryId}` };
+  const fragments = {
+    previewValues: `${TEMPLATES}/preview-values.yaml`,
+    previewSteps: `${TEMPLATES}/preview-steps.yaml`,
+    previewJobs: `${TEMPLATES}/gitlab-previews.yml`,
+  };
+  const bootstrap = await readFile(join(cwd, BOOTSTRAP), 'utf8').catch(() => null);
+  if (bootstrap !== null && !bootstrap.includes('preview')) {
+    const hint = "move it and the pipeline's file away, run this again, and bring your own changes back";
+    throw failure('USAGE', `${BOOTSTRAP} has no identity for previews, and init never changes a file.`, hint);
+  }
+  const lacksStack = existing.stacks !== null && entryOfStack(existing.stacks, 'pr-1')?.isEphemeral !== true;
+  return {
+    values: { ...names, ...(await fill(fragments, { ...answers, ...trust, ...names })) },
+    nextSteps: lacksStack
+      ? [
+          `List your stacks under stacks: in infra.yaml, with ${stackLine(stack)}. docs/guides/environments.md of infra shows how.`,
+        ]
+      : [],
+  };
+}
+
+function tryOut(playbooks: readonly string[]): Hint {
+  return advice`Try it without an account: ${finished(`infra plan ${playbooks.join(' ')} --emulator`)}`;
+}
+
+function requirePlainPath(path: string): void {
+  if (/^[\w.][\w./-]*$/.test(path)) return;
+  const detail = `The playbook "${path}" can't be named in the pipeline's command lines.`;
+  throw failure('USAGE', detail, 'rename it with letters, digits, dots and hyphens');
+}
+
+async function hasOtherGitlabJobs(cwd: string): Promise<boolean> {
+  const text = await readFile(join(cwd, GITLAB_FILE), 'utf8').catch(() => null);
+  return text !== null && !text.includes('infra ci ');
+}
+
+type Texts = Readonly<Record<string, string>>;
+
+/** A template writes a value as `__name__`, because playbooks and pipelines have their own use for braces. */
+async function fill(templates: Texts, values: Texts): Promise<Texts> {
+  const files: Record<string, string> = {};
+  for (const [path, template] of Object.entries(templates)) {
+    const text = await readFile(join(packageRoot(), template), 'utf8');
+    files[path] = text.replace(/__([a-zA-Z]+)__/g, (written, name: string) => values[name] ?? written);
+  }
+  return files;
+}

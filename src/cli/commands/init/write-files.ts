@@ -1,0 +1,103 @@
+import { lstat, mkdir, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import type { Hint } from '../../../core/advice.ts';
+import { failure, messageOf } from '../../../core/diagnostics.ts';
+import { lazily } from '../../../core/values/value.ts';
+import type { Call } from '../../../library/run/call.ts';
+import type { System } from '../../../library/system/system.ts';
+import { type Configuration, readConfiguration } from '../../../library/workspace/configuration.ts';
+import { configuredPaths } from '../../../library/workspace/configured-playbooks.ts';
+import { eventlogSource } from '../../../library/workspace/workspace.ts';
+import { playbookSchemaText } from '../schema/playbook.ts';
+import { type Ask, collectAnswers } from './answers.ts';
+import { scaffoldOf } from './scaffold.ts';
+
+export interface Initialised {
+  readonly written: readonly string[];
+  /** The files that were there already. */
+  readonly kept: readonly string[];
+  /** The flags whose values in the written files are made up. */
+  readonly placeholders: readonly string[];
+  readonly nextSteps: readonly Hint[];
+}
+
+const DEFAULT_LOG = '.infra/eventlog.jsonl';
+const schemaText = lazily(() => playbookSchemaText());
+
+/** Never changes a file. Null if the person gave up, and nothing was written. */
+export async function init(request: Pick<Call, 'host' | 'flags'>, ask: Ask): Promise<Initialised | null> {
+  const { host, flags } = request;
+  const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(request) : null;
+  const stack = flags.stack ?? config?.stack ?? null;
+  const collected = await collectAnswers({ ...flags, stack }, ask);
+  if (collected === null) return null;
+  const { answers } = collected;
+  if (flags.previews && answers.ci === 'none')
+    throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
+  if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
+  const { files: filled, nextSteps } = await scaffoldOf({
+    cwd: host.cwd,
+    answers,
+    hasPreviews: flags.previews,
+    existing: {
+      stacks: config?.project?.stacks ?? null,
+      playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
+      hasOtherStack: config !== null && config.stack !== answers.stack,
+      eventlog: presentLog(host, config),
+    },
+  });
+  const files = { ...filled, 'infra.schema.json': await schemaText() };
+  const written = await writeMissing(host.cwd, files);
+  const kept = Object.keys(files).filter((path) => !written.includes(path));
+  const placeholders = written.length === 0 ? [] : collected.placeholders;
+  return { written, kept, placeholders, nextSteps };
+}
+
+/** The log that the bootstrap's apply will write, without a password. */
+function presentLog({ cwd, env }: System, config: Configuration | null): string {
+  const source = eventlogSource(env['INFRA_EVENTLOG'] || config?.eventlog || DEFAULT_LOG, cwd, false);
+  if (source.kind === 'shared') return source.url;
+  return source.kind === 'file' ? relative(cwd, source.path) : DEFAULT_LOG;
+}
+
+async function requireRepositoryRoot(cwd: string): Promise<void> {
+  let folder = cwd;
+  while (!(await exists(join(folder, '.git')))) {
+    if (folder === dirname(folder)) return;
+    folder = dirname(folder);
+  }
+  if (folder === cwd) return;
+  const detail = `A forge finds a pipeline only at the repository's root, which is ${folder}.`;
+  throw failure('USAGE', detail, 'run the command there, or run git init here first');
+}
+
+/** Returns the paths that it wrote. */
+async function writeMissing(cwd: string, files: Readonly<Record<string, string>>): Promise<readonly string[]> {
+  for (const path of Object.keys(files)) await requireRealFolders(cwd, path);
+  const written: string[] = [];
+  for (const [path, text] of Object.entries(files)) {
+    const fullPath = join(cwd, path);
+    if (await exists(fullPath)) continue;
+    try {
+      await mkdir(dirname(fullPath), { recursive: true });
+      await writeFile(fullPath, text, { flag: 'wx' });
+    } catch (error) {
+      throw failure('OUTPUT_WRITE', `${path} can't be written: ${messageOf(error)}.`);
+    }
+    written.push(path);
+  }
+  return written;
+}
+
+/** A symbolic link could lead out of the repository. */
+async function requireRealFolders(cwd: string, path: string): Promise<void> {
+  for (let folder = dirname(path); folder !== '.'; folder = dirname(folder)) {
+    const stats = await lstat(join(cwd, folder)).catch(() => null);
+    if (stats?.isDirectory() === false)
+      throw failure('USAGE', `${path} can't be written: ${folder} is a file or a symbolic link.`, 'move it away');
+  }
+}
+
+async function exists(path: string): Promise<boolean> {
+  return (await lstat(path).catch(() => null)) !== null;
+}

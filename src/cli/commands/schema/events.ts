@@ -1,0 +1,87 @@
+// The schemas of the NDJSON stream and of the log's rows.
+import * as z from 'zod/mini';
+import type { StreamEvent } from '../../../core/documents/events.ts';
+import { FORMAT_VERSION } from '../../../core/documents/plan.ts';
+import {
+  count,
+  diagnostic,
+  digest,
+  executionId,
+  json,
+  maybeText,
+  notChecked,
+  object,
+  SEARCHED,
+  type Shape,
+  text,
+  texts,
+} from './parts.ts';
+import { appliedStep, differences, fact, plannedStep, planSummary, undeclared } from './plans.ts';
+import { discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
+
+const STREAM: Record<StreamEvent['type'], Shape> = {
+  version: { infra: text, format_version: z.literal(FORMAT_VERSION) },
+  plan_start: { playbook: text, steps: count },
+  step_planned: { step: plannedStep },
+  plan_summary: { summary: planSummary, digest: z.nullable(digest), undeclared, not_checked: z.optional(notChecked) },
+  lock_acquired: { stacks: texts },
+  step_start: { address: text, action: text, change: text, urn: maybeText },
+  step_progress: { address: text, message: text },
+  operation: { address: text, operation: text, attempt: count },
+  step_outcome: { step: appliedStep },
+  fact: { provider_fact: fact, target: z.optional(text) },
+  diagnostic: { diagnostic, differences },
+  drift_result: { resource: drifted },
+  orphan_result: { orphan },
+  grant_result: { grant },
+  violation: { violation },
+  unmanaged_result: { resource: unmanaged },
+  owned_result: { resource: owned },
+  inventory_result: { resource: discovered },
+  import_result: { playbook: text },
+  output_result: { outputs: object },
+  // A verb without events prints its whole answer as a summary, and that of `explain` is a text.
+  summary: {
+    summary: z.optional(z.union([z.record(text, count), text])),
+    execution_id: z.optional(executionId),
+    not_checked: z.optional(notChecked),
+    ...SEARCHED,
+  },
+};
+const STREAM_KEYS = { '@timestamp': text, '@level': z.enum(['info', 'warn', 'error']) };
+
+const ROWS: Record<string, Shape> = {
+  'provider.fact': { provider_fact: fact },
+  'provider.intent': {
+    address: text,
+    urn: text,
+    stack: text,
+    operation: text,
+    operation_id: text,
+    provider_fact: fact,
+  },
+  'provider.outcome': {
+    intent_sequence: count,
+    status: text,
+    code: z.nullish(text),
+    operation_name: z.nullish(text),
+    answer: z.optional(text),
+  },
+  'log.note': { note: text, detail: z.optional(json) },
+};
+const ROW_KEYS = {
+  global_sequence: count,
+  recorded_at: text,
+  execution_id: executionId,
+  actor: z.object({ user: text, host: text }),
+  infra: text,
+  target: text,
+  prev: text,
+  hash: digest,
+};
+
+function byType(common: Shape, shapes: Readonly<Record<string, Shape>>) {
+  return Object.entries(shapes).map(([type, shape]) => z.object({ type: z.literal(type), ...common, ...shape }));
+}
+
+export const event = z.union([...byType(STREAM_KEYS, STREAM), ...byType(ROW_KEYS, ROWS)]);

@@ -1,0 +1,42 @@
+// The building blocks of the schemas of results.
+import * as z from 'zod/mini';
+import { GAP_REASONS } from '../../../core/documents/gaps.ts';
+
+export type Shape<Key extends PropertyKey = string> = Record<Key, z.ZodMiniType>;
+
+export const text = z.string();
+export const texts = z.array(text);
+export const maybeText = z.nullable(text);
+export const count = z.int().check(z.gte(0));
+export const json = z.unknown();
+export const object = z.record(text, json);
+export const digest = text.check(z.regex(/^[0-9a-f]{64}$/));
+/** Other tools' ids have 64 bits, which is beyond `z.int()`. */
+export const executionId = z.union([z.number(), text]);
+export const listOf = (shape: Shape) => z.array(z.object(shape));
+export const countsOf = (keys: readonly string[]) => z.object(Object.fromEntries(keys.map((key) => [key, count])));
+export const named = (id: string, shape: Shape) => z.object(shape).check(z.meta({ id }));
+
+export const source = z.object({ file: text, line: count, column: count });
+export const diagnostic = named('diagnostic', {
+  code: text,
+  severity: z.enum(['error', 'warning', 'note']),
+  summary: text,
+  detail: text,
+  address: maybeText,
+  urn: maybeText,
+  source: z.nullable(source),
+  hint: maybeText,
+  operation: maybeText,
+  retryable: z.nullable(z.boolean()),
+});
+export const diagnostics = z.array(diagnostic);
+
+export const notChecked = listOf({ reason: z.enum(GAP_REASONS), count, text });
+
+/** The coverage of a search by `orphans --unmanaged`. */
+export const SEARCHED = {
+  managed: z.optional(count),
+  left_out: z.optional(listOf({ reason: text, count })),
+  not_searched: z.optional(texts),
+};

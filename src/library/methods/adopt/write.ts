@@ -1,0 +1,199 @@
+// `adopt --write`: the edit of the playbook's files that goes with an adoption.
+
+import { readFile } from 'node:fs/promises';
+import { differencesOf, isModifier } from '../../../core/changes/differences.ts';
+import type { FieldDanger } from '../../../core/changes/field-dangers.ts';
+import { DiagnosticError, failure, isError, messageOf } from '../../../core/diagnostics.ts';
+import { type ApplyReport, isPending, type Plan, type PlanStep } from '../../../core/documents/plan.ts';
+import type { PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
+import { UNSCOPED } from '../../../core/log/facts.ts';
+import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
+import type { Step } from '../../../core/steps/step.ts';
+import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
+import { partialErrors } from '../../../plan/prepare/prepare.ts';
+import { acceptLiveValues } from '../../../playbook/edit/accept.ts';
+import { isSameValue, valueAtPath } from '../../../playbook/edit/input-edits.ts';
+import { editedPassages, splicedBytes } from '../../../playbook/edit/splices.ts';
+import type { EditedFile } from '../../../playbook/edit/trial.ts';
+import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
+import { secretPlaceText } from '../../../playbook/files/storable.ts';
+import type { TokenOf } from '../../../playbook/secrets/tokens.ts';
+import { playbookEditDocument, withPlaybookEdit } from '../../../views/model/playbook-edit.ts';
+import { EXIT, strongest } from '../../exit-codes.ts';
+import { applyCommandFor } from '../../hints/next-command.ts';
+import { knownTokens } from '../../playbooks/credentials.ts';
+import { loadPlaybook } from '../../playbooks/load-playbook.ts';
+import { otherStacksReading } from '../../playbooks/other-stacks.ts';
+import type { VerbPart } from '../../run/apply-plan.ts';
+import type { Appendix, PlaybookRun } from '../../run/playbook-run.ts';
+import { checkReplaceable, checkWritable, replaceFile } from '../../system/new-files.ts';
+
+export function editingPart(run: PlaybookRun, others: Appendix): VerbPart {
+  const appendix: Appendix = async (shown) => {
+    const [edit, { keys, exit }] = [await editPlaybook(run, shown), await others(shown)];
+    const needsCommand = !edit.isWritten && shown.digest !== null && !shown.steps.some(isPending);
+    const confirmation = needsCommand ? `${applyCommandFor('adopt', run, false)} --confirm ${shown.digest}` : null;
+    const isPendingEdit = run.flags.detailedExitcode && !edit.isWritten && edit.files.length > 0;
+    return {
+      addTo: (view) => withPlaybookEdit(view, edit, confirmation),
+      keys: { ...keys, write: playbookEditDocument(edit) },
+      exit: strongest([exit, isPendingEdit ? EXIT.pending : EXIT.done]),
+    };
+  };
+  const check = async (plan: Plan) => {
+    for (const { fullPath, path } of (await workOutEdit(run, plan)).files) await checkReplaceable(fullPath, path);
+  };
+  return { appendix, check };
+}
+
+async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
+  const { loaded, host, catalogues } = run;
+  const steps = new Map(loaded.playbook.steps.map((step) => [step.address, step]));
+  const adoptions = await adoptedSteps(run, shown);
+  const appliedTo = await appliedValues(run, shown, adoptions);
+  const differences = adoptions.flatMap((adopted) => {
+    const [step, catalogue] = [steps.get(adopted.address), catalogues.get(adopted.provider)];
+    if (step === undefined || catalogue === undefined) return [];
+    const applied = appliedTo(adopted);
+    const wasApplied = (path: string) =>
+      applied.some((values) => isSameValue(valueAtPath(values, path), valueAtPath(adopted.desired, path)));
+    return valuesToWrite(step, adopted, catalogue).map((value) => ({ ...value, isPending: !wasApplied(value.path) }));
+  });
+  const tokens = await knownTokens(run, loaded.config.credentials);
+  const load = (source: PlanSource) => loadIfValid(run, source, tokens);
+  const othersReading = (paths: readonly string[]) => otherStacksReading(run, paths, tokens);
+  const editing = { playbook: loaded.playbook, source: loaded.fullSource, cwd: host.cwd, load, othersReading };
+  return acceptLiveValues(editing, differences);
+}
+
+/**
+ * For each step, the values of its stack's last apply and of the adoptions since. An adoption without `--write`, or
+ * with a value left alone, has recorded the live value, while the playbook still declares the applied one.
+ */
+async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, steps: readonly PlanStep[]) {
+  const keyOf = (stack: string | null, urn: string | null | undefined) => `${stack ?? UNSCOPED} ${urn}`;
+  const thisRun = 'execution_id' in shown ? shown.execution_id : null;
+  const since = new Map<string, readonly Json[]>();
+  const urns = new Set(steps.map(({ urn }) => urn));
+  if (steps.length > 0)
+    await ports.log.history(
+      ({ entry: { item, target } }) => {
+        if (item.kind !== 'fact' || (target ?? shown.target) !== shown.target) return;
+        const { stack, urn, verb, outcome, desired, execution_id } = item.fact;
+        if (!urns.has(urn) || outcome === 'planned' || (thisRun !== null && execution_id === thisRun)) return;
+        const earlier = verb === 'adopt' ? (since.get(keyOf(stack, urn)) ?? []) : [];
+        since.set(keyOf(stack, urn), verb === 'delete' ? [] : [...earlier, desired]);
+      },
+      (urn) => urns.has(urn),
+    );
+  return ({ stack, urn, recorded }: PlanStep): readonly Json[] => [
+    ...(recorded === null ? [] : [recorded]),
+    ...(since.get(keyOf(stack, urn)) ?? []),
+  ];
+}
+
+/** Works out the edit for the steps that are adopted, and makes it if the adoption is confirmed. */
+async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promise<PlaybookEdit> {
+  const { loaded, flags } = run;
+  const { values, files } = await workOutEdit(run, shown);
+  const isConfirmed = flags.confirm !== null;
+  if (isConfirmed) await writeFiles(files);
+  else for (const file of files) await checkWritable(file.fullPath, file.path);
+  return {
+    values: values.map(({ step, path, source, desired, actual, obstacle, sharedWith, dangers }) => {
+      const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
+      return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, sharedWith, dangers };
+    }),
+    files: files.map(({ path, text, splices }) => ({
+      path,
+      passages: hasTexts(loaded.source) ? editedPassages(text, splices) : null,
+    })),
+    secretAt: loaded.source.secretAt && secretPlaceText(loaded.source.secretAt),
+    isWritten: isConfirmed,
+  };
+}
+
+/**
+ * The steps of this adoption, and those of an earlier one that left the playbook as it was. Any other step that differs
+ * has an edit that waits for an apply, and that edit must stay.
+ */
+async function adoptedSteps(
+  { ports }: PlaybookRun,
+  { steps, target }: Plan | ApplyReport,
+): Promise<readonly PlanStep[]> {
+  const differing = steps.filter(({ diff, held }) => held === null && Object.keys(diff).length > 0);
+  const owned = differing.some(({ change }) => change === 'none') ? (await ports.log.read(target)).model.owned : null;
+  return differing.filter((step) => {
+    if (step.change === 'none') return owned?.get(step.urn ?? '')?.isAdoption === true;
+    return 'outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt';
+  });
+}
+
+/** The differences that a line of the playbook may declare, each with the dangers of accepting it. */
+function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalogue) {
+  const { action, desired: declared, diff } = adopted;
+  const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
+  const type = catalogue.findAction(action, null)?.resourceType ?? '';
+  const dangersWith = (fields: JsonObject) => catalogue.dangersOf(type, declared ?? {}, { ...declared, ...fields });
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const differences = differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }).filter(
+      ({ path }) => !isModifier(path) && !isMark(path, step, catalogue),
+    );
+    const caused = causedBy(field, live, dangersWith);
+    // A danger may name another field than its cause: a port that is added to an open rule is one of `sourceRanges`.
+    const namesNone = (danger: FieldDanger) => !differences.some(({ path }) => overlap(danger.path, path));
+    return differences.map(({ path, desired, actual }) => {
+      const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
+      return { step, path, desired, actual, dangers };
+    });
+  });
+}
+
+/** The dangers of the live values that this field brings by itself, or that would not be there without it. */
+function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObject) => readonly FieldDanger[]) {
+  const textsWith = (fields: JsonObject) => dangersWith(fields).map(({ text }) => text);
+  const [alone, without] = [textsWith({ [field]: live[field] ?? null }), textsWith(omit(live, [field]))];
+  return dangersWith(live).filter(({ text }) => alone.includes(text) || !without.includes(text));
+}
+
+/** A provider's ownership marks share their map with the step's own labels. */
+function isMark(path: string, { input }: Step, { marks = [] }: ProviderCatalogue): boolean {
+  const [field = '', ...key] = path.split('.');
+  return marks.includes(field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
+}
+
+/** A danger's path names no elements of lists. */
+function overlap(dangerPath: string, leafPath: string): boolean {
+  const [one, other] = [`${dangerPath}.`, `${leafPath.replace(/\[.*?\]/g, '')}.`];
+  return one.startsWith(other) || other.startsWith(one);
+}
+
+async function loadIfValid(run: PlaybookRun, source: PlanSource, tokens: TokenOf) {
+  const { loaded, catalogues } = run;
+  const { config, options } = loaded;
+  try {
+    const { playbook } = await loadPlaybook(run, { config, source, options }, tokens);
+    const steps = playbook.steps.filter(({ skip }) => skip === null);
+    const sound = new Set(steps.map(({ address }) => address));
+    return partialErrors({ catalogues, options, verb: 'plan' }, { steps, sound }).some(isError) ? null : playbook;
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
+}
+
+/** No file is written unless all are still as they were read. */
+async function writeFiles(files: readonly EditedFile[]): Promise<void> {
+  const hint = 'the adoption is recorded; run adopt --write again to edit the playbook';
+  try {
+    const contents = [];
+    for (const { path, fullPath, text, splices } of files) {
+      const bytes = splicedBytes(await readFile(fullPath), text, splices);
+      if (bytes === null) throw new Error(`${path} changed while adopt ran`);
+      contents.push({ fullPath, bytes });
+    }
+    for (const { fullPath, bytes } of contents) await replaceFile(fullPath, bytes);
+  } catch (error) {
+    throw failure('OUTPUT_WRITE', `The playbook can't be edited: ${messageOf(error)}.`, hint);
+  }
+}

@@ -1,0 +1,135 @@
+import { access, constants, stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { infra } from '../../core/advice.ts';
+import { causeOf, diagnostic } from '../../core/diagnostics.ts';
+import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import type { DoctorReport } from '../../core/documents/reports.ts';
+import { describeLease } from '../../eventlog/leases/lease.ts';
+import { listLocks } from '../../eventlog/leases/lock.ts';
+import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
+import { brokenChain } from '../../eventlog/rows/chain.ts';
+import { doctorDocument } from '../../views/json/reports.ts';
+import { doctorView } from '../../views/model/verbs/doctor.ts';
+import { count } from '../../views/text.ts';
+import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
+import { completeAdvice, completeHints } from '../hints/next-command.ts';
+import type { Call } from '../run/call.ts';
+import { readTargetState } from '../run/log-target.ts';
+import { type OpenedLogs, withLogs } from '../wiring/logs.ts';
+import { authorityOf } from '../workspace/authority.ts';
+import { localLogWarning, openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { checkCloud } from './doctor/cloud.ts';
+import { type Finding, failed, ok, skipped, warned } from './doctor/finding.ts';
+
+export async function doctor(call: Call, nodeVersion: string): Promise<ExitCode> {
+  await call.catalogues.loadAll();
+  const workspace = await openWorkspace(call);
+  // Throws for a mistyped --endpoint or --credential, which is a usage error and no finding.
+  authorityOf(call, workspace);
+  const findings = [checkNode(nodeVersion), ...(await checkLog(call, workspace))];
+  const providers = call.flags.provider === null ? ['google', 'yandex'] : [call.flags.provider];
+  for (const provider of providers) findings.push(...(await checkCloud(call, workspace, provider)));
+  const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeAdvice(call, detail) }));
+  const problems = findings.flatMap(({ why }) => why ?? []);
+  const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
+  const report: DoctorReport = { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
+  await call.output.result(report, {
+    view: () => doctorView(report),
+    json: () => doctorDocument(report),
+  });
+  return exitOfDiagnostics(diagnostics);
+}
+
+const OLDEST_NODE = 20;
+
+function checkNode(node: string): Finding {
+  return Number.parseInt(node, 10) >= OLDEST_NODE
+    ? ok('node', node)
+    : failed('node', diagnostic('USAGE', `Node ${node} is older than ${OLDEST_NODE}.`));
+}
+
+function checkLog(call: Call, workspace: Workspace): Promise<readonly Finding[]> {
+  const [notKept] = localLogWarning(call.host, workspace, call.flags.emulator);
+  const checks = withLogs(call, workspace, async ({ log, chained, shared }) => [
+    await checkReadable(call, log).catch((error: unknown) => failed('log readable', causeOf(error))),
+    await checkWriteAccess(workspace),
+    await (shared === null ? checkChain(chained) : checkTail(shared)).catch((error: unknown) =>
+      failed('log chain', causeOf(error)),
+    ),
+    await (shared === null
+      ? checkLocks(call, workspace)
+      : checkLeases(shared).catch((error: unknown) => failed('locks', causeOf(error)))),
+    notKept === undefined ? ok('log kept', `Facts go to ${logName(workspace)}.`) : warned('log kept', notKept),
+  ]);
+  // Signing in to a store can fail before any check runs.
+  if (workspace.eventlog.kind !== 'shared') return checks;
+  return checks.catch((error: unknown) => [failed('log readable', causeOf(error))]);
+}
+
+function logName({ eventlog }: Workspace): string {
+  if (eventlog.kind === 'stdin') return 'stdin';
+  return eventlog.kind === 'file' ? eventlog.path : eventlog.url;
+}
+
+async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Finding> {
+  const { model, openIntents } = (await readTargetState(call, log)).state;
+  if (openIntents.length === 0) return ok('log readable', `${model.owned.size} owned, nothing open.`);
+  const { length } = openIntents;
+  const detail = `${count(length, 'request')} of interrupted runs ${length === 1 ? 'is' : 'are'} open.`;
+  return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: infra('recover') }));
+}
+
+async function checkWriteAccess({ eventlog }: Workspace): Promise<Finding> {
+  if (eventlog.kind === 'shared')
+    return skipped('log writable', 'doctor writes nothing; apply finds out before its first change.');
+  if (eventlog.kind !== 'file') return skipped('log writable', 'The log is read-only; apply needs a writable one.');
+  // The log and its folders are created when they are needed.
+  let { path } = eventlog;
+  while ((await stat(path).catch(() => null)) === null && path !== dirname(path)) path = dirname(path);
+  return await access(path, constants.W_OK).then(
+    () => ok('log writable', eventlog.path),
+    () => failed('log writable', diagnostic('LOG_WRITE', `${path} may not be written to.`)),
+  );
+}
+
+async function checkChain(chained: OpenedLogs['chained']): Promise<Finding> {
+  if (chained === null) return skipped('log chain', 'A log on a server has no chain.');
+  const { rows, firstBad } = await chained.walk(null);
+  if (firstBad === null) return ok('log chain', rows === 0 ? 'The log is empty.' : `${rows} rows, each as written.`);
+  return failed('log chain', brokenChain(firstBad, chained.url));
+}
+
+async function checkLocks({ host }: Call, { eventlog }: Workspace): Promise<Finding> {
+  if (eventlog.kind !== 'file') return skipped('locks', 'A read-only log has no locks.');
+  const locks = await listLocks(dirname(eventlog.path), host.hostname);
+  if (locks.length === 0) return ok('locks', 'Nothing is locked.');
+  const dead = locks.find(({ liveness }) => liveness === 'dead');
+  const text = locks
+    .map(({ holder, liveness }) => `${holder.locks}: ${describeHolder(holder)}, ${liveness}`)
+    .join('; ');
+  if (dead === undefined) return warned('locks', diagnostic('LOCK_HELD', `${text}.`));
+  const hint = infra('unlock', dead.holder.id);
+  return failed('locks', diagnostic('LOCK_STALE', `${text}.`, { hint }));
+}
+
+type SharedLog = NonNullable<OpenedLogs['shared']>;
+
+/** The whole chain would cost a request a segment; `log verify` reads it. */
+async function checkTail(log: SharedLog): Promise<Finding> {
+  const head = await log.head();
+  return ok(
+    'log chain',
+    head === null ? 'The log is empty.' : `The rows since the last checkpoint fit, up to ${head}.`,
+  );
+}
+
+async function checkLeases(log: SharedLog): Promise<Finding> {
+  const leases = await log.leases();
+  if (leases.length === 0) return ok('locks', 'Nothing is locked.');
+  const text = leases
+    .map((lease) => `The ${describeLease(lease)} ${lease.hasExpired ? 'has expired' : 'is live'}.`)
+    .join(' ');
+  const expired = leases.find(({ hasExpired }) => hasExpired);
+  if (expired === undefined) return warned('locks', diagnostic('LOCK_HELD', text));
+  return warned('locks', diagnostic('LEASE_EXPIRED', text, { hint: infra('unlock', expired.id) }));
+}

@@ -1,0 +1,153 @@
+import { CODES, type Code, diagnostic } from '../../../core/diagnostics.ts';
+import type { InventoryProvider, ProviderRequest, ProviderStatus } from '../../../providers/lifecycle-provider.ts';
+import type { Flags } from '../../flags.ts';
+import type { Call } from '../../run/call.ts';
+import { googleScopeName } from '../../wiring/google.ts';
+import { type Readers, withReaders } from '../../wiring/providers.ts';
+import { stackAuthority } from '../../workspace/authority.ts';
+import type { Workspace } from '../../workspace/workspace.ts';
+import { type Finding, failed, ok, skipped, warned } from './finding.ts';
+
+interface Probe {
+  readonly readers: Readers;
+  readonly request: ProviderRequest;
+  readonly scope: string | null;
+  readonly hasAuth: boolean;
+}
+
+/** Checks the connection, identity and permissions with a few reads. Throws DiagnosticError for a bad `--from`. */
+export async function checkCloud(call: Call, workspace: Workspace, provider: string): Promise<readonly Finding[]> {
+  const { flags } = call;
+  if (provider === 'yandex' && flags.provider === null && /^(organizations|folders|projects)\//.test(flags.from ?? ''))
+    return [skipped('yandex availability', '--from names a scope of Google Cloud.')];
+  const request = { ...stackAuthority(call, workspace, provider), provider };
+  const scope = await scopeOf(flags, workspace, request);
+  const hasAuth = request.auth !== null || flags.emulator;
+  if (!hasAuth && flags.provider !== provider) return [skipped(`${provider} availability`, NO_CREDENTIAL)];
+  const check = provider === 'google' ? checkGoogle : checkYandex;
+  return withReaders(call, workspace, [], (readers) => check({ readers, request, scope, hasAuth }));
+}
+
+const NO_CREDENTIAL =
+  'No credential: give --credential, or --stack with stacks.<stack>.credential of your config.yaml.';
+const NO_FOLDER = 'No folder: give --folder, or stacks.<stack>.settings.folder_id of your config.yaml.';
+
+/** Without a credential, not even the connection can be checked. */
+async function checkGoogle(probe: Probe): Promise<readonly Finding[]> {
+  const { readers, request, scope, hasAuth } = probe;
+  const what = 'google availability';
+  if (!hasAuth) return [failed(what, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
+  const opened = await readers.openOn(scope ?? '', request);
+  if (opened.kind === 'unusable') return [failed(what, opened.why)];
+  const available = await opened.provider.checkAvailability();
+  if (!available.available) {
+    const code = codeOf(available.errorCode, 'UNAVAILABLE');
+    return [failed(what, diagnostic(code, `Google's APIs: ${identityReason(code)}`, { hint: available.hint ?? null }))];
+  }
+  const who = await identityOf('google', opened.provider);
+  return [ok(what, "Google's APIs answer."), who, ...(await checkGoogleAccess(probe))];
+}
+
+/** Checks the `yc` program even without a credential. */
+async function checkYandex({ readers, request, scope, hasAuth }: Probe): Promise<readonly Finding[]> {
+  const who = 'yandex identity';
+  const program = await checkYc(readers);
+  if (!hasAuth) return [program, failed(who, diagnostic('AUTH_REQUIRED', NO_CREDENTIAL))];
+  // A program that is not yc gets no further command.
+  if (program.status === 'fail') return [program];
+  if (scope === null) return [program, skipped(who, NO_FOLDER)];
+  const inFolder = { ...request, settings: { ...request.settings, folder_id: scope } };
+  const opened = await readers.openOn(scope, inFolder);
+  if (opened.kind === 'unusable') return [program, failed(who, opened.why)];
+  const trees = await checkTrees(readers, inFolder);
+  return [program, await identityOf('yandex', opened.provider), await checkYandexAccess(opened.provider), trees];
+}
+
+async function checkTrees(readers: Readers, request: ProviderRequest): Promise<Finding> {
+  const what = 'yandex commands';
+  const { expected = [], moved = [], unread = [] } = (await readers.yandex.findMovedTrees(request)) ?? {};
+  if (moved.length > 0) {
+    const detail = `infra writes the commands of the tree v0, but yc has another default for ${moved.join(', ')}.`;
+    const hint = moved.map((service) => `yc config set services.${service}.version v0`).join('; ');
+    return warned(what, diagnostic('UNSUPPORTED', detail, { hint }));
+  }
+  if (unread.length > 0 || expected.length === 0)
+    return skipped(what, `yc shows no help for ${unread.join(', ') || 'its services'}.`);
+  return ok(what, `None of ${expected.length} services has another default command tree than v0.`);
+}
+
+async function checkYc(readers: Readers): Promise<Finding> {
+  const what = 'yandex availability';
+  const checked = await readers.yandex.checkYc();
+  if (checked.kind === 'unusable') return failed(what, checked.why);
+  if (checked.errorCode === null) return ok(what, 'yc runs.');
+  const code = codeOf(checked.errorCode, 'UNAVAILABLE');
+  return failed(what, diagnostic(code, YC_REASONS[code] ?? 'yc --version failed. The other checks are skipped.'));
+}
+
+async function scopeOf(flags: Flags, { config }: Workspace, { provider, settings }: ProviderRequest) {
+  if (provider === 'yandex') {
+    const folder = flags.folder ?? (flags.provider === 'yandex' ? flags.from : null) ?? settings?.['folder_id'];
+    return typeof folder === 'string' ? folder : null;
+  }
+  if (flags.from !== null) return googleScopeName(flags.from);
+  const organization = config.guard?.requireOrg ?? null;
+  return organization === null ? null : `organizations/${organization}`;
+}
+
+async function identityOf(provider: string, reader: InventoryProvider): Promise<Finding> {
+  const { authenticationSource, scopeId } = reader.identity;
+  const who = `${provider} identity`;
+  const status = await reader.checkAuthentication();
+  const identity = `${authenticationSource}${scopeId === '' ? '' : `, on ${scopeId}`}`;
+  if (status.authenticated === true) return ok(who, identity);
+  const code = codeOf(status.errorCode, status.authenticated === false ? 'AUTHENTICATION' : 'UNAVAILABLE');
+  return failed(who, diagnostic(code, `${identity}: ${identityReason(code)}`, { hint: status.hint ?? null }));
+}
+
+function codeOf(errorCode: ProviderStatus['errorCode'], fallback: Code): Code {
+  return errorCode !== null && Object.hasOwn(CODES, errorCode) ? (errorCode as Code) : fallback;
+}
+
+// Fixed texts: the output of a cloud or program may hold secrets.
+const YC_REASONS: Partial<Record<Code, string>> = {
+  INVALID_RESPONSE: 'The program is not yc: its --version output is unexpected. The other checks are skipped.',
+  UNAVAILABLE: 'yc could not be started.',
+};
+const IDENTITY_REASONS: Partial<Record<Code, string>> = {
+  AUTHENTICATION: 'the credentials are not accepted.',
+  PERMISSION_DENIED: 'these credentials may not read it, or it is not there.',
+  NOT_FOUND: 'it is not there.',
+  CONFLICT: 'it answers, but is not active: it is being deleted or blocked.',
+  TIMEOUT: 'no answer came in time.',
+  THROTTLED: 'a rate limit is reached.',
+  SCOPE_MISMATCH: 'the answer is about a different resource.',
+  INVALID_RESPONSE: 'the answer has an unexpected shape.',
+  COMMAND_FAILED: 'the command ended with an error that infra does not recognise.',
+};
+
+function identityReason(code: Code): string {
+  return IDENTITY_REASONS[code] ?? `${CODES[code].summary.toLowerCase()}.`;
+}
+
+async function checkGoogleAccess({ readers, request, scope }: Probe): Promise<readonly Finding[]> {
+  const setup = await readers.google.checkSetup(request, scope);
+  if (setup === null) return [];
+  const { quotaProject, disabled, permissions } = setup;
+  const [quota, access] = ['google quota project', 'google permissions'];
+  const findings = [
+    quotaProject === null ? skipped(quota, "None is set: the credential's own is used.") : ok(quota, quotaProject),
+    ...(disabled === null ? [] : [warned('google APIs', disabled)]),
+  ];
+  if (permissions === null) return [...findings, skipped(access, 'No scope: give --from organizations/<number>.')];
+  const { asked, unanswered, missing } = permissions;
+  if (unanswered !== null) return [...findings, failed(access, unanswered)];
+  return [...findings, missing === null ? ok(access, `All of ${asked} on ${scope}.`) : warned(access, missing)];
+}
+
+/** Listing networks is the cheapest read that every run needs. */
+async function checkYandexAccess(reader: InventoryProvider): Promise<Finding> {
+  const listed = await reader.listResources('network');
+  if (listed.kind === 'failed') return failed('yandex permissions', listed.why);
+  return ok('yandex permissions', `Networks of the folder can be listed (${listed.found.length}).`);
+}

@@ -1,0 +1,162 @@
+import { resolve } from 'node:path';
+import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
+import type { Coverage } from '../../../core/documents/events.ts';
+import { gapsOf } from '../../../core/documents/gaps.ts';
+import type { Plan, PlanStep } from '../../../core/documents/plan.ts';
+import type { Translator } from '../../../core/documents/translation.ts';
+import { decodeText } from '../../../core/text/text-encoding.ts';
+import { textAt, type ValueObject } from '../../../core/values/value.ts';
+import type { OwnAuthority } from '../../../ownership/readers.ts';
+import { limitedBytes, TOO_LARGE } from '../../../playbook/files/read-bytes.ts';
+import type { InventoryProvider } from '../../../providers/lifecycle-provider.ts';
+import { importTerraform, type TerraformSource } from '../../../verbs/import/terraform.ts';
+import type { ImportResult } from '../../../verbs/import.ts';
+import { planPlaybook } from '../../../verbs/plan.ts';
+import { notChecked } from '../../../views/json/plan.ts';
+import { verdictLine } from '../../../views/model/all-clear.ts';
+import { count } from '../../../views/text.ts';
+import { EXIT } from '../../exit-codes.ts';
+import { flagWords } from '../../flags.ts';
+import { completeCommands } from '../../hints/next-command.ts';
+import { openSource, optionsOf, readText } from '../../playbooks/open.ts';
+import type { Call } from '../../run/call.ts';
+import { runPlaybook } from '../../run/playbook-run.ts';
+import { offlineTranslator, readTerraform } from '../../wiring/catalogues.ts';
+import { withReaders } from '../../wiring/providers.ts';
+import { authText, endpointText, noAuth, stackAuthority } from '../../workspace/authority.ts';
+import { literalDefault } from '../../workspace/configuration.ts';
+import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
+
+type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
+
+/** An import with its own JSON keys, and its last lines for people. */
+export interface ImportReport extends ImportResult {
+  readonly keys: object;
+  readonly notes: readonly string[];
+  readonly coverage?: Coverage;
+}
+
+/** `infra import --from-terraform`. Throws DiagnosticError. */
+export async function fromTerraform(call: Call, file: string): Promise<ImportReport> {
+  const { flags } = call;
+  if (flagWords(flags, 'from', 'kinds', 'leaveOut').length > 0 || (flags.folder !== null && !flags.live)) {
+    const detail =
+      "--from-terraform takes all resources of a file. It can't be combined with --from, --kind or --leave-out, and with --folder only under --live.";
+    throw failure('USAGE', detail);
+  }
+  const document = await readInput(call, file);
+  const path = file === '-' ? 'stdin' : file;
+  const workspace = await openWorkspace(call);
+  const { config } = workspace;
+  const stack = flags.stack ?? config.stack;
+  const exposed = Object.keys(config.env).filter((name) => config.env[name] !== '');
+  const request = { document, stack, identity: literalDefault(config, 'identity'), exposed };
+  const catalogues = await call.catalogues.loadAll();
+  const sources: TerraformSource[] = [];
+  for (const provider of catalogues.keys()) sources.push(await sourceOf(call, workspace, provider, request));
+  const stored = document.isPlan ? 'plan' : 'state';
+  const result = await importTerraform({
+    path,
+    valuesFrom: flags.live ? 'cloud' : stored,
+    sources,
+    catalogues,
+    stack,
+    completeCommands: flags.emulator ? (line) => completeCommands(call, line) : undefined,
+  });
+  const { resources, held, removed } = result;
+  const counts = `${count(result.steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
+  if (!flags.live) return { ...result, keys: { resources, held, removed }, notes: [counts] };
+  const { steps, gaps: ofPlan = [] } = await planOf(call, workspace, result.text);
+  const gaps = [...ofPlan, ...gapsOf({ not_imported: resources.left_out })];
+  const differing = steps.filter((step) => !isAsDeclared(step)).map(({ address, change }) => ({ address, change }));
+  const plan = { steps: steps.length, as_declared: steps.length - differing.length, differing };
+  const verdict = verdictLine(`${plan.as_declared} of ${plan.steps} steps are as declared.`, gaps);
+  const notes = [counts, ...differing.map(({ address, change }) => `${address}: the plan says ${change}.`), verdict];
+  return { ...result, keys: { resources, held, removed, plan, ...notChecked(gaps) }, notes, coverage: { gaps } };
+}
+
+/** The first apply gives a Yandex resource its ownership labels, which no step declares. */
+function isAsDeclared({ change, provider, diff }: PlanStep): boolean {
+  return change === 'none' || (provider === 'yandex' && Object.keys(diff).join() === 'labels');
+}
+
+async function readInput({ host }: Call, path: string) {
+  try {
+    if (path !== '-') return await readTerraform(await readText(host, path), path);
+    const bytes = await limitedBytes(host.openStdin());
+    if (bytes === null) throw failure('FILE_UNREADABLE', `stdin ${TOO_LARGE}.`);
+    const decoded = decodeText(bytes);
+    if (decoded.kind !== 'text') throw failure('FILE_UNREADABLE', `stdin ${decoded.problem}.`);
+    return await readTerraform(decoded.text, 'stdin');
+  } catch (error) {
+    const hint = 'give a .tfstate, or the output of `terraform state pull` or `terraform show -json [PLANFILE]`';
+    throw new DiagnosticError(diagnosticsOf(error).map((one) => ({ ...one, hint })));
+  }
+}
+
+async function sourceOf(
+  call: Call,
+  workspace: Workspace,
+  provider: string,
+  request: LiveImport,
+): Promise<TerraformSource> {
+  const { flags } = call;
+  const isYandex = provider === 'yandex';
+  const given = stackAuthority(call, workspace, provider);
+  // One --credential serves one of the two clouds. The other takes the stack's.
+  const suitsCloud = (given.auth?.type === 'yc_profile') === isYandex;
+  const { auth } = suitsCloud
+    ? given
+    : stackAuthority({ ...call, flags: { ...flags, credential: null } }, workspace, provider);
+  const resources = request.document.instances.filter(({ type, isData }) => type.startsWith(`${provider}_`) && !isData);
+  const folder = flags.folder ?? resources.map(({ values }) => textAt(values, 'folder_id')).find(Boolean) ?? '';
+  const own = isYandex
+    ? { auth, endpoint: null, settings: { ...given.settings, folder_id: folder } }
+    : { ...given, auth };
+  const connection = isYandex && auth === null ? { auth: { type: 'yc_profile' } } : connectionOf(own);
+  const isRead = flags.live && resources.length > 0;
+  const translate = await (isRead
+    ? liveTranslator(call, workspace, { ...own, provider }, request)
+    : offlineTranslator(provider, request));
+  return { provider, translate, connection };
+}
+
+function connectionOf({ auth, endpoint }: Required<OwnAuthority>): ValueObject {
+  return {
+    ...(endpoint === null ? {} : { endpoint: endpointText(endpoint) }),
+    // Application default credentials are Terraform's default too, but they are for Google's hosts only.
+    ...(endpoint !== null && auth === null ? {} : { auth: authText(auth) }),
+  };
+}
+
+function liveTranslator(
+  call: Call,
+  workspace: Workspace,
+  own: Required<OwnAuthority> & { provider: string },
+  request: LiveImport,
+): Promise<Translator> {
+  if (own.auth === null && !call.flags.emulator)
+    throw new DiagnosticError([
+      noAuth(call.command, `or --stack <stack> with stacks.<stack>.credential there, for ${own.provider}`),
+    ]);
+  return withReaders(call, workspace, [], async (readers) => {
+    const opened = await readers.openOn('', own);
+    if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
+    const read = await opened.provider.translateLive(request);
+    if (read.kind === 'failed') throw new DiagnosticError([read.why]);
+    return read.found;
+  });
+}
+
+/** Plans the new playbook, and stores nothing. */
+async function planOf(call: Call, { config }: Workspace, text: string): Promise<Pick<Plan, 'steps' | 'gaps'>> {
+  const path = 'imported.yaml';
+  const source = { files: [{ path, fullPath: resolve(call.host.cwd, path), text, data: {} }], sets: [], workloads: [] };
+  const loaded = await openSource(call, { config, source, options: optionsOf(call.flags, config) });
+  let plan: Pick<Plan, 'steps' | 'gaps'> = { steps: [] };
+  await runPlaybook({ ...call, command: 'plan' }, loaded, async ({ ports, request }) => {
+    ({ plan } = await planPlaybook({ ...ports, emit: () => {} }, request));
+    return EXIT.done;
+  });
+  return plan;
+}

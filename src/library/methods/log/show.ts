@@ -1,0 +1,133 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { HistoryEntry } from '../../../core/documents/reports.ts';
+import { hideCopies } from '../../../core/secrets/secret-places.ts';
+import { isWithin } from '../../../core/steps/address.ts';
+import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
+import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../../eventlog/history.ts';
+import { Environment } from '../../../playbook/render/environment.ts';
+import { rowsDocument } from '../../../views/json/reports.ts';
+import { historyView } from '../../../views/model/verbs/log.ts';
+import { EXIT, type ExitCode } from '../../exit-codes.ts';
+import type { Flags } from '../../flags.ts';
+import type { Call } from '../../run/call.ts';
+import { withLogs } from '../../wiring/logs.ts';
+import { openWorkspace } from '../../workspace/workspace.ts';
+
+/** `infra log show`: the rows of all targets, in stored order. */
+export async function showRows(call: Call): Promise<ExitCode> {
+  const { flags, output } = call;
+  const { limit } = flags;
+  const workspace = await openWorkspace(call);
+  const diagnostics: Diagnostic[] = [];
+  const warn: Warn = (item) => diagnostics.push(item);
+  const rows = await withLogs(call, workspace, ({ log, parts }) => {
+    const isFiltered = flags.stack !== null || flags.targets.length > 0;
+    return limit === null || isFiltered ? filtered(log, flags, warn) : newestRows(parts, limit, warn);
+  });
+  const entries: readonly HistoryEntry[] = historyEntries(rows, workspace.config.env);
+  for (const [index, { item }] of entries.entries()) {
+    const target = rows[index]?.entry.target;
+    if (item.kind === 'fact') output.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
+  }
+  const title = entries.length === 0 ? 'There is no such row.' : null;
+  const report = { diagnostics };
+  await output.result(report, {
+    view: () => historyView(title, entries, diagnostics),
+    json: () => rowsDocument(entries, diagnostics),
+  });
+  return EXIT.done;
+}
+
+async function filtered(log: HasHistory, { stack, targets, limit }: Flags, warn: Warn): Promise<readonly HistoryRow[]> {
+  const isWanted = rowFilter(stack, targets);
+  const window = startWindow(limit);
+  const areUrns = targets.length > 0 && targets.every((target) => URN.test(target));
+  await log.history(
+    (row) => {
+      if (isWanted(row)) window.add(row);
+    },
+    (urn, of) => (stack === null || of === stack) && (!areUrns || targets.includes(urn)),
+    warn,
+  );
+  return window.rows();
+}
+
+/** Tells a URN from a step's address. */
+const URN = /^[a-z]+:[a-z]+:/;
+
+/** An outcome matches if its intent did. */
+function rowFilter(stack: string | null, targets: readonly string[]): (row: HistoryRow) => boolean {
+  if (stack === null && targets.length === 0) return () => true;
+  const intents = new Set<number>();
+  const fits = (subject: { readonly stack: string; readonly urn: string; readonly address: string | null }) =>
+    (stack === null || subject.stack === stack) &&
+    (targets.length === 0 || targets.some((target) => isNamed(subject, target)));
+  return ({ entry: { item, sequence } }) => {
+    switch (item.kind) {
+      case 'fact':
+        return fits({ ...item.fact, address: item.fact.step ?? null });
+      case 'intent':
+        if (!fits(item.intent)) return false;
+        if (sequence !== null) intents.add(sequence);
+        return true;
+      case 'outcome':
+        return intents.has(item.outcome.intent_sequence);
+      case 'nothing':
+        return false;
+    }
+  };
+}
+
+function isNamed({ urn, address }: { readonly urn: string; readonly address: string | null }, target: string): boolean {
+  return urn === target || isWithin(address, target);
+}
+
+/** Nothing is compared with these rows, so hiding too much does little harm. */
+const SHORTEST_SECRET = 6;
+
+/** An older row may have a secret variable's value in a place whose name does not tell. */
+export function historyEntries(rows: readonly HistoryRow[], env: JsonObject): readonly HistoryEntry[] {
+  const secrets = new Environment(env, false).secretTexts;
+  const entries = rows.map(historyEntry);
+  if (secrets.length === 0) return entries;
+  return entries.map(({ item, json, ...rest }) => ({
+    ...rest,
+    item:
+      item.kind === 'fact'
+        ? { ...item, fact: { ...item.fact, desired: hideCopies(item.fact.desired, secrets, SHORTEST_SECRET) } }
+        : item,
+    json: hideCopies(json as Json, secrets, SHORTEST_SECRET),
+  }));
+}
+
+function historyEntry({ json, entry }: HistoryRow): HistoryEntry {
+  const { item, sequence, recordedAt } = entry;
+  const actor = textMember(isJsonObject(json) ? json['actor'] : null, 'user');
+  return { sequence, recordedAt, actor, item: shownItem(item, json), json };
+}
+
+function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryEntry['item'] {
+  switch (item.kind) {
+    case 'fact':
+      return item;
+    case 'intent': {
+      const { urn, address, operation } = item.intent;
+      return { kind: 'intent', urn, address, operation };
+    }
+    case 'outcome': {
+      const { intent_sequence, status, code, operation_name } = item.outcome;
+      return { kind: 'outcome', intentSequence: intent_sequence, status, code, operationName: operation_name };
+    }
+    case 'nothing':
+      return { kind: 'other', type: typeOf(json) };
+  }
+}
+
+function typeOf(json: ExactJson): string {
+  const type = textMember(json, 'type') ?? textMember(json, 'event_type') ?? 'row';
+  return type === 'log.lease' ? `${type} ${textMember(json, 'action')} ${textMember(json, 'id')}` : type;
+}
+
+function textMember(json: unknown, key: string): string | null {
+  return isJsonObject(json) && typeof json[key] === 'string' ? json[key] : null;
+}

@@ -1,0 +1,85 @@
+import { dirname, resolve, sep } from 'node:path';
+import { UNSCOPED } from '../../../core/log/facts.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
+import { type StepText, writePlaybook } from '../../../playbook/syntax/write-playbook.ts';
+import { type CleanUp, type CleanUpStep, planCleanUp } from '../../../verbs/orphans/plan-destroy.ts';
+import type { FoundOrphans } from '../../../verbs/orphans.ts';
+import type { WrittenRemoval } from '../../../views/model/verbs/orphans.ts';
+import { shellCommand } from '../../../views/shell.ts';
+import { contextWords, type HintContext, pathWord } from '../../hints/next-command.ts';
+import type { Call } from '../../run/call.ts';
+import { writeNew } from '../../system/new-files.ts';
+import { type Authority, authText, endpointText } from '../../workspace/authority.ts';
+
+export interface RemovalToWrite extends FoundOrphans {
+  /** The path given with `--plan-destroy`. */
+  readonly file: string;
+  readonly authority: Authority;
+}
+
+/** Writes no file if there is nothing to delete. */
+export async function writeRemoval(call: Call & HintContext, request: RemovalToWrite): Promise<WrittenRemoval> {
+  const { file, report, authority } = request;
+  const { includeFound, emulator } = call.flags;
+  const removal = await planCleanUp({
+    ...request,
+    catalogues: call.catalogues,
+    includeFound,
+    endpointOf: (provider) => (emulator ? null : authority.authOf(report.stack, provider).endpoint),
+  });
+  // The new file may lie outside the folder of infra.yaml.
+  const config = call.flags.config ?? call.loaded?.config.file ?? null;
+  const isBelow = config === null || resolve(call.host.cwd, file).startsWith(dirname(config) + sep);
+  const words = shellCommand([
+    pathWord(file),
+    ...contextWords(isBelow ? call : { ...call, flags: { ...call.flags, config } }, 'plan'),
+  ]);
+  const written = { file, command: `infra plan ${words}`, steps: removal.steps.length, kept: removal.kept };
+  if (removal.steps.length === 0) return written;
+  const text = writePlaybook({
+    comment: [...commentOf(report.stack, removal, words), ...credentialLines(removal)],
+    name: `remove-orphans-of-${report.stack.replaceAll(/[^A-Za-z0-9]+/g, '-').replaceAll(/^-|-$/g, '')}`,
+    defaults: defaultsOf(request, removal),
+    sections: [{ comment: [], steps: removal.steps.map(stepText) }],
+  });
+  await writeNew(call.host.cwd, file, '--plan-destroy', text);
+  return written;
+}
+
+function commentOf(stack: string, { steps, kept }: CleanUp, words: string): readonly string[] {
+  return [
+    `Deletes the resources that stack ${stack} owns and no playbook declares (${steps.length}). Written by infra orphans.`,
+    '',
+    'Review and apply it like any other playbook:',
+    `  infra plan ${words}`,
+    `  infra apply ${words} --confirm <digest>`,
+    ...(kept.length === 0 ? [] : ['', `Left out (${kept.length}):`, ...kept.map(({ urn, why }) => `  ${urn}: ${why}`)]),
+  ];
+}
+
+/** Auth and endpoint come from the caller or the playbooks, never from the log, which others can write to. */
+function defaultsOf({ report, authority }: RemovalToWrite, { steps }: CleanUp): JsonObject {
+  const providers = new Set(steps.map(({ owned }) => owned.provider));
+  const [only] = providers;
+  const { auth, endpoint } = authority.authOf(report.stack, providers.size === 1 ? only : undefined);
+  const isGoogle = only === 'google' && providers.size === 1;
+  return {
+    ...(report.stack === UNSCOPED ? {} : { stack: report.stack }),
+    ...(endpoint === null ? {} : { endpoint: endpointText(endpoint) }),
+    ...(auth === null && !isGoogle ? {} : { auth: authText(auth) }),
+  };
+}
+
+const MAX_NAMED = 10;
+
+/** A comment that names the credentials in the orphans' facts. */
+function credentialLines({ steps }: CleanUp): readonly string[] {
+  const recorded = steps.map(({ owned }) => (owned.credential ?? '').replaceAll(/[^A-Za-z0-9._-]+/g, '').slice(0, 64));
+  const names = new Set(recorded.filter((name) => name !== ''));
+  if (names.size === 0) return [];
+  return ['', `The log says they were made with: ${[...names].sort().slice(0, MAX_NAMED).join(', ')}`];
+}
+
+function stepText({ name, owned, tool, dependsOn }: CleanUpStep): StepText {
+  return { comment: [owned.urn], step: name, dependsOn, tool };
+}

@@ -1,0 +1,87 @@
+import { infra } from '../../core/advice.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import { claimsOn } from '../../core/log/fold.ts';
+import { innerAddresses, isWithin, withoutKeys } from '../../core/steps/address.ts';
+import { type HasHistory, historyOf } from '../../eventlog/history.ts';
+import { Ownership } from '../../ownership/identity.ts';
+import { whyDocument } from '../../views/json/reports.ts';
+import { historyView } from '../../views/model/verbs/log.ts';
+import { EXIT, type ExitCode } from '../exit-codes.ts';
+import { completeCommands } from '../hints/next-command.ts';
+import type { StepUrn } from '../playbooks/declared-urns.ts';
+import { requireKnownStack } from '../playbooks/stacks.ts';
+import type { Call } from '../run/call.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { targetOf } from '../workspace/authority.ts';
+import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import { historyEntries } from './log/show.ts';
+
+export async function why(call: Call): Promise<ExitCode> {
+  const [subject = ''] = call.operands;
+  const isUrn = /^[a-z]+:/.test(subject);
+  const workspace = await openWorkspace(call);
+  const { stack } = call.flags;
+  await requireKnownStack(call, workspace.config);
+  const report = await withLogs(call, workspace, async ({ log, parts }) => {
+    const likeliest = targetOf(call);
+    const first = await log.read(likeliest);
+    const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
+    const owners = [first, ...others].map(({ model }) => new Ownership(call.catalogues, model));
+    const steps = isUrn
+      ? []
+      : [...(await loggedSteps(parts, stack)), ...(await declaredSteps(call, workspace, owners))];
+    const urns = [subject, ...urnsOfStep(steps, subject)];
+    const aliases = owners.flatMap((ownership) => urns.flatMap((urn) => ownership.spellingsOf(urn)));
+    const rows = await historyOf(parts, [...urns, ...aliases], stack);
+    return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
+  });
+  const { entries, diagnostics } = report;
+  for (const { item } of entries)
+    if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
+  const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
+  const mayBeRenamed = !isUrn && workspace.config.file === null;
+  const renames = mayBeRenamed ? ' To follow a renamed step, why needs an infra.yaml that lists its playbook.' : '';
+  const title = entries.length === 0 ? unknown + renames : subject;
+  await call.output.result(report, {
+    view: () => historyView(title, entries, diagnostics),
+    json: () => whyDocument(subject, entries, diagnostics),
+  });
+  return EXIT.done;
+}
+
+/** Each step that the log names, with each resource that it has ever written. A null stack means all. */
+async function loggedSteps(logs: readonly HasHistory[], stack: string | null): Promise<readonly StepUrn[]> {
+  const steps = new Map<string, StepUrn>();
+  const note = (fact: ProviderFact, urn: string, address = '') => {
+    // The address of a prune is the URN.
+    if (address !== '' && address !== urn && (stack === null || fact.stack === stack))
+      steps.set(`${address} ${urn}`, { address, urn });
+  };
+  for (const log of logs)
+    await log.history(({ entry: { item } }) => {
+      if (item.kind === 'fact') note(item.fact, item.fact.urn, item.fact.step);
+      if (item.kind === 'intent') note(item.intent.provider_fact, item.intent.urn, item.intent.address);
+    });
+  return [...steps.values()];
+}
+
+async function declaredSteps(call: Call, { config }: Workspace, owners: readonly Ownership[]) {
+  if (config.file === null) return [];
+  const { declaredUrns } = await import('../playbooks/declared-urns.ts');
+  const claims = owners.flatMap(({ model }) => [...model.owned.values()].flatMap(claimsOn));
+  const stacks = call.flags.stack === null ? new Set(claims.map(({ stack }) => stack)) : [call.flags.stack];
+  const found: (readonly StepUrn[])[] = [];
+  for (const stack of stacks) found.push(await declaredUrns(call, config, stack, owners));
+  return found.flat();
+}
+
+/**
+ * The resources of a step, of the instances of its loop, or of the steps of its module. If no playbook has such a
+ * step, the name means those inside modules.
+ */
+function urnsOfStep(steps: readonly StepUrn[], name: string): ReadonlySet<string> {
+  const isMeant = (address: string) => isWithin(address, name) || isWithin(withoutKeys(address), name);
+  const outer = steps.filter(({ address }) => isMeant(address));
+  const meant = outer.length > 0 ? outer : steps.filter(({ address }) => innerAddresses(address).some(isMeant));
+  return new Set(meant.map(({ urn }) => urn));
+}

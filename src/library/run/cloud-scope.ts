@@ -1,0 +1,85 @@
+import { DiagnosticError, failure, throwErrors } from '../../core/diagnostics.ts';
+import type { UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { Json } from '../../core/values/value.ts';
+import type { OwnAuthority } from '../../ownership/readers.ts';
+import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
+import { unmanagedQuery } from '../../verbs/watching/unmanaged.ts';
+import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../flags.ts';
+import { withLogs } from '../wiring/logs.ts';
+import { withReaders } from '../wiring/providers.ts';
+import { noAuth, stackAuthority, targetOf } from '../workspace/authority.ts';
+import { literalDefault } from '../workspace/configuration.ts';
+import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
+import type { Call } from './call.ts';
+
+/** The organisation, folder or project that `inventory` and `import` read. */
+interface OpenedScope extends OwnAuthority {
+  readonly reader: InventoryProvider;
+  readonly kinds: readonly string[] | undefined;
+  readonly stack: string | null;
+  /** `defaults.identity` of infra.yaml, if it is a literal. */
+  readonly identity: Json;
+  /** Set under `--unmanaged`. */
+  readonly unmanaged: UnmanagedQuery | undefined;
+}
+
+export const SCOPE_FLAGS: FlagList = [
+  { ...FLAGS.provider, unset: 'google' },
+  'from',
+  'kinds',
+  'folder',
+  reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
+  ...CONNECTION_FLAGS,
+  'config',
+];
+
+/** Opens a reader on the scope that the flags name. Throws DiagnosticError without a scope or usable auth. */
+export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Promise<T>): Promise<T> {
+  const { flags } = call;
+  const provider = flags.provider ?? 'google';
+  const kinds = flags.kinds.length === 0 ? undefined : flags.kinds.flatMap((word) => word.split(','));
+  const workspace = await openWorkspace(call);
+  const own = stackAuthority(call, workspace, provider);
+  const scope = provider === 'yandex' ? yandexScope(flags, own) : googleScope(flags);
+  const settings = provider === 'yandex' ? { ...own.settings, folder_id: scope } : own.settings;
+  if (own.auth === null && !flags.emulator)
+    throw new DiagnosticError([noAuth(call.command, 'or --stack <stack> with stacks.<stack>.credential there')]);
+  const unmanaged = flags.unmanaged ? await readOwned(call, workspace, provider) : undefined;
+  return withReaders(call, workspace, [], async (readers) => {
+    const opened = await readers.openOn(scope, { ...own, provider, settings });
+    if (opened.kind === 'unusable') throw new DiagnosticError([{ ...opened.why, severity: 'error' }]);
+    const identity = literalDefault(workspace.config, 'identity');
+    return body({
+      ...own,
+      reader: opened.provider,
+      kinds,
+      stack: flags.stack ?? workspace.config.stack,
+      identity,
+      unmanaged,
+    });
+  });
+}
+
+async function readOwned(call: Call, workspace: Workspace, provider: string): Promise<UnmanagedQuery> {
+  const state = await withLogs(call, workspace, ({ log }) => log.read(targetOf(call)));
+  throwErrors(state.diagnostics);
+  if (state.model.owned.size === 0)
+    call.output.log.note('The event log records no owned resource here, so everything is unmanaged.');
+  return unmanagedQuery(state.model, provider, { ignores: workspace.config.ignore, now: call.host.now() });
+}
+
+const TWO_SCOPES = '--from and --folder name two scopes; give one of them.';
+
+function yandexScope({ from, folder }: Flags, { settings }: OwnAuthority): string {
+  if (from !== null && folder !== null && from !== folder) throw failure('USAGE', TWO_SCOPES);
+  const id = from ?? folder ?? settings?.['folder_id'];
+  if (typeof id === 'string') return id;
+  throw failure('USAGE', 'A scope is missing.', '--folder <id>, or --stack with stacks.<stack>.settings');
+}
+
+function googleScope({ from, folder }: Flags): string {
+  if (from !== null && folder !== null && from !== `folders/${folder}`) throw failure('USAGE', TWO_SCOPES);
+  if (from !== null) return from;
+  if (folder !== null) return folder.startsWith('folders/') ? folder : `folders/${folder}`;
+  throw failure('USAGE', 'A scope is missing.', '--from organizations/<number>, folders/<number> or projects/<id>');
+}

@@ -1,0 +1,88 @@
+// The grants that `drift` finds without `--grants`: those that an authoritative step of the playbook does not allow.
+
+import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import { stackName } from '../../core/log/fold.ts';
+import { isAuthoritative, type LiveGrant, namesNobody } from '../../core/steps/authority.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import { display } from '../../core/values/value.ts';
+import { Ownership } from '../../ownership/identity.ts';
+import type { Sessions } from '../../ownership/readers.ts';
+import { isSelected } from '../../ownership/selection.ts';
+import { declaredGrants } from '../../plan/authority/declared-grants.ts';
+import { type Covering, keptIn, reviewPolicies } from '../../plan/authority/review.ts';
+import { withEarlyReads } from '../../plan/decide/early-reads.ts';
+import { openLiveSteps } from '../../plan/decide/live-steps.ts';
+import { invalidPlaybook } from '../../plan/deletion/undeclared.ts';
+import type { PreparedStep } from '../../plan/prepare/link.ts';
+import { isNamed } from '../../plan/prepare/prepare.ts';
+import { uncheckedGrants, uncoveredGrant } from '../../providers/watcher.ts';
+import type { DriftRequest } from '../drift.ts';
+import { withFoundGrants } from '../watching/unmanaged.ts';
+
+/** `sessions` are those of the comparison, so that each policy is read once. */
+export async function withUnallowedGrants(request: DriftRequest, report: DriftReport, sessions: Sessions) {
+  const { playbook } = request;
+  if (playbook === null || !playbook.steps.some(isAuthoritative)) return report;
+  const found = await findUnallowedGrants(request, playbook, sessions);
+  // The comparison may have warned of the same playbook that does not load.
+  const diagnostics = found.diagnostics.filter(({ detail }) =>
+    report.diagnostics.every((one) => one.detail !== detail),
+  );
+  return withFoundGrants(request, report, [{ ...found, diagnostics }]);
+}
+
+async function findUnallowedGrants(
+  request: DriftRequest,
+  playbook: Playbook,
+  sessions: Sessions,
+): Promise<FoundGrants> {
+  const ownership = new Ownership(request.catalogues, request.state.model);
+  const answered = await withEarlyReads(request, ownership, playbook);
+  const { prepared, live } = openLiveSteps(request, ownership, answered, sessions);
+  const resolve = async (item: PreparedStep) => {
+    const resolved = await live.resolve(item);
+    return { desired: (resolved.kind === 'ready' ? resolved.target : item.declaration).desired, isComing: false };
+  };
+  const { now, state, stack } = request;
+  const declared = await declaredGrants({
+    ports: request,
+    prepared,
+    ownership,
+    openIntents: state.openIntents,
+    now,
+    resolve,
+  });
+  const items = [...prepared.steps.values()]
+    .filter((item) => item.declaration.authority !== undefined && (stack === null || stackName(item.stack) === stack))
+    .filter((item) => isSelected(request, (word) => isNamed(item, word)));
+  const opened = await Promise.all(items.map(async (item) => ({ item, ...(await live.resolve(item)) })));
+  const reviews = await reviewPolicies(
+    opened.flatMap((one): Covering[] => (one.kind === 'ready' ? [one] : [])),
+    declared,
+  );
+  const unread = [
+    ...opened.flatMap((one) => (one.kind === 'unreadable' ? { items: [one.item], why: one.why } : [])),
+    ...reviews.flatMap(({ survey, instances }) =>
+      survey.kind === 'unreadable' ? { items: instances.map(({ item }) => item), why: survey.why } : [],
+    ),
+  ];
+  // An unread grant is reported as unchecked. A step without members has only this error to say so.
+  const diagnostics = unread.flatMap(({ items: own, why }) => {
+    const resource = String(display(own[0]?.declaration.desired['resource'] ?? null));
+    return uncheckedGrants(
+      resource,
+      why,
+      own.every(({ declaration }) => namesNobody(declaration)),
+    ).diagnostics;
+  });
+  const unloaded = declared.unloaded === null ? [] : [invalidPlaybook(declared.unloaded)];
+  const isFinding = (grant: LiveGrant) => grant.kept === null || grant.isFinding;
+  const grants = reviews.flatMap(({ undeclared, lead }) =>
+    undeclared.filter(isFinding).map((grant) => uncoveredGrant(grant, stackName(lead.item.stack), null)),
+  );
+  return {
+    grants,
+    leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
+    diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded],
+  };
+}

@@ -1,0 +1,22 @@
+import { LEFT_OUT, type Omission } from '../../core/changes/omissions.ts';
+import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
+import type { LeftOut } from '../../core/documents/inventory.ts';
+import { compareText, groupBy } from '../../core/graph.ts';
+
+/** The console's keys last for minutes. Anybody can give a key a distant end, to make it pass for one of those. */
+const LONGEST_LOGIN_MS = 24 * 60 * 60 * 1000;
+
+/** Sorts the parts that no comparison covered into "Not checked" and "Left out". */
+export function countOmissions(
+  omissions: readonly (Omission & { readonly urn: string })[],
+  now: number,
+): { readonly gaps: readonly Gap[]; readonly leftOut: readonly LeftOut[] } {
+  const groups = groupBy(omissions, ({ reason, expiresAt = now }): string =>
+    expiresAt > now + LONGEST_LOGIN_MS ? 'expiring_keys' : reason,
+  );
+  const leftOut = Object.entries(LEFT_OUT).flatMap(([reason, why]) => {
+    const what = groups.get(reason)?.map(({ urn, path }) => `${urn} ${path}`);
+    return what === undefined ? [] : { why, what: what.sort(compareText) };
+  });
+  return { gaps: gapsOf(Object.fromEntries([...groups].map(([reason, { length }]) => [reason, length]))), leftOut };
+}

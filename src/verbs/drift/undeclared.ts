@@ -1,0 +1,42 @@
+import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
+import { changesSince, dangerousValues, omissionsOf } from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
+import type { Omission } from '../../core/changes/omissions.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
+import type { Observation } from '../../core/steps/resource.ts';
+import type { Json } from '../../core/values/value.ts';
+
+/** The verdict on the fields of a resource that its last fact does not declare. */
+export interface UndeclaredDrift {
+  readonly changes: readonly UnmanagedField[];
+  readonly lacksBaseline: boolean;
+  readonly omitted: readonly Omission[];
+  readonly warnings: readonly Diagnostic[];
+}
+
+const NOTHING: UndeclaredDrift = { changes: [], lacksBaseline: false, omitted: [], warnings: [] };
+
+const ACCEPT = advice`To undo it, declare the field. To accept it: ${infra('adopt', PLAYBOOK, '--baseline')}`;
+const ACCEPT_ELSEWHERE = advice`To undo it, declare the field. To accept it, use the playbook that declares it: ${infra('adopt', { placeholder: '<its-playbook>' }, '--baseline')}`;
+
+/** `desired` is the fact's, in our keys. `isDeclared`: the run's playbook has a step for the resource. */
+export function undeclaredDrift(
+  catalogues: Catalogues,
+  { owned, desired }: { readonly owned: Owned | null; readonly desired: Json },
+  seen: Observation,
+  isDeclared: boolean,
+): UndeclaredDrift {
+  const catalogue = owned && catalogues.get(owned.provider);
+  if (!owned || !catalogue || seen.kind !== 'present' || seen.softDeleted || !seen.undeclared) return NOTHING;
+  const [now, judge] = [seen.undeclared(desired), { catalogue, resourceType: owned.resourceType }];
+  const baseline = owned.memory?.baseline;
+  if (baseline !== undefined)
+    return { ...NOTHING, omitted: omissionsOf(baseline, now), changes: changesSince(baseline, now, judge) };
+  const hint = isDeclared ? ACCEPT : ACCEPT_ELSEWHERE;
+  const warnings = dangerousValues(now, judge).map(({ path, why, danger }) =>
+    diagnostic('DANGEROUS_VALUE', `${path} is not declared (${danger}): ${why}.`, { urn: owned.urn, hint }),
+  );
+  return { ...NOTHING, omitted: now.omitted, lacksBaseline: true, warnings };
+}

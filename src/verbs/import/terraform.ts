@@ -1,0 +1,182 @@
+import { advice, type Hint, hintText, infra } from '../../core/advice.ts';
+import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, isError } from '../../core/diagnostics.ts';
+import type { TerraformResource, Translation, TranslationStep, Translator } from '../../core/documents/translation.ts';
+import { type Edges, groupBy } from '../../core/graph.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
+import type { ValueObject } from '../../core/values/value.ts';
+import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
+import { type Prepared, prepare } from '../../plan/prepare/prepare.ts';
+import { loadPlaybooks } from '../../playbook/load.ts';
+import { writePlaybook } from '../../playbook/syntax/write-playbook.ts';
+import { type ImportResult, leftOutLines, THIS_FILE } from '../import.ts';
+import { type Layout, layOut } from './terraform/layout.ts';
+import { loopsAmong } from './terraform/loops.ts';
+import { holdsOf, inReadingOrder, orderOf } from './terraform/order.ts';
+
+/** One provider's share of a Terraform file. */
+export interface TerraformSource {
+  readonly provider: string;
+  readonly translate: Translator;
+  /** The `auth` and `endpoint` of its steps. */
+  readonly connection: ValueObject;
+}
+
+export interface TerraformImport {
+  readonly path: string;
+  readonly valuesFrom: 'state' | 'plan' | 'cloud';
+  readonly sources: readonly TerraformSource[];
+  readonly catalogues: Catalogues;
+  readonly stack: string | null;
+  /** Adds the run's flags to the commands in the playbook's comment. */
+  readonly completeCommands?: ((line: Hint) => string) | undefined;
+}
+
+export interface TerraformResult extends ImportResult {
+  /** Counts Terraform's instances. */
+  readonly resources: Readonly<Record<Standing, number>>;
+  readonly held: readonly { readonly address: string; readonly why: readonly string[] }[];
+  /** Terraform's `removed` blocks. */
+  readonly removed: string;
+}
+
+type Standing = 'whole' | 'held' | 'left_out';
+type Combined = Translation & { readonly provider: string };
+
+/** Writes the playbook of a Terraform state or plan. Steps that fail the checks of `infra plan` are listed instead. */
+export async function importTerraform(request: TerraformImport): Promise<TerraformResult> {
+  const { translation, order } = await acceptedTranslation(request);
+  const { provider, steps, resources, leftOut } = translation;
+  const holds = holdsOf(translation, order.needs, request.valuesFrom === 'cloud');
+  const removed = removedBlocks(resources, holds);
+  const textWith = (loops: Layout['loops']) =>
+    playbookText(
+      request,
+      translation,
+      { steps: inReadingOrder(steps, order.needs), loops, added: order.added, holds },
+      removed,
+    );
+  const loops = loopsAmong(steps.filter(({ key }) => !holds.has(key)));
+  const looped = textWith(loops);
+  // Instances may depend on each other in a way that their loops can't.
+  const text = loops.size === 0 || 'steps' in (await check(looped, request.catalogues)) ? looped : textWith(new Map());
+  const count = (standing: Standing) => resources.filter((one) => standingOf(one, holds) === standing).length;
+  return {
+    provider,
+    scope: request.path,
+    text,
+    steps: steps.length,
+    leftOut,
+    warnings: [],
+    resources: { whole: count('whole'), held: count('held'), left_out: count('left_out') },
+    held: steps
+      .filter(({ key }) => holds.has(key))
+      .map(({ key, origin }) => ({ address: origin, why: holds.get(key) ?? [] })),
+    removed,
+  };
+}
+
+/** Translates again without the steps that a plan refuses, until it refuses none. */
+async function acceptedTranslation(request: TerraformImport) {
+  const refusals = new Map<string, string>();
+  for (;;) {
+    const translation = combined(request.sources, refusals);
+    const { steps } = translation;
+    if (steps.length === 0) throw nothingIn(request.path, translation);
+    const layout = { steps, loops: new Map(), added: new Map(), holds: new Map() };
+    const draft = playbookText(request, translation, layout, '');
+    const checked = await check(draft, request.catalogues);
+    if ('steps' in checked) return { translation, order: orderOf(steps, layOut(layout).names, checked) };
+    const before = refusals.size;
+    for (const [key, reason] of refusedIn(draft, steps, checked)) refusals.set(key, reason);
+    if (refusals.size === before) throw new DiagnosticError(checked);
+  }
+}
+
+function refusedIn(draft: string, steps: readonly TranslationStep[], diagnostics: readonly Diagnostic[]) {
+  const starts = draft.split('\n').flatMap((line, index) => (line.startsWith('  - step:') ? index + 1 : []));
+  return diagnostics.filter(isError).map(({ source, detail, code, urn }) => {
+    const step = steps[starts.findLastIndex((line) => line <= (source?.line ?? 0))];
+    if (step === undefined || code === 'YAML_LIMIT') throw new DiagnosticError(diagnostics);
+    return [step.key, code === 'DUPLICATE_URN' ? `another step already declares ${urn}` : detail] as const;
+  });
+}
+
+/** The first provider that has steps gives the playbook's defaults. The steps of another one carry their own. */
+function combined(sources: readonly TerraformSource[], refusals: ReadonlyMap<string, string>): Combined {
+  const parts = sources.map(({ provider, translate, connection }) => {
+    const part = translate(refusals);
+    return { ...part, provider, defaults: { ...part.defaults, ...connection } };
+  });
+  const first = parts.find(({ steps }) => steps.length > 0);
+  return {
+    provider: first?.provider ?? '',
+    defaults: first?.defaults ?? {},
+    steps: parts.flatMap((part) =>
+      part.steps.map((step) => (part === first ? step : { ...step, tool: { ...part.defaults, ...step.tool } })),
+    ),
+    resources: parts.flatMap(({ resources }) => resources),
+    leftOut: parts.flatMap(({ leftOut }) => leftOut),
+    remarks: parts.flatMap(({ remarks }) => remarks),
+  };
+}
+
+async function check(text: string, catalogues: Catalogues): Promise<Prepared | readonly Diagnostic[]> {
+  const files = [{ path: 'playbook', fullPath: 'playbook', text, data: {} }];
+  const [loaded] = await loadPlaybooks({ files, sets: [], workloads: [] }, { catalogues, needsSecrets: false });
+  const { playbook = null, diagnostics = [] } = loaded ?? {};
+  try {
+    return playbook === null ? diagnostics : prepare({ catalogues }, playbook, DEFAULT_OPTIONS, 'plan');
+  } catch (error) {
+    return diagnosticsOf(error);
+  }
+}
+
+function standingOf({ steps }: TerraformResource, holds: Edges): Standing {
+  if (steps === null) return 'left_out';
+  return steps.some((key) => holds.has(key)) ? 'held' : 'whole';
+}
+
+/** A `removed` block takes no instance key, so one instance that is not whole keeps the others in Terraform too. */
+function removedBlocks(resources: readonly TerraformResource[], holds: Edges): string {
+  return [...groupBy(resources, ({ block }) => block)]
+    .filter(([, instances]) => instances.every((one) => standingOf(one, holds) === 'whole'))
+    .map(([block]) => `removed {\n  from = ${block}\n  lifecycle { destroy = false }\n}\n`)
+    .join('');
+}
+
+const HELD =
+  'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
+const LET_GO = advice`After ${infra('adopt')}, replace these resources in Terraform with the blocks below, and run terraform apply.`;
+
+function playbookText(
+  { path, valuesFrom, stack, completeCommands = hintText }: TerraformImport,
+  { leftOut, defaults, remarks }: Translation,
+  layout: Layout,
+  removed: string,
+): string {
+  const comment = [
+    `Terraform's resources, with their values in the ${valuesFrom}. The desc of each step is its Terraform address.`,
+    '',
+    'To compare it with the cloud, and to record that the stack owns the existing resources:',
+    completeCommands(advice`  ${infra('plan', THIS_FILE)}`),
+    completeCommands(advice`  ${infra('adopt', THIS_FILE)}, and again with --confirm <digest>`),
+    ...(layout.holds.size === 0 ? [] : ['', HELD]),
+    ...(remarks.length === 0 ? [] : ['', ...remarks]),
+    ...leftOut.flatMap((one) => leftOutLines(one)),
+  ];
+  const words = path.replace(/^.*[/\\]|^stdin$|\.json$|(terraform)?\.tfstate$/g, '').match(/[A-Za-z0-9]+/g) ?? [];
+  return writePlaybook({
+    comment,
+    name: ['terraform', ...words].join('-'),
+    defaults: { ...(stack !== null && { stack }), reconcile: 'enforce', ...defaults },
+    sections: layOut(layout).sections,
+    hasShortSteps: true,
+    closingComment: removed === '' ? [] : [completeCommands(LET_GO), ...removed.trimEnd().split('\n')],
+  });
+}
+
+function nothingIn(path: string, { leftOut }: Translation): DiagnosticError {
+  const reasons = leftOut.map(({ why, what }) => ` Left out: ${why}: ${what.join('; ')}.`).join('');
+  const hint = reasons === '' ? 'run terraform show -json in the folder and workspace that have the state' : null;
+  return failure('INVALID_VALUE', `${path} has no resource that a playbook could declare.${reasons}`, hint);
+}

@@ -1,0 +1,77 @@
+import type { Translation, TranslationStep } from '../../../core/documents/translation.ts';
+import { append, closureOf, type Edges, groupBy, reversed } from '../../../core/graph.ts';
+import type { Prepared } from '../../../plan/prepare/prepare.ts';
+
+/** By step key. */
+export interface Order {
+  /** Terraform's dependencies that infra does not find by itself, and that close no cycle. */
+  readonly added: Edges;
+  /** The steps, and the resources without a step, that each step needs. */
+  readonly needs: Edges;
+}
+
+/** `prepared` is the playbook without loops, and `names` has its step names by key. */
+export function orderOf(
+  steps: readonly TranslationStep[],
+  names: ReadonlyMap<string, string>,
+  prepared: Prepared,
+): Order {
+  const keys = new Map([...names].map(([key, name]) => [name, key]));
+  const keyOf = (address: string) => keys.get(prepared.steps.get(address)?.step.name ?? address) ?? address;
+  const emptyEdges = () => new Map(steps.map(({ key }): [string, string[]] => [key, []]));
+  const [waits, needs, added] = [emptyEdges(), emptyEdges(), emptyEdges()];
+  for (const { step, dependsOn, after } of prepared.steps.values()) {
+    waits.get(keyOf(step.address))?.push(...[...dependsOn, ...after].map(keyOf));
+    needs.get(keyOf(step.address))?.push(...dependsOn.map(keyOf));
+  }
+  // A state lists indirect dependencies too. Taking the nearest first makes the others needless.
+  const depths = new Map(steps.map(({ key, after }) => [key, after.length]));
+  const depthOf = ([key = '']: readonly string[]) => depths.get(key) ?? 0;
+  for (const { key, after } of steps.toSorted((a, b) => a.after.length - b.after.length))
+    for (const group of after.toSorted((a, b) => depthOf(b) - depthOf(a))) {
+      const earlier = closureOf([key], waits);
+      // A state names the block, even where the resource uses only one of its instances.
+      const used = group.filter((other) => earlier.has(other));
+      needs.get(key)?.push(...(used.length > 0 ? used : group));
+      if (used.length > 0) continue;
+      const missing = group.filter((other) => names.has(other) && !closureOf([other], waits).has(key));
+      waits.get(key)?.push(...missing);
+      added.get(key)?.push(...missing);
+    }
+  return { added, needs };
+}
+
+/** Why each held step is held, by key. `isLive`: a dependency that is left out still exists, and holds nothing. */
+export function holdsOf({ steps, resources }: Translation, needs: Edges, isLive: boolean): Edges {
+  const holds = new Map(steps.filter(({ losses }) => losses.length > 0).map(({ key, losses }) => [key, [...losses]]));
+  const origins = new Map(steps.map(({ key, origin }) => [key, origin]));
+  const leftOut = new Map(
+    resources.filter((one) => !isLive && one.steps === null).map(({ address, block }) => [address, block]),
+  );
+  const dependants = reversed(new Map([...[...leftOut.keys()].map((address) => [address, []] as const), ...needs]));
+  const waiting = [...holds.keys(), ...leftOut.keys()];
+  for (const cause of waiting)
+    for (const key of dependants.get(cause) ?? []) {
+      if (holds.has(key)) continue;
+      const origin = origins.get(cause) ?? leftOut.get(cause);
+      append(holds, key, `it depends on ${origin}, which is ${origins.has(cause) ? 'held' : 'left out'}`);
+      waiting.push(key);
+    }
+  return holds;
+}
+
+/** A state is sorted by type. A reader wants each module's steps after those that they need. */
+export function inReadingOrder(steps: readonly TranslationStep[], needs: Edges): readonly TranslationStep[] {
+  const waiting = new Map(steps.map((step) => [step.key, step]));
+  const place = (key: string): readonly TranslationStep[] => {
+    const step = waiting.get(key);
+    waiting.delete(key);
+    return step === undefined ? [] : [...(needs.get(key) ?? []).flatMap(place), step];
+  };
+  return [
+    ...groupBy(
+      steps.flatMap(({ key }) => place(key)),
+      ({ section }) => section,
+    ).values(),
+  ].flat();
+}

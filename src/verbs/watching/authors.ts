@@ -1,0 +1,205 @@
+import { hintOf } from '../../core/advice.ts';
+import { isAtOrBelow } from '../../core/changes/baseline.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import type { DriftEntry, DriftReport, OrphansReport, UncoveredGrant } from '../../core/documents/reports.ts';
+import type { Author, Authored } from '../../core/documents/watching.ts';
+import { compareText, groupBy } from '../../core/graph.ts';
+import type { OpenChange } from '../../core/log/facts.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import { displayObject, jsonEquals } from '../../core/values/value.ts';
+import { Ownership } from '../../ownership/identity.ts';
+import { type OpenedReader, openReader, unknownKind } from '../../ownership/readers.ts';
+import { withEarlyReads } from '../../plan/decide/early-reads.ts';
+import { declaredResources } from '../../plan/decide/live-steps.ts';
+import type { AuthorAnswer, AuthorQuestion, Watcher } from '../../providers/watcher.ts';
+import type { ReportRequest } from './owned.ts';
+
+const MOST_AUTHORS = 5;
+
+/** A question, and the provider to put it to. */
+export interface Inquiry extends AuthorQuestion {
+  readonly reader: Promise<OpenedReader>;
+  /** Left out: every change after `since` counts. */
+  readonly counts?: (time: number) => boolean;
+}
+
+type Inquiries = ReadonlyMap<Authored, Inquiry>;
+
+/** `drift --who`. A resource that is unchecked, or has no change at all, is no finding. */
+export async function withDriftAuthors(
+  request: ReportRequest & { readonly playbook: Playbook | null },
+  report: DriftReport,
+): Promise<DriftReport> {
+  const ownership = new Ownership(request.catalogues, request.state.model);
+  const untracked = report.resources.some(({ drift }) => drift === 'untracked');
+  const declared =
+    request.playbook !== null && untracked
+      ? declaredResources(request, ownership, await withEarlyReads(request, ownership, request.playbook))
+      : [];
+  const inquiryOf = ({ urn, stack, drift, desired, fields, unmanaged_fields }: DriftEntry): Inquiry | null => {
+    if (drift === 'missing' || drift === 'modified' || unmanaged_fields.length > 0)
+      return aboutOwned(request, ownership, urn, [...fields, ...unmanaged_fields.map(({ path }) => path)]);
+    if (drift !== 'untracked') return null;
+    const { item } =
+      declared.find((one) => one.urn === urn || jsonEquals(displayObject(one.item.declaration.desired), desired)) ?? {};
+    if (item === undefined) return null;
+    const finding = {
+      about: 'resource',
+      resourceType: item.spec.resourceType,
+      urn,
+      lastDesired: desired,
+      resourceId: null,
+    } as const;
+    return { finding, since: null, reader: openReader(request, stack, item.declaration, item.step) };
+  };
+  const { authored, warnings } = await ask(
+    new Map([...inquiries(report.resources, inquiryOf), ...aboutGrants(request, report.grants ?? [])]),
+  );
+  return {
+    ...report,
+    resources: report.resources.map(authored),
+    grants: report.grants?.map(authored),
+    diagnostics: [...report.diagnostics, ...warnings],
+  };
+}
+
+/** `orphans --who`. `ofUnmanaged` comes from the search. */
+export async function withOrphanAuthors(
+  request: ReportRequest,
+  report: OrphansReport,
+  ofUnmanaged: Inquiries,
+): Promise<OrphansReport> {
+  const ownership = new Ownership(request.catalogues, request.state.model);
+  const ofOrphans = inquiries(report.orphans, ({ urn }) => aboutOwned(request, ownership, urn));
+  const { authored, warnings } = await ask(
+    new Map([...ofOrphans, ...aboutGrants(request, report.grants), ...ofUnmanaged]),
+  );
+  const { unmanaged } = report;
+  return {
+    ...report,
+    orphans: report.orphans.map(authored),
+    grants: report.grants.map(authored),
+    unmanaged: unmanaged && { ...unmanaged, resources: unmanaged.resources.map(authored) },
+    diagnostics: [...report.diagnostics, ...warnings],
+  };
+}
+
+function inquiries<T extends Authored>(findings: readonly T[], inquiryOf: (finding: T) => Inquiry | null): Inquiries {
+  return new Map(
+    findings.flatMap((finding) => {
+      const inquiry = inquiryOf(finding);
+      return inquiry === null ? [] : [[finding, inquiry] as const];
+    }),
+  );
+}
+
+/** The time after the last fact, and the earlier times in which the changes that it left open were made. */
+function timesOf(lastFact: number | null, open: readonly OpenChange[]): Pick<Inquiry, 'since' | 'counts'> {
+  if (lastFact === null || open.length === 0) return { since: lastFact };
+  const isWithin = (time: number, { after, until }: OpenChange) => time > (after ?? 0) && time <= (until ?? lastFact);
+  return {
+    since: Math.min(lastFact, ...open.map(({ after }) => Math.max(0, Number(after) || 0))),
+    counts: (time) => time > lastFact || open.some((change) => isWithin(time, change)),
+  };
+}
+
+/** `paths` are the fields that differ. */
+function aboutOwned(
+  request: ReportRequest,
+  ownership: Ownership,
+  urn: string,
+  paths: readonly string[] = [],
+): Inquiry | null {
+  const owned = ownership.entryOf(urn);
+  if (owned === null) return null;
+  const declaration = ownership.declarationOf(owned);
+  const reader = declaration && openReader(request, owned.stack, declaration);
+  const open = owned.memory?.open_changes?.filter(({ path }) => paths.some((one) => isAtOrBelow(one, path))) ?? [];
+  return {
+    finding: { about: 'resource', ...owned },
+    ...timesOf(request.state.marks?.get(owned.urn)?.decidedAt ?? null, open),
+    reader: reader ?? Promise.resolve({ kind: 'unusable', why: unknownKind(urn) }),
+  };
+}
+
+function aboutGrants(request: ReportRequest, grants: readonly UncoveredGrant[]): Inquiries {
+  return inquiries(grants, ({ urn, stack, holder, resource, role, member, settings: scope }) => {
+    const provider = urn.slice(0, urn.indexOf(':'));
+    const { auth, endpoint, settings = null } = request.authOf(stack, provider);
+    const reader = request.readers.open({
+      provider,
+      auth,
+      endpoint,
+      settings: scope ? { ...settings, ...scope } : settings,
+    });
+    // No fact of the resource accepts a grant on it, so a later apply must not hide the author.
+    const since = request.state.marks?.get(holder ?? '')?.ownedSince ?? null;
+    return { finding: { about: 'grant', resource, role, member }, since, reader };
+  });
+}
+
+/** Puts all questions for one provider at once, so that it can share its queries. */
+async function ask(asked: Inquiries) {
+  const opened = await Promise.all(
+    [...asked].map(async ([subject, inquiry]) => {
+      const reader = await inquiry.reader;
+      return { subject, inquiry, watcher: reader.kind === 'open' ? reader.provider.watcher : undefined, reader };
+    }),
+  );
+  const groups = [...groupBy(opened, ({ watcher }) => watcher)].map(async ([watcher, group]) => {
+    const answers = await watcher?.findAuthors(group.map(({ inquiry }) => inquiry));
+    return group.map(({ subject, inquiry, reader }, at) => ({
+      subject,
+      inquiry,
+      watcher,
+      answer: answers?.[at] ?? unasked(inquiry, reader),
+    }));
+  });
+  const answered = (await Promise.all(groups)).flat();
+  const authors = new Map(
+    answered.map(({ subject, inquiry, answer }) => [
+      subject,
+      answer.kind === 'read' ? newest(answer.authors, inquiry) : null,
+    ]),
+  );
+  return {
+    authored: <T extends Authored>(finding: T): T =>
+      authors.has(finding) ? { ...finding, changed_by: authors.get(finding) } : finding,
+    warnings: unreadWarning(answered),
+  };
+}
+
+function unasked({ finding }: Inquiry, reader: OpenedReader): AuthorAnswer {
+  const place = finding.about === 'resource' ? finding.urn : 'the cloud';
+  const why = reader.kind === 'unusable' ? reader.why : diagnostic('UNSUPPORTED', 'This cloud keeps no history.');
+  return { kind: 'unread', place, why };
+}
+
+function newest(authors: readonly Author[], { counts }: Inquiry): readonly Author[] {
+  return authors
+    .filter(({ time }) => counts?.(Date.parse(time)) ?? true)
+    .toSorted((a, b) => compareText(b.time, a.time))
+    .slice(0, MOST_AUTHORS);
+}
+
+/** One warning, however many logs can't be read. It gives the first failure, and each kind that has no history. */
+function unreadWarning(
+  answered: readonly { readonly watcher: Watcher | undefined; readonly answer: AuthorAnswer }[],
+): readonly Diagnostic[] {
+  const unread = answered.flatMap(({ watcher, answer }) =>
+    answer.kind === 'unread' ? { ...answer, role: answer.hasNoHistory ? undefined : watcher?.historyRole } : [],
+  );
+  const failed = unread.find(({ hasNoHistory }) => !hasNoHistory);
+  const causes = [...(failed === undefined ? [] : [failed]), ...unread.filter(({ hasNoHistory }) => hasNoHistory)];
+  const [first] = causes;
+  if (first === undefined) return [];
+  const reasons = [...new Set(causes.map(({ why }) => why.detail))].join(' ');
+  const places = shortList([...new Set(unread.map(({ place }) => place))]);
+  const roles = [...new Set(unread.flatMap(({ role }) => role ?? []))].join(' or ');
+  const needs = roles === '' ? '' : `, which takes the role ${roles}`;
+  return [
+    diagnostic('AUTHORS_UNREAD', `infra can't read the history of ${places}${needs}: ${reasons}`, {
+      hint: hintOf(first.why),
+    }),
+  ];
+}

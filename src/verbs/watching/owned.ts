@@ -1,0 +1,91 @@
+import { advice, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
+import { FORMAT_VERSION } from '../../core/documents/plan.ts';
+import type { OrphanEntry, OwnedReport } from '../../core/documents/reports.ts';
+import { forStack, type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
+import type { Catalogues } from '../../core/steps/catalogue.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
+import { Ownership } from '../../ownership/identity.ts';
+import { byUrn } from '../../ownership/orphans.ts';
+import type { CloudAccess } from '../../ownership/readers.ts';
+import type { Selection } from '../../ownership/selection.ts';
+import type { VerbOptions } from '../../plan/ports.ts';
+
+/** The part of a request that `drift` and `orphans` share. */
+export interface ReportRequest extends CloudAccess, Selection {
+  readonly catalogues: Catalogues;
+  readonly state: LogState;
+  readonly target: string;
+  readonly options: VerbOptions;
+}
+
+export interface OwnedRequest {
+  readonly catalogues: Catalogues;
+  /** The log, folded up to `at`. */
+  readonly state: LogState;
+  readonly target: string;
+  /** Null: every stack. */
+  readonly stack: string | null;
+  /** Null: now. */
+  readonly at: Date | null;
+}
+
+/** `infra log owned`: the owned resources, by URN. */
+export function listOwned(request: OwnedRequest): OwnedReport {
+  const { state, target, stack, at } = request;
+  const model = stack === null ? state.model : forStack(state.model, stack);
+  const ownership = new Ownership(request.catalogues, state.model);
+  const items = [...model.owned.values()].sort(byUrn);
+  return {
+    format_version: FORMAT_VERSION,
+    command: 'log owned',
+    target,
+    stack,
+    at: at === null ? null : at.toISOString(),
+    owned: items.map((item) => ({
+      ...reportEntry(ownership, state, item),
+      provider: item.provider,
+      resource_id: item.resourceId,
+    })),
+    tombstoned: model.tombstones.size,
+    diagnostics: [...state.diagnostics, ...stackNotice(state.model, stack)],
+  };
+}
+
+/** An owned resource as `log owned` and `orphans` show it. */
+export function reportEntry(ownership: Ownership, { marks }: LogState, item: Owned): OrphanEntry {
+  const since = marks?.get(item.urn)?.ownedSince ?? null;
+  return {
+    urn: item.urn,
+    stack: item.stack,
+    resource_type: item.resourceType,
+    last_desired: item.lastDesired,
+    last_execution_id: item.lastExecutionId,
+    since: since === null ? null : new Date(since).toISOString(),
+    protected: ownership.isProtected(item),
+  };
+}
+
+/** Warns when `--stack` names a stack that the log has never seen, and lists those that own something. */
+export function stackNotice(model: OwnershipModel, stack: string | null): readonly Diagnostic[] {
+  const stacks = stacksOf(model);
+  const wasKnown = [...model.tombstones.values()].some((fact) => fact.stack === stack);
+  if (stack === null || stacks.length === 0 || wasKnown || stacks.includes(stack)) return [];
+  const detail = `nothing in the log is owned by stack ${JSON.stringify(stack)}. These stacks own something: ${stacks.join(', ')}.`;
+  return [diagnostic('UNKNOWN_STACK', detail)];
+}
+
+/** The part of the log that a report could not go by. */
+export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap[] {
+  const isEmpty = targets.length + model.owned.size + model.tombstones.size === 0;
+  return gapsOf({ no_log: Number(isEmpty), unread_log: Number(diagnostics.some(({ hidesFacts }) => hidesFacts)) });
+}
+
+/** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */
+export function refuseUnknown({ targets, excludes }: Selection, isKnown: (word: string) => boolean): void {
+  const hint = advice`${infra('log owned')} lists what is owned`;
+  const unknown = (word: string) =>
+    diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, { hint });
+  throwErrors([...targets, ...excludes].filter((word) => !isKnown(word)).map(unknown));
+}

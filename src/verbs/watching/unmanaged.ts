@@ -1,0 +1,191 @@
+import { hintOf } from '../../core/advice.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
+import { gapsOf } from '../../core/documents/gaps.ts';
+import type { LeftOut, UnmanagedQuery } from '../../core/documents/inventory.ts';
+import type { DriftReport, FoundGrants } from '../../core/documents/reports.ts';
+import type { UnmanagedEntry, UnmanagedReport } from '../../core/documents/watching.ts';
+import { groupBy } from '../../core/graph.ts';
+import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import { Ownership } from '../../ownership/identity.ts';
+import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/readers.ts';
+import {
+  failedSearch,
+  type GrantsQuery,
+  joinSearches,
+  leftOutGrants,
+  type SearchPlace,
+} from '../../providers/watcher.ts';
+import { type DriftRequest, ignoredOf } from '../drift.ts';
+import type { Inquiry } from './authors.ts';
+import type { ReportRequest } from './owned.ts';
+
+type CloudRequest = CloudAccess & Pick<ReportRequest, 'state'>;
+type Ignores = Pick<DriftRequest, 'ignores' | 'now'>;
+
+export interface UnmanagedRequest extends ReportRequest, Ignores {
+  readonly stack: string;
+  /** `--from`, with the settings that open a provider on it. Null: wherever the stack owns something. */
+  readonly from: { readonly provider: string; readonly scope: string; readonly settings: JsonObject } | null;
+}
+
+export interface FoundUnmanaged {
+  readonly unmanaged: UnmanagedReport;
+  readonly diagnostics: readonly Diagnostic[];
+  /** For `--who`. */
+  readonly inquiries: ReadonlyMap<UnmanagedEntry, Inquiry>;
+}
+
+interface Search {
+  readonly provider: string;
+  readonly place: SearchPlace;
+  readonly reader: Promise<OpenedReader>;
+}
+
+export function unmanagedQuery(model: OwnershipModel, provider: string, ignores: Ignores): UnmanagedQuery {
+  const owned = [...model.owned.values()].filter((one) => one.provider === provider);
+  return { owned, isIgnored: (urn) => ignoredOf(ignores, urn, 'untracked', []).ignored !== null };
+}
+
+/** `orphans --unmanaged`: the live resources that no stack of the log owns. */
+export async function findUnmanaged(request: UnmanagedRequest): Promise<FoundUnmanaged> {
+  const inquiries = new Map<UnmanagedEntry, Inquiry>();
+  const searches = searchesOf(request).map(async ({ provider, place, reader }) => {
+    const opened = await reader;
+    if (opened.kind === 'unusable') return failedSearch(provider, opened.why);
+    const found = await opened.provider.watcher?.findUnmanaged(
+      place,
+      unmanagedQuery(request.state.model, provider, request),
+    );
+    for (const entry of found?.resources ?? []) inquiries.set(entry, { finding: entry.finding, since: null, reader });
+    return found ?? failedSearch(provider, diagnostic('UNSUPPORTED', 'This cloud has no search.'));
+  });
+  const { diagnostics, ...unmanaged } = joinSearches(await Promise.all(searches));
+  const nowhere = searches.length === 0 ? ['any place, since the stack owns nothing (--from names one)'] : [];
+  return { unmanaged: { ...unmanaged, notSearched: [...unmanaged.notSearched, ...nowhere] }, diagnostics, inquiries };
+}
+
+/** One for each cloud, or for each folder where a provider is opened on one. */
+function searchesOf(request: UnmanagedRequest): readonly Search[] {
+  const { stack, from, state, readers } = request;
+  if (from !== null) {
+    const { provider, scope } = from;
+    const { settings = null, ...authority } = request.authOf(stack, provider);
+    const own = Object.keys(from.settings).length === 0 ? settings : { ...settings, ...from.settings };
+    return [{ provider, place: { scope }, reader: readers.open({ provider, ...authority, settings: own }) }];
+  }
+  return byReader(request, stack, [...forStack(state.model, stack).owned.values()]).map(
+    ({ provider, owned, reader }) => ({ provider, place: { around: owned }, reader }),
+  );
+}
+
+/** The resources, grouped by the provider that reads them. */
+function byReader(request: CloudRequest, stack: string, resources: readonly Owned[]) {
+  const { state, catalogues, readers } = request;
+  const ownership = new Ownership(catalogues, state.model);
+  const placed = resources.flatMap((owned) => {
+    const declaration = ownership.declarationOf(owned);
+    return declaration === null
+      ? []
+      : { owned, asked: providerRequest(catalogues, declaration, request.authOf(stack, owned.provider)) };
+  });
+  return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
+    group.slice(0, 1).map(({ asked }) => ({
+      provider: asked.provider,
+      owned: group.map(({ owned }) => owned),
+      reader: readers.open(asked),
+    })),
+  );
+}
+
+/** `--grants`, on every cloud. Throws DiagnosticError if none of them can be asked. */
+export async function findGrants(request: CloudRequest, stack: string, query: GrantsQuery): Promise<FoundGrants> {
+  const groups = await Promise.all(
+    byReader(request, stack, query.mine).map(async ({ owned, reader }) => ({ owned, opened: await reader })),
+  );
+  const refusals = groups.flatMap(({ opened }) =>
+    opened.kind === 'unusable' ? { ...opened.why, severity: 'error' as const } : [],
+  );
+  if (refusals.length > 0 && refusals.length === groups.length) throw new DiagnosticError(refusals);
+  const searches = groups.map(async ({ owned, opened }): Promise<FoundGrants> => {
+    if (opened.kind === 'unusable') return { grants: [], diagnostics: [] };
+    const found = await opened.provider.watcher?.findGrants({ ...query, mine: owned });
+    return found ?? { grants: [], diagnostics: [], unsearched: owned.length };
+  });
+  const found = await Promise.all(searches);
+  const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
+  return {
+    grants: found.flatMap(({ grants }) => grants),
+    leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
+    diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
+    unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
+  };
+}
+
+function unreadGrants(error: unknown): FoundGrants {
+  return { grants: [], diagnostics: diagnosticsOf(error) };
+}
+
+/** Without `--grants`, drift reads only the grants that steps declare. */
+export function withoutGrants({ state }: CloudRequest, report: DriftReport): DriftReport {
+  const grants = report.resources.filter(({ urn }) => state.model.owned.has(urn)).length;
+  return { ...report, gaps: [...(report.gaps ?? []), ...gapsOf({ grants })] };
+}
+
+/** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
+export async function withGrants(
+  request: CloudRequest & Ignores,
+  report: DriftReport,
+  leaveOut: GrantsQuery['leaveOut'],
+): Promise<DriftReport> {
+  const { model } = request.state;
+  const checked = report.resources.flatMap(({ urn }) => model.owned.get(urn) ?? []);
+  const found = await Promise.all(
+    [...groupBy(checked, ({ stack }) => stack)].map(([stack, owned]) =>
+      findGrants(request, stack, { mine: owned, all: model, leaveOut, now: request.now }).catch(unreadGrants),
+    ),
+  );
+  const asWarning = (why: Diagnostic) =>
+    isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: hintOf(why) }) : why;
+  return withFoundGrants(
+    request,
+    report,
+    found.map((one) => ({ ...one, diagnostics: one.diagnostics.map(asWarning) })),
+  );
+}
+
+/** Adds findings to those that the report has. Several stacks and steps may grant on one resource. */
+export function withFoundGrants(request: Ignores, report: DriftReport, found: readonly FoundGrants[]): DriftReport {
+  const all = [...(report.grants ?? []), ...found.flatMap((one) => one.grants)];
+  const grants = new Map(all.map((grant) => [grant.urn, grant]));
+  const unsearched = found.reduce((sum, one) => sum + (one.unsearched ?? 0), 0);
+  const sorted = leftOutGrants([...grants.values()], ({ urn }) =>
+    ignoredOf(request, urn, 'untracked', []).ignored === null ? null : 'grants that infra.yaml ignores',
+  );
+  const findings = new Set(sorted.grants.map(({ urn }) => urn));
+  const omitted = [...(report.leftOut ?? []), ...found.flatMap((one) => one.leftOut ?? []), ...sorted.leftOut];
+  const leftOut = [...groupBy(omitted, ({ why }) => why)]
+    .map(([why, groups]) => ({ why, what: joined(groups).filter((urn) => !findings.has(urn)) }))
+    .filter(({ what }) => what.length > 0);
+  const told = new Set(report.diagnostics.map(({ detail }) => detail));
+  return {
+    ...report,
+    grants: sorted.grants,
+    leftOut,
+    gaps: [...(report.gaps ?? []), ...gapsOf({ unsearched_grants: unsearched })],
+    diagnostics: [
+      ...report.diagnostics,
+      ...found.flatMap((one) => one.diagnostics).filter(({ detail }) => !told.has(detail)),
+    ],
+  };
+}
+
+/** Two searches may list one grant. Within one list a repeated entry counts, as for two login keys of a machine. */
+function joined(lists: readonly LeftOut[]): readonly string[] {
+  const listed = new Set<string>();
+  return lists.flatMap(({ what }) => {
+    const fresh = what.filter((entry) => !listed.has(entry));
+    for (const entry of fresh) listed.add(entry);
+    return fresh;
+  });
+}
