@@ -122,7 +122,7 @@ function errorsPage({ CODES, REMEDIES, RETIRED_CODES, EXIT }) {
 
 function actionsPage(code) {
   const intro = [
-    'An **ensure** reads the resource and writes only if it differs. A **delete** needs a confirmed digest. A **read** never writes.',
+    'There are three sorts of actions. An **ensure** action reads the resource, and creates or updates it only if it differs from the step. A **delete** action runs only in a plan whose digest you have confirmed. A **read** action never writes.',
   ];
   return page('Actions', intro, [...googleText(code), ...yandexText(code)]);
 }
@@ -148,8 +148,10 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
   ]);
   return [
     '## Google',
-    'This page has the curated kinds. Any other resource is declared in the same way, by its API name: see [any Google resource](any-resource.md).',
-    'An action is written in full, or without `google.<service>.` beside a `service:`. Inputs in **bold** are required; other spellings follow in brackets.',
+    'This page lists the *curated* Google kinds, which have shorter inputs and more exact rules than other kinds. You declare any other Google resource in the same way, under the name that its API gives it: see [any Google resource](any-resource.md).',
+    'Write an action in full, as in `action: google.pubsub.topics.ensure`. If the step has `service: pubsub.googleapis.com`, `action: topics.ensure` is enough.',
+    'In the tables, inputs in **bold** are required, and the brackets after an input list other spellings of that input. `storage.buckets.{create,get}` stands for two IAM permissions.',
+    'For many kinds, `infra` builds the full resource name from *short inputs*. With the form `projects/{project}/topics/{name}`, the inputs `project: acme` and `name: audit` mean `projects/acme/topics/audit`.',
     table(['service', 'kinds'], index),
     ...sections.flatMap(({ noun, text }) => [`### ${noun[0].toUpperCase()}${noun.slice(1)}`, ...text]),
   ];
@@ -166,12 +168,12 @@ function writtenKind(variants) {
   const text = [
     ...new Set(variants.flatMap(({ notes = [] }) => notes)),
     ...variants.flatMap(({ actions, example }) => (example === undefined ? [] : exampleText(actions[0].name, example))),
-    table(['action', 'is', 'inputs'], rows),
+    table(['action', 'sort', 'inputs'], rows),
     ...new Set(variants.flatMap(({ actions }) => actions.flatMap(({ expand }) => expand?.description ?? []))),
     ...facts({
-      'Changed in place': withRule('mutable', 'movable', 'merged'),
-      'Restorable after a delete': retention && `${retention.days} days, with \`undelete: true\``,
-      Permissions: permissionsText(variants),
+      'Fields that `infra` changes in place': withRule('mutable', 'movable', 'merged'),
+      'After a delete': retention && `for ${retention.days} days, a step with \`undelete: true\` restores the resource`,
+      'IAM permissions that the actions need': permissionsText(variants),
     }),
   ];
   return { noun, service, text };
@@ -186,14 +188,15 @@ function curatedKind(kind, showPattern) {
   const text = [
     exampleText(`${type}.ensure`, example),
     ...facts({
-      Verbs: quoted(actions.map((action) => action.name.slice(type.length + 1))),
-      'Short inputs make the name': quoted([name].flat()),
-      Name: name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
-      'Google gives the name; found by': quoted(key),
-      "Can't be changed in place": quoted(fixed),
-      'A delete also deletes': deletes,
-      Protected: kind.traits.protectedByDefault && 'unless the step says `protect: false`',
-      Permissions: permissionsText([kind]),
+      'The action can end in': quoted(actions.map((action) => action.name.slice(type.length + 1))),
+      'Forms of the name that `infra` builds from short inputs': quoted([name].flat()),
+      'Forms of the input `name`':
+        name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
+      'Google chooses the name, so `infra` finds the resource by these inputs': quoted(key),
+      "Fields that can't be changed in place": quoted(fixed),
+      'Deleting the resource also deletes': deletes,
+      'Protected by default': kind.traits.protectedByDefault && 'to delete the resource, first apply `protect: false`',
+      'IAM permissions that the actions need': permissionsText([kind]),
     }),
   ];
   return { noun, service, text };
@@ -230,7 +233,8 @@ function yandexText({ YANDEX_ACTIONS, YANDEX_KINDS, kindName, explainYandex }) {
   const other = [...YANDEX_ACTIONS.values()].filter(({ definition }) => definition === null);
   return [
     '## Yandex',
-    'Beside `input` a tool has `settings` (`folder_id`) and `identity` (`project`, `owner`), mostly from `defaults`, and may have `logical_id` and `resource_id`; see [yandex.md](yandex.md). The tables have the inputs of `ensure`. A delete names its target by `logical_id` alone, and a `get` takes `id`.',
+    'Beside `input`, a Yandex step needs `settings` (with `folder_id`) and `identity` (with `project` and `owner`), which usually come from `defaults`. It may also have `logical_id` and `resource_id`: see [Yandex Cloud](yandex.md).',
+    'The tables list the inputs of the `ensure` action of each kind, and how `infra` changes each input on an existing resource. A delete step has no input: it names the resource to delete by `logical_id`. A `get` step takes the input `id`.',
     ...YANDEX_KINDS.flatMap((definition) => yandexKind(explainYandex(kindName(definition)))),
     '### yandex.inventory',
     `Actions: ${quoted(other.map(({ spec }) => spec.name))}.`,

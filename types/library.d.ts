@@ -4933,9 +4933,9 @@ interface GoogleCloudresourcemanagerOrganizationsIamEnsureBindingInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -4945,9 +4945,9 @@ interface GoogleCloudresourcemanagerOrganizationsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -4990,9 +4990,9 @@ interface GoogleCloudresourcemanagerFoldersIamEnsureBindingInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5002,9 +5002,9 @@ interface GoogleCloudresourcemanagerFoldersIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5048,9 +5048,9 @@ interface GoogleCloudresourcemanagerProjectsIamEnsureBindingInput {
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5060,9 +5060,9 @@ interface GoogleCloudresourcemanagerProjectsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5100,9 +5100,9 @@ interface GoogleCloudbillingBillingAccountsIamEnsureBindingInput {
   billingAccountName?: Scalar;
   /** The same as billing_account. */
   billing_account_name?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5112,9 +5112,9 @@ interface GoogleCloudbillingBillingAccountsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5285,9 +5285,9 @@ interface GoogleIamBindingsEnsureInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5297,9 +5297,9 @@ interface GoogleIamBindingsEnsureInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5390,7 +5390,7 @@ interface GoogleServiceusageServicesEnableInput {
   service_name?: Scalar;
   /** The same as service_name. */
   service?: Scalar;
-  /** `services` takes a list in place of `service_name` and makes one step of each element. */
+  /** To name several services, list them under `services` instead of `service_name`. `infra` makes one step for each service. */
   services?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 

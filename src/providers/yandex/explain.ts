@@ -63,7 +63,10 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
   const step = `names the step of ${withArticle(needs.kind)}`;
   if (needs.byId === undefined) return [rowOf(input, [step, ...traits])];
   const either = needs.isRequired ? [`required unless ${needs.field} is set`] : [];
-  return [rowOf(input, [...either, step, ...traits]), rowOf(needs.byId, [`instead of ${input.key}`])];
+  return [
+    rowOf(input, [...either, step, ...traits]),
+    rowOf(needs.byId, [`the id of ${withArticle(needs.kind)}, instead of ${input.key}`]),
+  ];
 }
 
 function rowOf(input: InputField, traits: readonly string[]): Explanation['fields'][number] {

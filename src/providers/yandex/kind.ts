@@ -293,7 +293,7 @@ export function protectionObstacle(isOn: boolean): Live['deletionObstacle'] {
 /** How a field changes, for `explain` and the docs. */
 export function changeText({ change, file }: Field, { noun }: KindTraits): string {
   if (file !== undefined) return `the path of a local ${file.noun}`;
-  if (change === null) return 'an option of the step';
+  if (change === null) return 'an option of the step, not a field of the resource';
   const way = CHANGES[change];
   return 'text' in way ? way.text : way.refusal.replace('NOUN', noun);
 }

@@ -71,7 +71,7 @@ export function removalProblems(values: ValueObject): readonly LinkProblem[] {
 export const GRANT_LISTS: ListInputs = {
   keys: ['role', 'roles', 'member', 'members'],
   description:
-    '`role` (or `roles`) and `member` (or `members`) each take a text, a list or a map, and make one step of each grant: see [grants](playbook.md#grants).',
+    '`role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants).',
   split: splitGrants,
 };
 

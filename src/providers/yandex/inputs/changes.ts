@@ -21,8 +21,11 @@ export const CHANGES = {
   },
   'by hand': { rule: 'fixed', refusal: 'is not changed by infra: change it with yc, or keep the live value' },
   deploy: { rule: 'mutable', text: 'changed by a new deployment' },
-  unreadable: { rule: 'mutable', text: 'never returned by yc; a change is sent again' },
-  labels: { rule: 'merged', text: 'declared keys are changed in place; other keys are kept' },
+  unreadable: {
+    rule: 'mutable',
+    text: 'yc never returns it, so infra compares it with the log and sends it when it differs',
+  },
+  labels: { rule: 'merged', text: 'declared labels are changed in place; labels that others have set are kept' },
   interface: {
     rule: 'fixed',
     refusal:

@@ -83,7 +83,7 @@ export const kind: ResourceDefinition = {
   noun: 'folder',
   example: { parent: 'organizations/123456789012', display_name: 'media', was: { display_name: 'films' } },
   notes:
-    'A folder is known by its parent and display name, so a new name is a new folder. To rename or move one, give its former `display_name`, `parent` or both under `was`. Once that is applied, `was` can go.',
+    '`infra` knows a folder by its parent and display name, so a step with a new name creates a new folder. To rename or move the existing folder, give its former `display_name`, `parent` or both under `was`. After that apply, you can remove `was`.',
   fields: { parent: 'movable', display_name: 'mutable' },
   result: RESULT,
   actions: [

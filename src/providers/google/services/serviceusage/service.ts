@@ -35,7 +35,8 @@ const fromInput = ({ project_id = '', service_name = '' }: ValueObject) => ({ pr
 
 export const SERVICE_LISTS: ListInputs = {
   keys: ['services'],
-  description: '`services` takes a list in place of `service_name` and makes one step of each element.',
+  description:
+    'To name several services, list them under `services` instead of `service_name`. `infra` makes one step for each service.',
   split: ({ services, ...rest }) => {
     if (services === undefined) return null;
     const path = ['services'];
