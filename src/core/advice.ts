@@ -1,6 +1,6 @@
-// Advice that names a command. The command stays data, so that advice given on the emulator never acts on the real cloud:
-// the library adds the flags of the run to an `infra` command, and leaves out a command of the cloud's own tools.
-// The layout keeps each command on a line, so that it can be pasted.
+// Hints that suggest a command. The command is kept as data and not as text, so that advice from a run on the emulator
+// never acts on the real cloud: the library adds the run's flags to an `infra` command, and on the emulator leaves out
+// a `gcloud` or `yc` command. The layout also never wraps a command, so that it can be pasted.
 
 export type SuggestedVerb =
   | 'plan'
@@ -16,7 +16,10 @@ export type SuggestedVerb =
   | 'unlock'
   | `log ${'show' | 'verify' | 'owned' | 'copy'}`;
 
-/** An argument is quoted where a shell needs that. A placeholder, such as `<digest>`, is for the reader to fill in. */
+/**
+ * One word of a suggested command. A string is an argument, and is quoted if a shell needs that. A placeholder, such as
+ * `<digest>`, is printed as it is, for the reader to fill in.
+ */
 export type Word = string | { readonly placeholder: string };
 
 export interface Command {
@@ -24,7 +27,9 @@ export interface Command {
   readonly words: readonly Word[];
 }
 
-/** A command that gets no more flags, such as one of `gcloud` or `yc`, or a page of a cloud's console. */
+/**
+ * A suggested command to which none of the run's flags are added, such as a `gcloud` or `yc` command or a console URL.
+ */
 interface FinishedCommand {
   readonly text: string;
   readonly isHarmless: boolean;
@@ -32,37 +37,40 @@ interface FinishedCommand {
 
 export type Advice = readonly (string | Command | FinishedCommand)[];
 
-/** A plain text, or one with commands. */
+/** A suggestion for the user: a plain text, or a list of texts and commands. */
 export type Hint = (string & { readonly passOnWithHintOf?: never }) | Advice;
 
-/** A hint whose commands have become text. It is no `Hint`, so the compiler finds a copy that would lose them. */
+/**
+ * A hint whose commands were flattened to text. The type is not assignable to `Hint`, so the compiler rejects code that
+ * passes this text on and loses the commands. Use `hintOf` instead.
+ */
 type HintText = string & { readonly passOnWithHintOf?: true };
 
-/** The library puts the run's playbooks here. */
+/** A placeholder in a suggested command, which the library replaces with the paths of the run's playbooks. */
 export const PLAYBOOK = { placeholder: '<playbook>' } as const;
-/** For a resource whose URN is not known yet. */
+/** A placeholder in a suggested command, for a resource whose URN is not known yet. */
 export const SOME_URN = { placeholder: '<urn>' } as const;
 
 export function infra(verb: SuggestedVerb, ...words: readonly Word[]): Advice {
   return [{ verb, words }];
 }
 
-/** A cloud's own command or console page. A run on the emulator leaves it out. */
+/** Suggests a command or console page of the real cloud. A run on the emulator leaves this suggestion out. */
 export function onRealCloud(text: string): Advice {
   return [{ text, isHarmless: false }];
 }
 
-/** A cloud's own command that only reads or signs in. A run on the emulator shows it too. */
+/** Suggests a `gcloud` or `yc` command that only reads or signs in. A run on the emulator shows it too. */
 export function harmless(text: string): Advice {
   return [{ text, isHarmless: true }];
 }
 
-/** A command that takes none of the run's flags, or has them already. */
+/** Suggests a command that is shown as it is, because it needs none of the run's flags or has them already. */
 export function finished(text: string): Advice {
   return [{ text, isHarmless: true }];
 }
 
-/** The tag of a template that has commands: advice`Then run ${infra('recover')}.` */
+/** A template tag that builds a hint from text and commands: advice`Then run ${infra('recover')}.` */
 export function advice(texts: TemplateStringsArray, ...inserted: readonly Hint[]): Advice {
   return texts.flatMap((text, index) => [text, inserted[index] ?? []].flat());
 }
@@ -83,7 +91,9 @@ export function joinHints(hints: readonly Hint[], separator: Hint): Hint {
   return parts.every((part) => typeof part === 'string') ? parts.join('') : parts;
 }
 
-/** Changes the text of each part. An `infra` command whose text changes is a command no more. */
+/**
+ * Passes the text of each part of the hint through `change`. An `infra` command whose text changes becomes plain text.
+ */
 export function reword(hint: Hint, change: (text: string) => string): Hint {
   if (typeof hint === 'string') return change(hint);
   return hint.map((part) => {
@@ -98,9 +108,9 @@ export function commandText({ verb, words }: Command, quote = quoteArgument): st
 }
 
 export interface Hinted {
-  /** Null if there is nothing to suggest. */
+  /** The hint as text. Null if there is nothing to suggest. */
   readonly hint: HintText | null;
-  /** The same with its commands as data. Not part of the JSON. */
+  /** The same hint with its commands as data. Not part of the JSON. */
   readonly advice?: Advice | undefined;
 }
 
@@ -108,13 +118,16 @@ export function hinted(hint: Hint | null): Hinted {
   return hint === null || typeof hint === 'string' ? { hint } : { hint: hintText(hint), advice: hint };
 }
 
-/** A copy of a diagnostic may have got another `hint`, and still have the `advice` of the first. */
+/**
+ * The hint with its commands as data. If `advice` no longer matches the text, because a copy of a diagnostic got
+ * another `hint`, this returns the text.
+ */
 export function hintOf({ hint: text, advice: parts }: Hinted): Hint | null {
   const hint: string | null = text;
   return parts !== undefined && hintText(parts) === hint ? parts : hint;
 }
 
-// No leading `=` or `~`: shells expand those.
+// A word that needs no quotes in a shell. It must not start with `=` or `~`, which shells expand.
 const PLAIN_WORD = /^[A-Za-z0-9_@%+:,./-][A-Za-z0-9_@%+=:,./-]*$/;
 
 /** Quotes an argument of a suggested command for a POSIX shell, if it needs quotes. */

@@ -1,17 +1,20 @@
-/** How the pauses between attempts grow. */
+/** How the pauses between retries or polls grow. */
 export interface BackoffCurve {
   readonly firstMs: number;
   readonly longestMs: number;
-  /** Default 2. */
+  /** The factor by which each pause's upper bound exceeds the previous bound. Default: 2. */
   readonly growth?: number;
-  /** A pause lies between these shares of its bound. Default: from none to all of it, which spreads clients best. */
+  /**
+   * Each pause is a random length between these two fractions of its upper bound. The default, `[0, 1]`, spreads the
+   * retries of many clients best.
+   */
   readonly jitter?: readonly [least: number, most: number];
   readonly shortestMs?: number;
 }
 
 const HTTP_RETRIES: BackoffCurve = { firstMs: 500, longestMs: 30_000 };
 
-/** The next pause in milliseconds, after `earlier` ones. */
+/** The length of the next pause in milliseconds, with random jitter. `earlier` is the number of pauses so far. */
 export function backoff(earlier: number, random: () => number, curve = HTTP_RETRIES): number {
   const { jitter: [least, most] = [0, 1], shortestMs = 0 } = curve;
   const bound = steadyBackoff(earlier, curve);
@@ -19,7 +22,9 @@ export function backoff(earlier: number, random: () => number, curve = HTTP_RETR
   return shortest + random() * (most * bound - shortest);
 }
 
-/** The same without jitter, for a wait on one resource. */
+/**
+ * The length of the next pause without jitter, as for polling one resource. `earlier` is the number of pauses so far.
+ */
 export function steadyBackoff(earlier: number, { firstMs, longestMs, growth = 2 }: BackoffCurve): number {
   return Math.min(longestMs, firstMs * growth ** earlier);
 }

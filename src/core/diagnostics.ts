@@ -18,11 +18,14 @@ export interface SourcePosition {
   readonly file: string;
   readonly line: number;
   readonly column: number;
-  /** In a module: the `use` that led here. */
+  /** For a position inside a module: the position of the `use` that included the module. */
   readonly usedAt?: SourcePosition;
 }
 
-/** An expected problem. The summary is fixed text without user data; the detail says what, where and why. */
+/**
+ * An expected error, warning or note for the user. `summary` is a fixed text without user data. `detail` says what
+ * happened, where and why.
+ */
 export interface Diagnostic extends Hinted {
   readonly code: string;
   readonly severity: Severity;
@@ -33,15 +36,23 @@ export interface Diagnostic extends Hinted {
   readonly source: SourcePosition | null;
   readonly operation: string | null;
   readonly retryable: boolean | null;
-  /** About an obstacle: its cloud id, because a step may know it under another URN. */
+  /**
+   * For an obstacle to a step: the obstacle's cloud id, because another step may know the obstacle under another URN.
+   */
   readonly resourceId?: string | undefined;
-  /** About an uncertain write: the error that the cloud answered, as its code and usual cause. It holds no text of the cloud's. */
+  /**
+   * For an uncertain write: the code of the error that the cloud answered, with its usual cause. It never quotes the
+   * cloud's own message.
+   */
   readonly answer?: string | undefined;
-  /** About a policy's finding: the name of the policy. */
+  /** For a policy's finding: the name of the policy. */
   readonly policy?: string;
-  /** About the log: some of its facts could not be read, so nothing may be deleted. */
+  /** For a problem with the log: some of the log's facts could not be read, so the run must delete nothing. */
   readonly hidesFacts?: boolean;
-  /** About an action or an input: the word, so that the library can name ours if it is Terraform's. */
+  /**
+   * For an unknown action or input key: that word. If it is Terraform's word, the library hints at `infra`'s
+   * equivalent.
+   */
   readonly unknownWord?: UnknownWord;
 }
 
@@ -65,7 +76,10 @@ export const CODES = {
 
 export type Code = keyof typeof CODES;
 
-/** Severity and summary come from the code's entry. The detail says what happened, where and why. */
+/**
+ * Makes a diagnostic. The code's entry in `CODES` gives its summary and default severity. `detail` says what happened,
+ * where and why.
+ */
 export function diagnostic(code: Code, detail: string, fields: DiagnosticFields = {}): Diagnostic {
   const { severity, summary } = CODES[code];
   return {
@@ -83,12 +97,12 @@ export function diagnostic(code: Code, detail: string, fields: DiagnosticFields 
   };
 }
 
-/** The fault of a diagnostic's code; a code that is not in the table is a bug. */
+/** The class of failure that the diagnostic's code belongs to. A code that is not in `CODES` has the class `bug`. */
 export function faultOf(item: Diagnostic): Fault {
   return (CODES as Record<string, CodeEntry>)[item.code]?.fault ?? 'bug';
 }
 
-/** An error that carries one diagnostic. */
+/** Makes an exception that carries one diagnostic, for the caller to throw. */
 export function failure(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint })]);
 }
@@ -101,7 +115,9 @@ export function hasErrors(diagnostics: readonly Diagnostic[]): boolean {
   return diagnostics.some(isError);
 }
 
-/** The detail as it is shown: in a module, with the lines that used it. */
+/**
+ * The diagnostic's detail for display. If the problem is inside a module, the positions of the module's uses follow.
+ */
 export function detailWithUses({ detail, source }: Diagnostic): string {
   const uses: string[] = [];
   for (let use = source?.usedAt; use !== undefined; use = use.usedAt)
@@ -109,7 +125,7 @@ export function detailWithUses({ detail, source }: Diagnostic): string {
   return uses.length === 0 ? detail : `${detail} (module used at ${uses.join(', from ')})`;
 }
 
-/** Sorts by file position. Diagnostics without one come first. */
+/** Sorts diagnostics by file, line and column. Diagnostics without a position come first. */
 export function byPlace(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   return [...diagnostics].sort(comparePlaces);
 }
@@ -120,7 +136,7 @@ function comparePlaces(a: Diagnostic, b: Diagnostic): number {
   return a.source.line - b.source.line || a.source.column - b.source.column;
 }
 
-/** Ends a command with diagnostics. The CLI prints them without a stack trace. */
+/** An exception that ends a command with expected problems. The command line prints them without a stack trace. */
 export class DiagnosticError extends Error {
   readonly diagnostics: readonly Diagnostic[];
   constructor(diagnostics: readonly Diagnostic[]) {
@@ -140,14 +156,14 @@ export function diagnosticsOf(error: unknown): readonly Diagnostic[] {
   throw error;
 }
 
-/** The first of `diagnosticsOf`. */
+/** The first diagnostic of a caught DiagnosticError. Any other error is a bug, and is thrown again. */
 export function causeOf(error: unknown): Diagnostic {
   const [first] = diagnosticsOf(error);
   if (first === undefined) throw error;
   return first;
 }
 
-/** Merges diagnostics that differ only in their step into one that lists the steps. */
+/** Merges diagnostics that are equal except for their step. The merged diagnostic lists the affected steps. */
 export function onePerCause(found: readonly Diagnostic[]): readonly Diagnostic[] {
   const causes = groupBy(found, ({ code, severity, detail, hint }) => JSON.stringify([code, severity, detail, hint]));
   return [...causes.values()].flatMap((same) => {

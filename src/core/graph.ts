@@ -1,14 +1,19 @@
-/** Each address with its dependencies. Every dependency must be a key too. */
+/** A dependency graph: each node with the nodes that it depends on. Every dependency must also be a key of the map. */
 export type Edges = ReadonlyMap<string, readonly string[]>;
 
 export type Ordering =
   | { readonly kind: 'ordered'; readonly order: readonly string[] }
-  /** Up to MAX_CYCLES disjoint cycles. Each ends with its first node. */
+  /**
+   * The graph has cycles: up to `MAX_CYCLES` that share no node. Each repeats its first node at the end: `[a, b, a]`.
+   */
   | { readonly kind: 'cycles'; readonly cycles: readonly (readonly string[])[] };
 
 const MAX_CYCLES = 20;
 
-/** Dependencies first; ties by address (UTF-16 order), so that the order is the same everywhere. */
+/**
+ * Orders the nodes so that each comes after its dependencies. Ties are sorted by UTF-16 code units, not by locale, so
+ * the order is the same on every machine.
+ */
 export function topologicalOrder(edges: Edges): Ordering {
   const order = orderedPart(edges);
   if (order.length === edges.size) return { kind: 'ordered', order };
@@ -29,7 +34,7 @@ function without(edges: Edges, nodes: readonly string[]): Edges {
   return new Map(left.map(([node, needs]) => [node, needs.filter((need) => !gone.has(need))]));
 }
 
-/** The nodes that are neither in a cycle nor depend on one. */
+/** The nodes that are not in a cycle and don't depend on a cycle, in topological order. */
 function orderedPart(edges: Edges): readonly string[] {
   const missing = new Map<string, number>();
   const dependants = new Map<string, string[]>();
@@ -41,7 +46,10 @@ function orderedPart(edges: Edges): readonly string[] {
   return layersInOrder(missing, dependants);
 }
 
-/** Kahn's algorithm in layers: each layer sorted by address. */
+/**
+ * Kahn's algorithm, one layer of ready nodes at a time, each layer sorted by name. `missing` counts each node's unmet
+ * dependencies.
+ */
 function layersInOrder(
   missing: Map<string, number>,
   dependants: ReadonlyMap<string, readonly string[]>,
@@ -68,7 +76,9 @@ export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Every node must have a dependency, so that the walk returns to a node. */
+/**
+ * Finds one cycle by following dependencies. Every node must have a dependency, so that the walk must revisit a node.
+ */
 function findCycle(edges: Edges): readonly string[] {
   const path: string[] = [];
   const seen = new Map<string, number>();
@@ -95,7 +105,7 @@ export function closureOf(nodes: Iterable<string>, edges: Edges): ReadonlySet<st
   return reached;
 }
 
-/** The same nodes with every dependency the other way round. */
+/** The graph with every edge reversed: each node with the nodes that depend on it. */
 export function reversed(edges: Edges): Edges {
   const turned = new Map<string, string[]>([...edges.keys()].map((node) => [node, []]));
   for (const [node, needs] of edges) for (const need of needs) turned.get(need)?.push(node);

@@ -4,11 +4,14 @@ import type { ChangeContext, ComparedResource } from '../steps/resource.ts';
 import { isJsonObject, type Json, jsonEquals, objectOf } from '../values/value.ts';
 import type { Change, Leaf } from './change.ts';
 
-/** How a new read leaves the plan. */
+/** How a new read of a resource differs from the read that the plan was made from. */
 export interface Departure {
-  /** Completes "a read shows that". */
+  /** The difference in words, which complete the sentence "a read shows that ...". */
   readonly words: string;
-  /** The top-level fields with a value that nobody reviewed. Empty if the resource as a whole is not the planned one. */
+  /**
+   * The top-level fields that now have a value which the plan did not show. Empty if the whole resource departs, as
+   * when it is gone or replaced.
+   */
   readonly fields: readonly string[];
 }
 
@@ -16,17 +19,20 @@ const REPLACED = 'another resource has taken its place';
 
 type LiveValue = Pick<Leaf, 'field' | 'path' | 'actual'>;
 
-/** The effects of this run's own requests, which are no departure. */
+/** The effects that this run's own requests have had on a resource. They don't count as departures from the plan. */
 export interface OwnEffects {
-  /** Whether an earlier request of the step may have left this value. */
+  /** Whether an earlier request of the same step may have caused this live value. */
   readonly hasMoved?: (value: LiveValue) => boolean;
-  /** Of a delete: the resources that this run has deleted, which a list may still show as contents or users. */
+  /**
+   * For a delete: the URNs that this run has already deleted. A lagging list may still show them as contents or users.
+   */
   readonly deletedUrns?: ReadonlySet<string>;
 }
 
 /**
- * The check that every writer makes after a wait or a further read. Null if the write would still do no more than the
- * plan showed. `now` is null if the resource is absent. A part of the change may have been done meanwhile.
+ * Compares a new read, `now`, with the read that the plan used. Every writer calls it after a wait or a further read.
+ * Returns null if the write would still do no more than the plan showed, even if part of the change has happened
+ * meanwhile. `now` is null if the resource is absent.
  */
 export function departureFrom(
   { change, observation: planned }: Pick<ChangeContext, 'change' | 'observation'>,
@@ -52,7 +58,10 @@ export function staleBecause({ words }: Pick<Departure, 'words'>): Diagnostic {
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
 }
 
-/** The check just before a delete or an emptying, also without a wait. Null unless the live mark is a namesake's. */
+/**
+ * A `STALE` error if the `live` creation mark shows that a namesake has replaced the planned resource, else null.
+ * Writers check this just before they delete or empty a resource, even if they have not waited.
+ */
 export function whyNamesake(
   { observation }: Partial<Pick<ChangeContext, 'observation'>>,
   live: CreationMark | undefined,
@@ -74,7 +83,10 @@ function unplannedFields(planned: Change, now: Change, { hasMoved = () => false 
   return unplanned.map(([field]) => field);
 }
 
-/** Whether each key of a map, and each element of a list, is still as before or already as after. */
+/**
+ * Whether `now` is a state on the way from `before` to `after`: each key of a map, and each element of a list, is still
+ * as in `before` or already as in `after`.
+ */
 function isBetween(before: Json, after: Json, now: Json): boolean {
   if (jsonEquals(now, before) || jsonEquals(now, after)) return true;
   if (isJsonObject(now) && isJsonObject(after))
@@ -89,7 +101,10 @@ function isBetween(before: Json, after: Json, now: Json): boolean {
   return !isOnlyReordered && hasNoOthers && before.filter(isIn(after)).every(isIn(now));
 }
 
-/** A list may have lost elements, because deleting a resource also removes the references to it. */
+/**
+ * The top-level fields that changed between the plan's read and the new read of a resource that is to be deleted. A
+ * list that only lost elements does not count, because deleting other resources removes the references to them.
+ */
 function editedFields({ normalized: before }: Change, { normalized: now }: Change): string[] {
   return Object.keys({ ...before, ...now }).filter((field) => {
     const [then, live] = [before[field] ?? null, now[field] ?? null];
@@ -97,7 +112,10 @@ function editedFields({ normalized: before }: Change, { normalized: now }: Chang
   });
 }
 
-/** The codes of the contents and obstacles that a delete has gained. */
+/**
+ * The codes of the diagnostics about contents and obstacles that the new read has for a delete, and the plan did not
+ * show.
+ */
 function unplannedLosses(planned: ComparedResource, now: ComparedResource, { deletedUrns }: OwnEffects): string[] {
   const reviewed = new Set(planned.blockers.map(({ code, detail }) => `${code} ${detail}`));
   const isNew = ({ code, detail, urn }: Diagnostic) =>

@@ -6,45 +6,55 @@ import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
 import type { Omission } from './omissions.ts';
 
-// A fact remembers a mark for each settable field that its step does not declare. docs/guides/drift.md has the rules.
+// Baselines let `drift` notice changes in fields that no step declares. For each such settable field, a fact remembers
+// a mark: the value, with its free texts replaced by fingerprints. docs/guides/drift.md has the rules.
 
-/** A live value that no step declares. */
+/** A live field that no step declares. */
 export interface Setting {
-  /** As in a leaf: `template.containers[app].resources.cpuIdle`. */
+  /** The field's path, spelled as in `Leaf.path`: `template.containers[app].resources.cpuIdle`. */
   readonly path: string;
-  /** The way to it in `UndeclaredFields.live`. */
+  /** The keys that lead to the field in `UndeclaredFields.live`. */
   readonly keys: Keys;
-  /** Without secrets. */
+  /** The field's live value, with its secrets redacted. */
   readonly value: Json;
-  /** The value as a baseline has it: with a fingerprint for each text, and `PRESENT` for each secret. */
+  /** The value in the form that a baseline stores: a fingerprint for each free text, and `PRESENT` for each secret. */
   readonly mark: Json;
   /**
-   * `value` is the number of a machine's SSH keys, and `mark` their fingerprints, or 0 for none. So a baseline without
-   * the path says nothing about them.
+   * The field is a machine's SSH keys. `value` is their number, and `mark` is their fingerprints, or 0 if there are
+   * none. So a baseline that lacks this path has never recorded the keys; it does not say that there were none.
    */
   readonly isKeyRing?: boolean;
-  /** The marks of the list's live elements that `mark` leaves to others. The baseline may be older than their claim. */
+  /**
+   * For a list: the marks of the live elements that belong to other steps or to the cloud, and that `mark` leaves out.
+   * They are removed from the baseline before the comparison, because it may date from before they belonged to others.
+   */
   readonly ofOthers?: readonly Json[];
 }
 
 export interface UndeclaredFields {
-  /** All live fields, without secrets. */
+  /** All live fields of the resource, with secrets redacted. */
   readonly live: JsonObject;
   readonly settings: readonly Setting[];
-  /** The paths that are declared or never watched, each with all that is inside it. */
+  /**
+   * The paths that are not compared with the baseline, because the step declares them or they are never watched. Each
+   * path also covers every field below it.
+   */
   readonly skipped: ReadonlySet<string>;
-  /** The elements of skipped lists whose undeclared members are watched all the same, with the way to each. */
+  /**
+   * The elements of skipped lists whose undeclared fields are compared all the same. Each element's path maps to the
+   * keys that lead to it in `live`.
+   */
   readonly elements: ReadonlyMap<string, Keys>;
-  /** The live parts that could be set, and are not watched. */
+  /** The settable parts of the live resource that are not compared, each with the reason. */
   readonly omitted: readonly Omission[];
-  /** The paths that were not read, and are taken to be as the baseline has them. */
+  /** The paths that were not read. They are assumed to be unchanged since the baseline. */
   readonly presumed?: readonly string[];
 }
 
-/** Takes the desired value of a step or a fact. */
+/** Finds the live fields that `desired` does not declare. `desired` comes from a step or from a fact. */
 export type FindUndeclared = (desired: Json) => UndeclaredFields;
 
-/** The mark of a value of which only the name is remembered. */
+/** The mark of a secret value. A baseline remembers only that the field had a value, and nothing about the value. */
 export const PRESENT = '*';
 const FINGERPRINT = /^#[\da-f]{8}$/;
 
@@ -52,13 +62,16 @@ export function fingerprint(text: string): string {
   return `#${sha256Hex(text).slice(0, 8)}`;
 }
 
-/** `isChoice`: the text is one of a few known words. */
+/**
+ * The form in which a baseline stores a text: `PRESENT` for a secret, and a fingerprint for a free text. If `isChoice`,
+ * the text is one of a few known words, such as an enum value, and is stored as it is.
+ */
 export function markOfText(text: string, isChoice: boolean): string {
   if (text.includes(REDACTED)) return PRESENT;
   return isChoice || text === '' ? text : fingerprint(text);
 }
 
-/** The order of a set is no change. */
+/** Sorts the marks of a list whose order has no meaning, so that a reordering does not count as a change. */
 export function asSet(marks: readonly Json[]): Json {
   return marks
     .map((mark) => canonicalJson(mark))
@@ -70,13 +83,15 @@ export function baselineOf({ settings }: UndeclaredFields): Baseline {
   return Object.fromEntries(settings.flatMap(({ path, mark }) => (mark === null ? [] : [[path, mark]])));
 }
 
-/** The kind whose dangers apply. */
+/** A resource type with its provider's catalogue, whose rules say which changes of such a resource are dangerous. */
 export interface Judge {
   readonly catalogue: DangerCatalogue;
   readonly resourceType: string;
 }
 
-/** The fields that differ from the baseline. */
+/**
+ * The undeclared fields whose live values differ from the baseline. `counts` selects the dangers to report for them.
+ */
 export function changesSince(
   baseline: Baseline,
   now: UndeclaredFields,
@@ -96,14 +111,14 @@ export function changesSince(
   });
 }
 
-/** The SSH keys of which nobody can tell whether they are new, because the baseline has no word of them. */
+/** The machine's SSH keys, if the baseline has never recorded them. Nobody can then tell whether any key is new. */
 export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredFields): readonly UnmanagedField[] {
   return settings
     .filter(({ isKeyRing, path, value }) => isKeyRing && value !== 0 && markAt(baseline, path) === null)
     .map((setting) => changeOfKeys(setting, null));
 }
 
-/** All that a comparison with this baseline does not cover. */
+/** The parts of the resource that a comparison with this baseline can't check, such as secret values. */
 export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly Omission[] {
   const hasHiddenValue = ({ value, mark }: Setting) =>
     textsIn(value).some((text) => text.includes(REDACTED)) && !textsIn(mark).every((text) => FINGERPRINT.test(text));
@@ -121,7 +136,10 @@ export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly U
   return changesSince({}, now, judge, counts).filter(({ danger }) => danger !== null);
 }
 
-/** The baseline of `now`, in which these paths keep their earlier marks, so that their changes still show. */
+/**
+ * A new baseline from the live fields `now`, except that `paths` keep their marks from the `earlier` baseline. So the
+ * changes at those paths are not accepted, and `drift` still reports them.
+ */
 export function withoutAccepting(paths: readonly string[], earlier: Baseline, now: UndeclaredFields): Baseline {
   const live = baselineOf(now);
   const isWatched = (path: string) => Object.hasOwn(live, path) || watchedKeys(now, path) !== null;
@@ -144,7 +162,10 @@ function withoutMarks(remembered: Json, others: readonly Json[] = []): Json {
   return rest.length === 0 ? null : rest;
 }
 
-/** Null if the path is declared by now, or lies in a list element that is gone. */
+/**
+ * The keys that lead to a baseline's path in the live resource. Null if the path is no longer compared: the step
+ * declares it by now, or it is inside a list element that is gone.
+ */
 function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Keys | null {
   const [element = ''] = [...elements.keys()]
     .filter((one) => isAtOrBelow(path, one))
@@ -153,23 +174,32 @@ function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Key
   return [...(elements.get(element) ?? []), ...path.slice(element.length).split('.').filter(Boolean)];
 }
 
-/** APIs leave these out of one answer and spell them out in the next. */
+/**
+ * The empty values. They all count as equal, because an API may omit such a value in one answer and give it in the
+ * next.
+ */
 const ZEROS: readonly Json[] = [null, false, 0, '0', '0s', ''];
 
 function isSame(remembered: Json, mark: Json): boolean {
   if (ZEROS.includes(remembered) || ZEROS.includes(mark)) return ZEROS.includes(remembered) && ZEROS.includes(mark);
-  // A copy of a declared secret is hidden only in a run that knows the secret.
+  // `PRESENT` matches any value, because a copy of a declared secret is redacted only in runs that know the secret.
   return remembered === PRESENT || mark === PRESENT || canonicalJson(remembered) === canonicalJson(mark);
 }
 
 const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access', 'protection-off'];
 
-/** A stopped workload loses no data, and the grant to a named member is a finding of `--grants`. */
+/**
+ * Whether `drift` reports this danger for an undeclared field. It leaves out `stopped-workload`, which loses no data,
+ * and a grant to a named member, which `--grants` reports.
+ */
 function countsIfUndeclared(danger: Danger): boolean {
   return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !('grant' in danger));
 }
 
-/** A change is as dangerous as the step from the resource without it to the live one. */
+/**
+ * Describes the change of one undeclared field. To judge its danger, the live resource is compared with a copy in which
+ * this field has its `remembered` value.
+ */
 function changeOf(
   setting: Setting,
   remembered: Json,
@@ -205,7 +235,10 @@ function changeOfKeys({ path, value, mark }: Setting, remembered: Json): Unmanag
   };
 }
 
-/** The remembered value, with each text that the live value still has in place of its fingerprint. */
+/**
+ * Turns a baseline's mark back into a value, as far as possible: a fingerprint becomes its text if `live` still has
+ * that text, and `PRESENT` becomes the redaction placeholder.
+ */
 function restored(mark: Json, live: Json): Json {
   const known = new Map<unknown, string>(textsIn(live).map((text) => [fingerprint(text), text]));
   return mapLeaves(mark, (leaf) => (leaf === PRESENT ? REDACTED : (known.get(leaf) ?? leaf))) as Json;

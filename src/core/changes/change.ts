@@ -8,17 +8,17 @@ export interface FieldDiff {
   readonly actual: Json;
 }
 
-/** One changed value, at any depth of a resource. A side without a value is null. */
+/** One value that differs, at any depth of a resource. `desired` or `actual` is null where that side has no value. */
 export interface Leaf extends FieldDiff {
-  /** The top-level field: its key in `diff`. */
+  /** The top-level field that contains the value. It is the key of that field in the change's `diff`. */
   readonly field: string;
-  /** Names list elements by key or position: `template.containers[app].image`. */
+  /** The value's full path, with list elements named by key or position: `template.containers[app].image`. */
   readonly path: string;
-  /** Whether the cloud changes it in place. */
+  /** Whether the cloud can change the value in place, without a new resource. */
   readonly changeable: 'yes' | 'no' | 'unknown';
 }
 
-/** A field that was applied earlier, is no longer declared, and is still live. */
+/** A field that was applied earlier and then removed from the playbook, and that still has its value in the cloud. */
 export interface DroppedField {
   readonly path: string;
   readonly actual: Json;
@@ -27,64 +27,69 @@ export interface DroppedField {
 /** A field that no step declares, and that differs from its resource's baseline. */
 export interface UnmanagedField {
   readonly path: string;
-  /** Null if it had no value, or the baseline has only a fingerprint. */
+  /** The field's value in the baseline. Null if it had no value, or if the baseline has only a fingerprint of it. */
   readonly before: Json;
   readonly actual: Json;
   readonly danger: DangerKind | null;
-  /** It had a value. Like `why`, this is not part of the JSON. */
+  /** The field had a value in the baseline. Like `why`, this is not part of the JSON. */
   readonly wasSet: boolean;
-  /** The danger in words, not escaped. */
+  /** The danger in words. The text is not yet escaped for output. */
   readonly why: string | null;
-  /** Set where `before` and `actual` count a machine's SSH keys: how many of the live ones are new. */
+  /**
+   * Only for a machine's SSH keys, where `before` and `actual` are numbers of keys: how many of the live keys are new.
+   */
   readonly newKeys?: number;
 }
 
-/** The top-level fields that differ. */
+/** The top-level fields that differ, each with its desired and its actual value. */
 export type Diff = Readonly<Record<string, FieldDiff>>;
 
 /**
- * How a live resource differs from its step. The provider's read makes it, and the plan, its views, its digest and the
- * writer all work from it. No value in it is a secret.
+ * How a live resource differs from its step. The provider's read computes it once; the plan, its views, its digest and
+ * the writer all use it. It contains no secret values.
  */
 export interface Change {
   readonly kind: 'none' | 'update' | 'move';
-  /** The live fields, declared or not. */
+  /** The resource's live fields, whether or not the step declares them. */
   readonly before: JsonObject;
-  /** `before` with the diff applied. */
+  /** The fields as they will be after the write: `before` with the diff applied. */
   readonly after: JsonObject;
   readonly diff: Diff;
-  /** Empty for a kind that compares only top-level fields. */
+  /** The single values that differ, at any depth. Empty for a kind that compares only whole top-level fields. */
   readonly leaves: readonly Leaf[];
   readonly dropped: readonly DroppedField[];
-  /** The paths of differing fields that only a new resource can change. */
+  /** The paths of the differing fields that no update can change, so that the resource would have to be replaced. */
   readonly fixed: readonly string[];
-  /** Why no update can make the change, beyond the observation's blockers. */
+  /** Why no update can make this change, or null. This is in addition to the observation's `blockers`. */
   readonly refusal: Diagnostic | null;
   readonly dangers: readonly Danger[];
   /**
-   * The observation's `actual`, with the declared value wherever the live one satisfies the step: `eu` for `EU`, or 25
-   * for a disk that has grown to 100. Facts and digests are compared with it. It is never shown as live.
+   * The observation's `actual`, but with the declared value wherever the live value satisfies the step. For example, it
+   * has the declared `eu` for a live `EU`, and the declared 25 GB for a disk that has grown to 100. Facts and digests
+   * are compared with it. It is never shown as the live value.
    */
   readonly normalized: JsonObject;
-  /** For the resource's next fact. */
+  /** The knowledge about single fields that the resource's next fact will record. */
   readonly memory: FieldMemory;
 }
 
 /** The log's knowledge about the fields of an owned resource. */
 export interface FieldHistory {
-  /** Undefined for a fact of 0.2.0 or before. */
+  /** The `memory` of the resource's last fact. Undefined if release 0.2.0 or earlier wrote that fact. */
   readonly memory: FieldMemory | undefined;
-  /** The step's own stack wrote the fact. Otherwise no field counts as dropped. */
+  /** The step's own stack wrote the last fact. If another stack did, no field counts as removed from the playbook. */
   readonly isOurs: boolean;
-  /** Dropped fields are to be cleared. */
+  /** The run clears the fields that were removed from the playbook, as under `--prune`. */
   readonly prunes: boolean;
 }
 
-/** The parts of a change that plans and drift reports print. */
+/** The details about single fields that a plan's step or a drift report's entry prints. */
 export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;
   readonly spellings?: readonly Spelling[] | undefined;
-  /** Of a drift report, and of an adoption that accepts them. */
+  /**
+   * The undeclared fields that changed since the baseline. Only in a drift report, or an adoption that accepts them.
+   */
   readonly unmanaged_fields?: readonly UnmanagedField[] | undefined;
 }

@@ -1,7 +1,9 @@
 import type { JsonObject } from '../values/value.ts';
 import type { FieldDanger, FieldGrant } from './field-dangers.ts';
 
-/** Gravest first. These names are stable: JSON, SARIF and policies have them. */
+/**
+ * The kinds of danger, gravest first. The names must not change: JSON output, SARIF and users' policies rely on them.
+ */
 export const DANGER_KINDS = [
   'data-loss',
   'replacement',
@@ -18,16 +20,19 @@ export const DANGER_KINDS = [
 ] as const;
 export type DangerKind = (typeof DANGER_KINDS)[number];
 
-/** Something in a change that a reviewer must see. Its texts are not escaped, and don't name the resource. */
+/**
+ * An effect of a change that a reviewer must see. Its texts are not yet escaped for output, and don't name the
+ * resource.
+ */
 export type Danger =
   | DescribedDanger
-  /** The resource is deleted. `contents` says what goes with it, and may be empty. */
+  /** The resource is deleted. `contents` describes the data that is deleted with it, and may be empty. */
   | { readonly kind: 'data-loss' | 'replacement' | 'deletion'; readonly contents: string }
   | { readonly kind: 'public-access' | 'role-gained' | 'role-lost'; readonly grant: FieldGrant };
 
 export interface DescribedDanger {
   readonly kind: DangerKind;
-  /** Null if it is about the whole resource. */
+  /** The path of the dangerous field. Null if the danger concerns the whole resource. */
   readonly path: string | null;
   readonly text: string;
   readonly isRelative?: true;
@@ -37,31 +42,37 @@ export function ranked<T extends { readonly kind: DangerKind }>(dangers: readonl
   return dangers.toSorted((a, b) => DANGER_KINDS.indexOf(a.kind) - DANGER_KINDS.indexOf(b.kind));
 }
 
-/** Each name once, gravest first. */
+/** The distinct kinds of these dangers, gravest first. */
 export function dangerNames(dangers: readonly Danger[]): readonly DangerKind[] {
   return [...new Set(ranked(dangers).map(({ kind }) => kind))];
 }
 
-/** A provider's knowledge of its kinds' dangers. */
+/** The part of a provider's catalogue that knows which changes of its resources are dangerous. */
 export interface DangerCatalogue {
   /**
-   * The dangers of going from `before` to `after`. `before` is empty for a create, and `after` for a delete. Otherwise
-   * both cover the same fields: one that only `before` has counts as cleared.
+   * The dangers of changing a resource's fields from `before` to `after`. `before` is empty for a create, and `after`
+   * is empty for a delete. For an update both must cover the same fields, because a field that only `before` has counts
+   * as cleared.
    */
   dangersOf(resourceType: string, before: JsonObject, after: JsonObject): readonly FieldDanger[];
-  /** The grant that the resource is, or those in its access lists. */
+  /** The grants in these fields: the resource itself if it is a grant, or else the entries of its access lists. */
   grantsIn(resourceType: string, fields: JsonObject): readonly FieldGrant[];
-  /** Whether a member who has `held` gains nothing from `grant`. Default: if their roles are the same. */
+  /**
+   * Whether a member who already has `held` gains nothing from `grant`. Default: true if the two roles are the same.
+   */
   includesGrant?(held: FieldGrant, grant: FieldGrant): boolean;
-  /** The grants that name such a resource work again once it is undeleted. */
+  /** Whether undeleting such a resource makes the grants that name it work again, as with a service account. */
   restoresAccess?(resourceType: string): boolean;
-  /** Fields that differ only after an interrupted run. That run, and nobody outside, has caused such a step's diff. */
+  /**
+   * The fields that differ only after an interrupted run. If a step's diff has such a field, the plan does not blame
+   * the difference on somebody outside `infra`.
+   */
   readonly leftByRuns?: readonly string[];
 }
 
 export type Sides = readonly [before: JsonObject, after: JsonObject];
 
-/** The dangerous fields, and the roles that come or go. */
+/** The dangers of a change between the two `sides`: its dangerous fields, and the roles that members gain or lose. */
 export function dangersBetween(catalogue: DangerCatalogue, resourceType: string, sides: Sides): readonly Danger[] {
   const [had = [], has = []] = sides.map((fields) => catalogue.grantsIn(resourceType, fields));
   const sameRole = (one: FieldGrant, other: FieldGrant) => one.role === other.role;
@@ -75,7 +86,7 @@ export function dangersBetween(catalogue: DangerCatalogue, resourceType: string,
   ];
 }
 
-/** A danger of a change that somebody has made, in words. */
+/** Gives a danger its text, such as "user:ann gains roles/owner", for reporting a change that has already happened. */
 export function described(danger: Danger): DescribedDanger {
   if ('text' in danger) return danger;
   if ('contents' in danger) return { kind: danger.kind, path: null, text: danger.contents };

@@ -16,8 +16,8 @@ import type { Change, Diff, FieldDiff } from './change.ts';
 import type { Sides } from './dangers.ts';
 
 /**
- * Compares the desired fields, except `identity` ones. An unknown value always differs. In a `merged` map, only
- * desired and dropped keys count.
+ * The desired fields whose actual values differ. `identity` fields are not compared, and an unknown value always
+ * differs. In a `merged` map, only the desired keys and the keys to drop are compared.
  */
 export function diffFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): Diff {
   const diff: Record<string, FieldDiff> = {};
@@ -31,13 +31,15 @@ export function diffFields(desired: ValueObject, actual: JsonObject, fields: Fie
   return diff;
 }
 
-/** `desired`, with `null` for each undeclared field that the update clears. */
+/** Returns `desired` with `null` added for each field that the step no longer declares and that the update clears. */
 export function withCleared(desired: ValueObject, { diff }: Change): ValueObject {
   const cleared = Object.keys(diff).filter((field) => !(field in desired) && diff[field]?.desired === null);
   return cleared.length === 0 ? desired : { ...desired, ...Object.fromEntries(cleared.map((key) => [key, null])) };
 }
 
-/** The fields after the update. Live members that the diff does not mention stay, except inside lists. */
+/**
+ * The `live` fields with the diff applied. Keys of maps that the diff does not mention stay; a list is replaced whole.
+ */
 export function withDiff(live: JsonObject, diff: Diff): JsonObject {
   const changed = Object.entries(diff).map(([field, sides]) => [field, updated(live[field], sides)] as const);
   return changed.length === 0 ? live : { ...live, ...Object.fromEntries(changed) };
@@ -54,7 +56,10 @@ function updated(live: Json | undefined, { actual, desired }: FieldDiff): Json {
   return desired === null && Object.keys(others).length === 0 ? null : { ...others, ...Object.fromEntries(members) };
 }
 
-/** `before` and `after` in the step's own spelling, so that the cloud's spelling of a value is no danger. */
+/**
+ * The change's `before` and `after`, with live values spelled as the step spells them. So a mere difference in
+ * spelling, such as `EU` for `eu`, is not judged as a dangerous change.
+ */
 export function comparableSides({ before, normalized, diff }: Change): Sides {
   const respelled = objectOf(updated(before, { actual: {}, desired: normalized }));
   return [respelled, withDiff(respelled, diff)];
@@ -62,7 +67,10 @@ export function comparableSides({ before, normalized, diff }: Change): Sides {
 
 export type FieldRules = Readonly<Record<string, FieldRule>>;
 
-/** Marks the keys of merged maps that were last applied and are no longer desired, so that a diff removes them. */
+/**
+ * Adds the rule `dropped` for each key of a merged map, such as a label, that was last applied and is no longer
+ * desired. A diff then removes that key.
+ */
 export function withDroppedKeys(fields: FieldRules, lastApplied: Json, desired: ValueObject): FieldRules {
   const dropped = Object.entries(isJsonObject(lastApplied) ? lastApplied : {}).flatMap(([field, before]) => {
     const now = fields[field] === 'merged' ? display(desired[field] ?? {}) : null;
@@ -77,7 +85,9 @@ export function droppedKeys(fields: FieldRules, map: string): readonly string[] 
   return paths.map((path) => path.slice(map.length + 1));
 }
 
-/** A map that is gone from desired counts as empty while it has keys to drop. */
+/**
+ * The desired fields to compare. A map that left the playbook is included as an empty map while it has keys to drop.
+ */
 function managedEntries(desired: ValueObject, fields: FieldRules): readonly (readonly [string, ValueObject[string]])[] {
   const emptied = Object.keys(fields).filter(
     (field) => desired[field] === undefined && droppedKeys(fields, field).length > 0,
@@ -90,7 +100,10 @@ function sameValue(wanted: Json, found: Json, rule: FieldRule): boolean {
   return jsonEquals(wanted, found);
 }
 
-/** Narrows a merged map to its desired and dropped keys. Other values stay whole. */
+/**
+ * The part of a live value that the step manages: of a merged map, the desired and dropped keys; of any other, all of
+ * it.
+ */
 function managedPart(wanted: Json, found: Json, field: string, fields: FieldRules): Json {
   if (fields[field] !== 'merged' || !isJsonObject(wanted) || !isJsonObject(found)) return found;
   return Object.fromEntries(
@@ -100,7 +113,10 @@ function managedPart(wanted: Json, found: Json, field: string, fields: FieldRule
   );
 }
 
-/** Only these fields enter a digest, so a change to any other field does not make a plan stale. */
+/**
+ * The live values of the fields that the step manages. A digest covers only these, so a change to any other field does
+ * not make a plan stale.
+ */
 export function managedFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): JsonObject {
   return Object.fromEntries(
     managedEntries(desired, fields).map(([field, wanted]) => [
@@ -113,30 +129,33 @@ export function managedFields(desired: ValueObject, actual: JsonObject, fields: 
 /** How a live resource compares with the log. */
 export type Drift =
   | { readonly kind: 'in_sync' }
-  /** Owned, and gone. */
+  /** The log owns the resource, and it does not exist. */
   | { readonly kind: 'missing' }
   | { readonly kind: 'modified'; readonly fields: Diff }
-  /** Live, and not owned. */
+  /** The resource exists, and the log does not own it. */
   | { readonly kind: 'untracked' }
-  /** Neither live nor owned. */
+  /** The resource does not exist, and the log does not own it. */
   | { readonly kind: 'not_managed' };
 
 /**
- * The fields of `desired` that differ in `actual`, which must use the same keys. Without `rules`, maps are compared
- * whole.
+ * The fields of `desired` whose values differ in `actual`, which must use the same keys. Without `rules`, a map is
+ * compared as a whole, so an extra live key is a difference.
  */
 export function driftBetween(desired: Json, actual: JsonObject, rules: FieldRules = {}): Diff {
   return isJsonObject(desired) ? diffFields(desired, actual, rules) : {};
 }
 
-/** The fields of a recorded value that the live resource does not satisfy, each with its live value. */
+/** The `recorded` fields that the live resource no longer satisfies, each with its recorded and its live value. */
 export function driftFrom(recorded: Json, { actual, change }: ComparedResource, rules: FieldRules): Diff {
   const live = managedFields(objectOf(recorded), actual, rules);
   const differing = Object.entries(driftBetween(recorded, change.normalized, rules));
   return Object.fromEntries(differing.map(([field, { desired }]) => [field, { desired, actual: live[field] ?? null }]));
 }
 
-/** `actual` is null if the resource does not exist. @public */
+/**
+ * Compares a resource's live values with the model's last applied values. `actual` is null if it does not exist.
+ * @public
+ */
 export function computeDrift(
   model: OwnershipModel,
   urn: string,
@@ -146,7 +165,7 @@ export function computeDrift(
   return compareLive(model.owned.get(urn)?.lastDesired, actual, rules);
 }
 
-/** `recorded` is undefined if the resource is not owned. */
+/** Compares live values with the last applied values. `recorded` is undefined if the resource is not owned. */
 function compareLive(recorded: Json | undefined, actual: JsonObject | null, rules: FieldRules): Drift {
   if (recorded === undefined) return { kind: actual === null ? 'not_managed' : 'untracked' };
   if (actual === null) return { kind: 'missing' };
@@ -154,7 +173,10 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
   return Object.keys(fields).length === 0 ? { kind: 'in_sync' } : { kind: 'modified', fields };
 }
 
-/** `recorded` is the last desired state, or null if the resource is not owned. */
+/**
+ * The drift verdict for one read. `recorded` has the last applied values, or is null if the resource is not owned. A
+ * resource that the cloud reports as failed counts as modified.
+ */
 export function driftVerdict(recorded: Json, seen: ComparedObservation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';
   const live = seen.kind === 'present' && !seen.softDeleted ? seen.change.normalized : null;

@@ -2,7 +2,7 @@ import { SOURCES } from '../secrets/secret-sources.ts';
 import { isJsonObject, type Json, type JsonObject, jsonEquals, memberOf } from '../values/value.ts';
 import type { Diff, FieldDiff, Leaf } from './change.ts';
 
-/** A plan's step or a drift report's entry. */
+/** Something that has a diff: a plan's step, or an entry of a drift report. */
 export interface Differing {
   readonly diff: Diff;
   readonly leaves?: readonly Leaf[] | undefined;
@@ -10,7 +10,10 @@ export interface Differing {
 
 export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
 
-/** The provider's leaves for each field of the diff, else the field itself or the keys of its map. */
+/**
+ * The single differing values to show. For each field of the diff these are the provider's leaves; without leaves, the
+ * differing keys of a map, or else the whole field.
+ */
 export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
   return Object.entries(diff).flatMap<Difference>(([field, sides]) => {
     if (field === SOURCES) return { path: field, ...sides };
@@ -19,7 +22,10 @@ export function differencesOf({ diff, leaves = [] }: Differing): readonly Differ
   });
 }
 
-/** `desired` keeps the keys beside a step's `input` under `@`, apart from the resource's own fields. */
+/**
+ * Whether a path in `desired` belongs to a key beside the step's `input`, such as `revision`, and not to a field of the
+ * resource. `desired` stores such keys with the prefix `@`.
+ */
 export function isModifier(path: string): boolean {
   return path.startsWith('@');
 }

@@ -11,21 +11,23 @@ import {
 } from '../values/value.ts';
 import { isAtOrBelow } from './baseline.ts';
 
-/** One value of a step that differs from the last applied one. A side without a value is null. */
+/**
+ * One value of a step that differs from its last applied value. `before` or `after` is null where there is no value.
+ */
 export interface InputEdit {
-  /** With the positions of list elements in the step. */
+  /** The keys that lead to the value in the step, including the positions of list elements. */
   readonly keys: readonly string[];
-  /** Without them, so it stands for every element: `template.containers.image`. */
+  /** The value's dotted path without list positions, so it stands for every element: `template.containers.image`. */
   readonly field: string;
   readonly before: Json;
   readonly after: Json;
 }
 
-/** Why a plan sends nothing for an edit. Neither text has a value in it. */
+/** Why a plan sends nothing to the cloud for an edit of the playbook. The texts never quote the edited value. */
 export interface Unsent {
-  /** A sentence that holds for one path or for several. */
+  /** The reason as a sentence. It must read right for one edited path and for several. */
   readonly reason: string;
-  /** How to get the edit into the cloud. Left out: by a replacement. */
+  /** How the user can get the edit into the cloud. If left out, the remedy is to replace the resource. */
   readonly remedy?: string;
 }
 
@@ -36,7 +38,10 @@ export const LEFT_AS_IT_IS: Unsent = {
   remedy: 'To change that value, declare the new one.',
 };
 
-/** Descends into maps, and into the elements that both lists have. A value that is not known yet is no edit. */
+/**
+ * The values that differ between the last applied `before` and the step's `after`. It descends into maps, and into the
+ * elements that both lists have. A value that is not known yet does not count as an edit.
+ */
 export function editsBetween(
   before: Json,
   after: Value,
@@ -69,7 +74,10 @@ export function editsBetween(
   return hasSameElements ? inside : [whole, ...inside];
 }
 
-/** For each element, the last applied one of its name or value, else the next nameless one that is left. */
+/**
+ * Pairs each element of `after` with its former self in `before`: the element with the same name, key or value, or else
+ * the next unmatched element without a name. Undefined for a new element.
+ */
 function formerElements(before: readonly Json[], after: readonly Json[]): readonly (Json | undefined)[] {
   const nameOf = (element: Json) => memberOf(element, 'name') ?? memberOf(element, 'key');
   const identityOf = (element: Json) => JSON.stringify(nameOf(element) ?? element);
@@ -79,7 +87,7 @@ function formerElements(before: readonly Json[], after: readonly Json[]): readon
   return after.map((element) => known.get(identityOf(element)) ?? left.shift());
 }
 
-/** Whether one of `paths` is the edit's field, holds it or lies inside it. Their list keys don't count. */
+/** Whether any of `paths` is the edited field, contains it, or is inside it. List keys in the paths are ignored. */
 export function touches({ field }: InputEdit, paths: readonly { readonly path: string }[]): boolean {
   return paths
     .map(({ path }) => path.replace(/\[.*?\]/g, ''))

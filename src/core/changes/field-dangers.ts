@@ -1,6 +1,8 @@
 import type { Json } from '../values/value.ts';
 
-/** These names are stable: JSON, SARIF and policies have them. */
+/**
+ * The kinds of danger that a field can have. The names must not change: JSON output, SARIF and policies rely on them.
+ */
 export type FieldDangerKind =
   | 'public-access'
   | 'stopped-workload'
@@ -9,24 +11,27 @@ export type FieldDangerKind =
   | 'role-gained'
   | 'role-lost';
 
-/** A dangerous change of one field, as its kind describes it. */
+/** A dangerous change of one field, as the rules of the resource's kind describe it. */
 export interface FieldDanger {
   readonly kind: FieldDangerKind;
-  /** Dotted, without list positions. */
+  /** The field's dotted path, without list positions. */
   readonly path: string;
-  /** Not escaped. */
+  /** The danger in words. The text is not yet escaped for output. */
   readonly text: string;
-  /** The value is dangerous only beside the earlier one, so it says nothing where that is not known. */
+  /**
+   * The value is dangerous only in comparison with the earlier value, as with an allow list that grew. So it is not
+   * reported where the earlier value is unknown.
+   */
   readonly isRelative?: true;
 }
 
-/** A role that a resource's fields give to a member. Not escaped. */
+/** A role that a resource's fields give to a member. The texts are not yet escaped for output. */
 export interface FieldGrant {
   readonly member: string;
   readonly role: string;
-  /** Null: the resource that has the fields. */
+  /** The resource that the role is granted on. Null if that is the resource whose fields have the grant. */
   readonly resource: string | null;
   readonly condition: Json;
-  /** The member stands for everybody. */
+  /** The member stands for everybody, as `allUsers` does. */
   readonly isPublic: boolean;
 }

@@ -1,6 +1,6 @@
 import type { GapReason } from '../documents/gaps.ts';
 
-/** The things that `drift` leaves out on purpose. Each text completes "Left out: ...". */
+/** The classes of fields that `drift` ignores on purpose. Each text completes the line "Left out: ...". */
 export const LEFT_OUT = {
   login_keys: "expiring SSH and Windows keys of Google's own logins",
   moved_fields: 'fields that Google moves by itself',
@@ -9,10 +9,13 @@ export const LEFT_OUT = {
   shared_elements: 'list elements that Google or other steps may add',
 } as const;
 
-/** A part of a live resource that is not compared. With a gap's reason it is "not checked", else it is "left out". */
+/**
+ * A part of a live resource that `drift` does not compare. The report lists it under "Not checked" if its reason is a
+ * `GapReason`, and otherwise under "Left out".
+ */
 export interface Omission {
   readonly reason: keyof typeof LEFT_OUT | GapReason;
   readonly path: string;
-  /** Of a login's key, in milliseconds since the epoch. */
+  /** For an expiring login key: the time at which it expires, in milliseconds since the epoch. */
   readonly expiresAt?: number;
 }

@@ -9,7 +9,7 @@ import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } fro
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
 import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
 
-/** Emitted while a verb runs. The views turn events into progress lines or NDJSON. */
+/** An event that the engine emits while a verb runs. The views turn events into progress lines or NDJSON. */
 export type EngineEvent =
   | { readonly type: 'plan_start'; readonly playbook: string; readonly steps: number }
   | { readonly type: 'step_planned'; readonly step: PlanStep }
@@ -36,7 +36,9 @@ export type EngineEvent =
   | {
       readonly type: 'diagnostic';
       readonly diagnostic: Diagnostic;
-      /** Set when the run was refused because it differs from the reviewed plan. */
+      /**
+       * Set if the run was refused because its plan differs from the reviewed plan: the differences between the two.
+       */
       readonly differences?: readonly Difference[];
     }
   | {
@@ -46,7 +48,10 @@ export type EngineEvent =
       readonly gaps?: readonly Gap[] | undefined;
     };
 
-/** Adds the events that only NDJSON has: its first line, and the results of verbs without a plan. */
+/**
+ * An event of the NDJSON output: the engine's events, the opening `version` line, and the results of verbs without a
+ * plan.
+ */
 export type StreamEvent =
   | EngineEvent
   | { readonly type: 'version'; readonly infra: string; readonly format_version: string }
@@ -58,18 +63,18 @@ export type StreamEvent =
   | { readonly type: 'owned_result'; readonly resource: OwnedEntry }
   | { readonly type: 'inventory_result'; readonly resource: ProviderResource }
   | { readonly type: 'output_result'; readonly outputs: JsonObject }
-  /** The playbook, as YAML. */
+  /** The result of `import`: `playbook` is the generated playbook as YAML text. */
   | { readonly type: 'import_result'; readonly playbook: string }
   | ({ readonly type: 'summary'; readonly summary: Readonly<Record<string, number>> } & Coverage);
 
-/** The limits of a verb's counts. */
+/** The things that a verb's summary does not count, because they were not checked, not searched or left out. */
 export interface Coverage {
   readonly gaps?: readonly Gap[] | undefined;
   readonly searched?: SearchCoverage | undefined;
   readonly leftOut?: readonly LeftOut[] | undefined;
 }
 
-/** One difference between the reviewed plan and the current one. */
+/** One difference between the reviewed plan (`then`) and the current plan (`now`), in one field of one step. */
 export interface Difference {
   readonly address: string;
   readonly field: string;

@@ -1,7 +1,7 @@
 import { redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json } from '../values/value.ts';
 
-/** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has their words. */
+/** The reasons for which a run leaves something unchecked. views/model/all-clear.ts has the text for each. */
 export const GAP_REASONS = [
   'unselected_steps',
   'unselected_resources',
@@ -26,20 +26,23 @@ export const GAP_REASONS = [
 ] as const;
 export type GapReason = (typeof GAP_REASONS)[number];
 
-/** Something that a verdict does not cover. It enters no digest, and changes no exit code. */
+/**
+ * Something that a run did not check, and lists under "Not checked". A gap changes neither the digest nor the exit
+ * code.
+ */
 export interface Gap {
   readonly reason: GapReason;
   readonly count: number;
-  /** The kinds or scopes, where people need their names. */
+  /** The names of the unchecked kinds or scopes, where the count alone would not help the user. */
   readonly names?: readonly string[];
 }
 
-/** The gaps whose count is not zero. */
+/** Turns counts by reason into gaps, and leaves out the reasons whose count is zero. */
 export function gapsOf(counts: Readonly<Partial<Record<GapReason, number>>>): readonly Gap[] {
   return GAP_REASONS.flatMap((reason) => (counts[reason] ? [{ reason, count: counts[reason] }] : []));
 }
 
-/** The places of the declared secrets that a read did not compare. */
+/** The keys of each declared secret that the read did not compare with its live value. */
 export function uncomparedPlaces(
   desired: Json,
   { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },

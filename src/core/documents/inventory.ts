@@ -6,7 +6,7 @@ import type { Json, JsonObject, Value, ValueObject } from '../values/value.ts';
 /** The status of a resource for which the cloud reports none. */
 export const UNKNOWN_STATUS = 'UNKNOWN';
 
-/** Names one resource of one scope of one provider. */
+/** Identifies one resource by its provider, its scope (such as a project or a Yandex folder), its kind and its id. */
 export interface ResourceReference {
   readonly provider_id: string;
   readonly scope_id: string;
@@ -14,26 +14,29 @@ export interface ResourceReference {
   readonly id: string;
 }
 
-/** An inventory entry, with its printed keys. It has no raw cloud JSON and no secrets. */
+/** One resource of an inventory, with the keys that the JSON output has. It holds no raw cloud JSON and no secrets. */
 export interface ProviderResource extends ResourceReference {
   readonly name: string;
-  /** The vendor's word, or `UNKNOWN`. */
+  /** The status in the cloud's own words, or `UNKNOWN` if the cloud reports none. */
   readonly status: string;
   readonly zone_id: string | null;
   readonly labels: Readonly<Record<string, string>>;
   readonly public_addresses: readonly string[];
 }
 
-/** All resources of a scope: kinds in the provider's order, sorted by id within a kind. */
+/** All resources of a scope, such as a project. They are grouped by kind in the provider's order, and sorted by id. */
 export interface Inventory {
   readonly provider: string;
   readonly scope: string;
   readonly resources: readonly ProviderResource[];
-  /** The kinds that the list does not cover. */
+  /** The kinds of resources that were not searched, and so are missing from `resources`. */
   readonly notSearched?: readonly string[];
 }
 
-/** Complete, or an error: any list that was left out is named in `warnings`. */
+/**
+ * The result of listing resources: complete, or failed. A complete result names each list that it skipped in
+ * `warnings`.
+ */
 export type Discovery<T> =
   | {
       readonly kind: 'complete';
@@ -46,52 +49,61 @@ export type Discovery<T> =
 /** The value of `--kind` that searches for every kind. */
 export const ALL_KINDS = 'all';
 
-/** Tells the resources that nobody manages from the others. */
+/** The data that a provider needs to tell which live resources no stack manages. */
 export interface UnmanagedQuery {
-  /** The provider's resources that any stack of the log owns, with their steps. */
+  /** This provider's resources that any stack owns, each with the address of the step that last declared it. */
   readonly owned: readonly (Identified & { readonly step: string | null })[];
-  /** Whether `ignore` in infra.yaml covers a URN, or the name of a resource that has none. */
+  /** Whether `ignore` in infra.yaml covers the resource. For a resource without a URN, pass its name. */
   isIgnored(urn: string): boolean;
 }
 
 /** The options of `infra import`. */
 export interface DraftRequest {
-  /** `--unmanaged`: only the resources that no stack owns. */
+  /** Set under `--unmanaged`, which imports only the resources that no stack owns. */
   readonly unmanaged?: UnmanagedQuery | undefined;
-  /** Left out: the provider's usual kinds. */
+  /** The kinds to import. Default: the provider's usual kinds. */
   readonly kinds?: readonly string[] | undefined;
   /** The stack that will own the resources, if one was given. */
   readonly stack: string | null;
   /** `identity` from infra.yaml, or null. */
   readonly identity: Json;
-  /** Patterns of members whose grants are left out; null: the provider's own list. */
+  /** Patterns for the members whose grants are not imported. Null selects the provider's default list. */
   readonly leaveOut: readonly string[] | null;
-  /** The steps go to a custom endpoint, where the cloud's naming rules are only warnings. */
+  /** The steps will be sent to a custom endpoint, so a name that breaks the cloud's naming rules is only a warning. */
   readonly isElsewhere: boolean;
 }
 
-/** A reference to another draft: by the name in its result, or by its step name. */
+/**
+ * A reference from one drafted step to another. It is written either as the resource name in the other step's result,
+ * or as the other step's name.
+ */
 export interface DraftLink {
-  /** The other draft's key. */
+  /** The `key` of the draft that is referred to. */
   readonly key: string;
   readonly by: 'result' | 'step';
 }
 
-/** A step that declares a live resource. `import` chooses the step's name. */
+/** A step that `import` will write to declare a live resource. It has no name yet: `import` picks one of `names`. */
 export interface StepDraft {
-  /** Unique. Other drafts link to it. */
+  /** Identifies the draft among all drafts. Other drafts refer to it by this key. */
   readonly key: string;
-  /** Candidate step names, shortest first. Longer ones resolve collisions. */
+  /**
+   * The possible names for the step, shortest first. A longer name is used if a shorter name collides with another
+   * step's.
+   */
   readonly names: readonly string[];
   readonly action: string;
-  /** Keys of its tool beside provider, action and input. */
+  /** The keys of the step's `tool` other than `provider`, `action` and `input`. */
   readonly tool: JsonObject;
   readonly input: JsonObject;
-  /** Inputs, by dotted path, that refer to another draft. If that draft is missing, the value in `input` is used. */
+  /**
+   * The inputs that refer to another draft, by dotted path. If that draft is missing, the literal value in `input` is
+   * used.
+   */
   readonly within: Readonly<Record<string, DraftLink>>;
-  /** Drafts of one section are written together. */
+  /** The section of the playbook that the step goes into. The drafts of one section are written next to each other. */
   readonly section: string;
-  /** Sentences about settings that the step does not manage. */
+  /** Sentences for the user about live settings of the resource that the step does not manage. */
   readonly notes: readonly string[];
 }
 
@@ -100,23 +112,23 @@ export interface LeftOut {
   readonly what: readonly string[];
 }
 
-/** A scope as the steps that would declare it. */
+/** The resources of a scope, such as a project, as the draft steps that would declare them. */
 export interface DraftedScope {
   readonly provider: string;
   readonly scope: string;
-  /** Null leaves the stack to whoever runs the playbook. */
+  /** The stack to write into the playbook. Null leaves the choice to whoever runs the playbook. */
   readonly stack: string | null;
-  /** Keys that the steps need in `defaults`, besides stack and auth. */
+  /** The keys that the steps need in the playbook's `defaults`, other than `stack` and `auth`. */
   readonly defaults: JsonObject;
   /** Comment lines for the top of the playbook. */
   readonly remarks: readonly string[];
-  /** How many resources lack ownership labels. The first apply adds them. */
+  /** How many of the resources lack `infra`'s ownership labels. The playbook's first apply adds those labels. */
   readonly unmarked: number;
   readonly steps: readonly StepDraft[];
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Says that an inventory or an import is partial, if it is. */
+/** A line that lists the kinds which an inventory or an import did not search. No line if it searched all kinds. */
 export function partialListLines(notSearched: readonly string[]): readonly string[] {
   return notSearched.length === 0 ? [] : [`This covers only some kinds. Not searched: ${notSearched.join(', ')}.`];
 }
@@ -125,7 +137,9 @@ export function byId(a: { readonly id: string }, b: { readonly id: string }): nu
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }
 
-/** A draft's input with a value for each link. Where `valueFor` has none, the input keeps its own. */
+/**
+ * The draft's input, with `valueFor(link)` at the path of each link. Where that is undefined, the literal value stays.
+ */
 export function linkedInput(draft: StepDraft, valueFor: (link: DraftLink) => Value | undefined): Value {
   let input: ValueObject = draft.input;
   for (const [path, link] of Object.entries(draft.within)) {

@@ -4,13 +4,15 @@ import type { JsonObject } from '../values/value.ts';
 export interface HierarchyNode {
   readonly kind: 'organisation' | 'folder' | 'project' | 'billing account';
   readonly name: string;
-  /** The cloud keeps its ordinary resources in places of this kind: Google in projects, Yandex in folders. */
+  /**
+   * The cloud keeps ordinary resources directly in containers of this kind: Google in projects, and Yandex in folders.
+   */
   readonly isHome: boolean;
 }
 
-/** A step or an owned resource, with all that can tell where it lies. */
+/** A step or an owned resource, with the data from which its containers can be worked out. */
 export interface Locatable {
-  /** A step's address, else a URN. */
+  /** The step's address, or the resource's URN if it has no step. */
   readonly key: string;
   readonly urn: string | null;
   readonly id: string | null;
@@ -18,7 +20,8 @@ export interface Locatable {
 }
 
 /**
- * A provider's way to a resource's containers, outermost first, from the names in one report. Nothing is read for it.
- * The path of a container ends with itself. It is empty if nothing is known.
+ * Given all resources of a report, returns a function that lists a resource's containers, outermost first. It uses only
+ * the names in the report, and reads nothing from the cloud. If the resource is itself a container, the list ends with
+ * it. The list is empty if no container is known.
  */
 export type Locator = (all: readonly Locatable[]) => (resource: Locatable) => readonly HierarchyNode[];

@@ -9,7 +9,7 @@ import type { Json, JsonObject } from '../values/value.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
 
-/** The contract's JSON keys are snake_case; a Plan carries them as they are printed. */
+/** The version of the JSON output's format. The documents' keys are snake_case because they are printed as they are. */
 export const FORMAT_VERSION = '1.0';
 
 export const CHANGES = [
@@ -29,13 +29,16 @@ export const CHANGES = [
 export type ChangeKind = (typeof CHANGES)[number];
 
 interface ChangeTraits {
-  /** The write that the step ends with. A replacement's delete is a node of its own. */
+  /**
+   * The write that the step sends last, or null if it sends none. For a replacement that is the create; its delete runs
+   * as a separate step.
+   */
   readonly write: WriteChange | null;
-  /** The resource that other steps will use does not exist until the step has run. */
+  /** The step brings its resource into existence, so other steps can't use the resource until the step has run. */
   readonly makesResource: boolean;
-  /** It may take several requests, so an interrupted run can leave it half done. */
+  /** The change may take several requests, so an interrupted run can leave it half done. */
   readonly isGradual: boolean;
-  /** The cloud is not known to be as the playbook says. */
+  /** The cloud differs from the playbook, or could not be shown to match it. */
   readonly differs: boolean;
 }
 
@@ -75,7 +78,7 @@ export type Outcome = (typeof OUTCOMES)[number];
 export const VERDICTS = ['in_sync', 'missing', 'modified', 'untracked', 'not_managed', 'unchecked'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
-/** A fact that a step records without writing to the cloud. */
+/** The kinds of fact that a step can record in the log without writing to the cloud. */
 export type RecordKind = 'own' | 'protect' | 'tombstone' | 'rename' | 'release';
 export type PlanVerb = 'plan' | 'apply' | 'adopt' | 'destroy';
 
@@ -89,57 +92,63 @@ export interface PlanStep extends FieldDetails {
   readonly stack: string | null;
   readonly reconcile: Reconcile | null;
   readonly change: ChangeKind;
-  /** `"unknown"`: not visible, or not read. */
+  /** Whether the resource exists. `"unknown"` if it was not read, or is not visible to the caller. */
   readonly present: boolean | 'unknown';
   readonly record: RecordKind | null;
   readonly depends_on: readonly string[];
-  /** Redacted. */
+  /** The step's input, with its secrets redacted. */
   readonly input: JsonObject;
   readonly desired: JsonObject | null;
   readonly actual: JsonObject | null;
   readonly recorded: Json;
   readonly diff: Diff;
-  /** Top-level fields of desired that are known only after another step. */
+  /** The top-level fields of `desired` whose values are known only after another step has run. */
   readonly unknown: readonly string[];
   readonly would_call: readonly PlannedRequest['call'][];
   readonly converge: string;
-  /** The digest that confirms a delete or adopt step under `infra exec`. */
+  /** The digest with which the user confirms this single delete or adopt step under `infra exec`. */
   readonly plan_digest: string | null;
-  /** Why an unblocked change is not made: "reconcile is report", "dry_run", "no auth". */
+  /**
+   * Why the change is shown but will not be applied, such as "reconcile is report", "dry_run" or "no auth". Else null.
+   */
   readonly held: string | null;
   readonly drift: Verdict | null;
-  /** Null without `--preflight`, and for a step that would not write. */
+  /**
+   * Whether the cloud would accept the step's write. Null without `--preflight`, and for a step that writes nothing.
+   */
   readonly preflight: {
     readonly answer: 'yes' | 'no' | 'unknown';
     readonly missing: readonly string[];
-    /** The first of `roles`. */
+    /** The first of `roles`, which are the smallest roles that together have the `missing` permissions. */
     readonly role: string | null;
     readonly roles?: readonly string[];
-    /** The cloud has checked the request itself. */
+    /** The cloud has validated the request itself, and not only the caller's permissions. */
     readonly validated?: boolean;
     readonly notes?: readonly string[];
   } | null;
   readonly source: SourcePosition;
   readonly diagnostics: readonly Diagnostic[];
-  /** The cloud's own id, where it was seen. */
+  /** The cloud's own id of the resource, if a read showed it. */
   readonly resource_id: string | null;
   readonly state: string | null;
   readonly desc: string | null;
-  /** The type of its resource, as facts have it. Null for a skipped step without an action. */
+  /** The resource's type, as in a fact's `resource_type`. Null for a skipped step without an action. */
   readonly kind: string | null;
-  /** Gravest first. */
+  /** The effects of the step that a reviewer must see, gravest first. */
   readonly dangers: readonly Danger[];
-  /** For people; not part of the JSON. */
+  /** How the text views word the step's resource. Not part of the JSON. */
   readonly words?: Words | undefined;
-  /** Its stack owns the resource already, so the record `own` only renews the fact. Not part of the JSON. */
+  /** The step's stack owns the resource already, so `record: own` only renews the fact. Not part of the JSON. */
   readonly isOwned?: boolean;
-  /** It only carries an authority, whose removals are steps of their own. Not part of the JSON. */
+  /**
+   * The step is authoritative and lists no member. The grants that it removes are separate steps. Not part of the JSON.
+   */
   readonly namesNobody?: boolean;
-  /** The reason behind `held`, or behind a skip by `destroy`. Not part of the JSON. */
+  /** The reason as data for why the step is `held`, or for why `destroy` skips it. Not part of the JSON. */
   readonly hold?: Hold | null;
 }
 
-/** The counts of a plan's summary, in printed order. */
+/** The keys of a plan's summary, in the order in which they are printed. */
 export const SUMMARY_KEYS = CHANGES.flatMap<ChangeKind | 'held'>((change) =>
   change === 'blocked' ? ['held', change] : [change],
 );
@@ -156,7 +165,7 @@ export interface UndeclaredEntry {
   readonly urn: string;
   readonly stack: string;
   readonly resource_type: string;
-  /** The address and the playbook that declared it last; null where the log does not say. */
+  /** The step address and the playbook that last declared the resource. Null if the log does not say. */
   readonly step: string | null;
   readonly playbook: string | null;
   readonly last_desired: Json;
@@ -167,28 +176,30 @@ export interface Plan {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: PlanVerb;
   readonly mode: 'live' | 'offline' | 'mixed';
-  /** `cloud`, `emulator`, or an endpoint's origin. */
+  /** The run's destination: `cloud`, `emulator`, or the origin of a custom endpoint. */
   readonly target: string;
-  /** 64 hex digits; null where an unheld ensure could not be resolved. */
+  /** The plan's digest, 64 hex digits. Null if the change of an ensure step that is not held could not be decided. */
   readonly digest: string | null;
   readonly stack: string | null;
   readonly stacks: readonly string[];
   readonly playbook: { readonly path: string; readonly name: string; readonly sha256: string };
-  /** All playbooks of the plan, as given. `playbook` is the first. */
+  /** All playbooks of the plan, in the order given. `playbook` is the first of them. */
   readonly playbooks: readonly Plan['playbook'][];
   readonly summary: PlanSummary;
   readonly steps: readonly PlanStep[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly batches: readonly PlannedBatch[];
-  /** Missing in the stored plans of earlier versions. */
+  /** The values of the playbook's `outputs`. Plans that earlier versions stored lack this key. */
   readonly outputs?: JsonObject;
-  /** Also missing in those. */
+  /** The things that the plan did not check. Plans that earlier versions stored lack this key. */
   readonly gaps?: readonly Gap[];
-  /** The parts of policies that authoritative steps leave alone. Missing in a plan without such a step. */
+  /**
+   * The grants and settings of IAM policies that authoritative steps leave alone. Missing if the plan has no such step.
+   */
   readonly kept?: readonly LeftOut[];
-  /** The recording that answered the plan's reads. */
+  /** Under `--replay`: the recording that answered the plan's reads in place of the cloud. */
   readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
-  /** About the whole run. Each step has its own diagnostics. */
+  /** The diagnostics about the whole run. A step's diagnostics are in that step. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -206,11 +217,11 @@ export interface ApplyReport extends Omit<Plan, 'steps' | 'summary'> {
   readonly summary: Readonly<Record<Outcome, number>>;
   readonly steps: readonly AppliedStep[];
   readonly execution_id: ExecutionId;
-  /** `<sequence>:<hash>` of the log after the run; null while the log is empty. */
+  /** The log's last row after the run, as `<sequence>:<hash>`. Null if the log is empty. */
   readonly head: string | null;
 }
 
-/** A step of a plan, or the run behind it. */
+/** The fields that a `PlanStep` and a `StepRun` share, so that the functions below accept either. */
 interface Decided {
   readonly change: ChangeKind;
   readonly held: Hold | string | null;
@@ -230,13 +241,13 @@ export function isPending(step: Decided & Pick<PlanStep, 'record'>): boolean {
   );
 }
 
-/** A delete needs no request if this plan deletes the container. */
+/** Whether the step's resource is deleted together with its container, so that the step sends no request of its own. */
 export function goesWithContainer(step: Pick<PlanStep, 'change' | 'reconcile' | 'present' | 'record'>): boolean {
   const { change, reconcile, present, record } = step;
   return change === 'none' && reconcile === null && present === 'unknown' && record === 'tombstone';
 }
 
-/** The undeclared resources that `--prune` gave no step. Such a step has the URN for an address. */
+/** The undeclared resources for which the plan has no prune step. A prune step's address is its resource's URN. */
 export function unprunedIn({ undeclared, steps }: Pick<Plan, 'undeclared' | 'steps'>): readonly UndeclaredEntry[] {
   const addresses = new Set(steps.map(({ address }) => address));
   return undeclared.filter(({ urn }) => !addresses.has(urn));
@@ -247,7 +258,7 @@ export function hasChanges(plan: Plan): boolean {
   return plan.steps.some((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
 }
 
-/** A held change makes `apply` exit with 2. */
+/** Whether the step has a change that is held and so not applied. Such a step makes `apply` exit with 2. */
 export function isHeldChange(step: Decided): boolean {
   return step.held !== null && CHANGE_TRAITS[step.change].differs;
 }
@@ -259,7 +270,7 @@ export function countEach<Key extends string>(keys: readonly Key[], found: reado
   return counts;
 }
 
-/** Counts steps by change; a held step counts under `held` alone. */
+/** Counts the steps by their change. A held step counts only under `held`, and not under its change. */
 export function summarize(steps: readonly PlanStep[]): PlanSummary {
   const changes = steps.map(({ held, change }) => (held === null ? change : 'held'));
   return countEach(SUMMARY_KEYS, changes);
@@ -270,19 +281,19 @@ export function summarizeOutcomes(steps: readonly AppliedStep[]): Readonly<Recor
   return countEach(OUTCOMES, outcomes);
 }
 
-/** The parts of a step that need a new review if they change. */
+/** The parts of one step that the digest covers. If any of them changes, the plan needs a new review. */
 export interface DigestEntry {
   readonly address: string;
   readonly [key: string]: unknown;
 }
 
 export interface DigestInput {
-  /** plan and apply share one verb, `apply`. */
+  /** The verb that the digest confirms. `plan` and `apply` both use `apply`, so that their digests match. */
   readonly verb: string;
   readonly target: string;
   readonly stacks: readonly string[];
-  /** In topological order, ties by address. */
+  /** The steps, each after its dependencies, and otherwise sorted by address. */
   readonly steps: readonly DigestEntry[];
-  /** Only for `adopt --write`. */
+  /** Only for `adopt --write`: a hash for each file that the run edits, by path. */
   readonly files?: Readonly<Record<string, string>>;
 }

@@ -6,21 +6,21 @@ import type { Json } from '../values/value.ts';
 export const EDIT_OBSTACLES = ['secret', 'template', 'shared', 'not_in_your_files', 'not_written', 'pending'] as const;
 export type EditObstacle = (typeof EDIT_OBSTACLES)[number];
 
-/** A declared value that differs from the live one. Both are null for a secret. */
+/** A declared value that differs from the live value. For a secret, `declared` and `accepted` are both null. */
 export interface EditedValue {
   readonly address: string;
   readonly path: string;
-  /** The edited place, or the step's own place if the value is left alone. */
+  /** The file position that is edited. If the value is left alone, the position of its step. */
   readonly source: SourcePosition;
   readonly declared: Json;
   readonly accepted: Json;
   readonly leftAlone: EditObstacle | null;
-  /** The other stacks of infra.yaml, by name or pattern, that read a `shared` value. */
+  /** If the value is left alone as `shared`: the other stacks of infra.yaml that read it too, by name or pattern. */
   readonly sharedWith: readonly string[];
   readonly dangers: readonly DescribedDanger[];
 }
 
-/** Whole lines of a file, from the one numbered `line`. */
+/** A run of whole lines of a file, before and after the edit. `line` is the number of the first line. */
 export interface EditedPassage {
   readonly line: number;
   readonly before: readonly string[];
@@ -29,13 +29,13 @@ export interface EditedPassage {
 
 export interface PlaybookEdit {
   readonly values: readonly EditedValue[];
-  /** `passages` is null if a line may hold a secret beside an edited value. */
+  /** The edited files. `passages` is null if the edited lines can't be shown, because they may also hold a secret. */
   readonly files: readonly {
     readonly path: string;
     readonly passages: readonly EditedPassage[] | null;
   }[];
-  /** The line that may hold the secret. Not part of the JSON. */
+  /** If `passages` are withheld: the position of the line that may hold a secret. Not part of the JSON. */
   readonly secretAt?: string | undefined;
-  /** False in a review. */
+  /** Whether the files were really changed. False while the edit is only shown for review. */
   readonly isWritten: boolean;
 }

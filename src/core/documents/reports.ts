@@ -11,27 +11,29 @@ import type { LeftOut } from './inventory.ts';
 import type { FORMAT_VERSION, PlanStep, UndeclaredEntry, Verdict } from './plan.ts';
 import type { Authored, UnmanagedReport } from './watching.ts';
 
-/** One resource of a drift report, with its printed keys. */
+/** One resource of a drift report, with the keys that the JSON output has. */
 export interface DriftEntry extends FieldDetails, Authored {
   readonly urn: string;
   readonly stack: string;
   readonly drift: Verdict;
-  /** The fields that differ. */
+  /** The names of the fields that differ. */
   readonly fields: readonly string[];
   readonly diff: Readonly<Record<string, FieldDiff>>;
   readonly desired: Json;
   readonly actual: Json;
   readonly unmanaged_fields: readonly UnmanagedField[];
-  /** Why it is unchecked. */
+  /** Why the resource could not be checked, if `drift` is `unchecked`. */
   readonly why: string | null;
-  /** The reason from infra.yaml, if every difference is ignored. */
+  /** If `ignore` in infra.yaml covers every difference of the resource: the reason that it gives. Otherwise null. */
   readonly ignored: string | null;
-  /** The reason for each ignored field, even if other fields are not ignored. */
+  /**
+   * By field, the reason that infra.yaml gives for ignoring it. Filled in even if other differences are not ignored.
+   */
   readonly ignored_fields: Readonly<Record<string, string>>;
   readonly purge_time: string | null;
-  /** Its dropped fields, and the dangers of the change that somebody has made. Not part of the JSON. */
+  /** The dangers of the drift itself, and the fields that left the playbook but are still set. Not part of the JSON. */
   readonly dangers?: readonly DescribedDanger[];
-  /** The step that declares it, if a playbook was given. Not part of the JSON. */
+  /** The file position of the step that declares the resource, if a playbook was given. Not part of the JSON. */
   readonly source?: SourcePosition | undefined;
 }
 
@@ -45,13 +47,15 @@ export interface DriftReport {
   readonly resources: readonly DriftEntry[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly summary: DriftSummary;
-  /** Those of the comparison. `driftGaps` has all. */
+  /** The things that the comparison of resources left unchecked. `driftGaps` adds the other gaps of the report. */
   readonly gaps?: readonly Gap[];
-  /** The fields, keys and grants that are not compared on purpose. */
+  /** The fields, keys and grants that `drift` deliberately does not compare. */
   readonly leftOut?: readonly LeftOut[];
-  /** Only with policies. */
+  /** The live resources' violations of policies. Present only if the run has policies. */
   readonly violations?: readonly Violation[] | undefined;
-  /** Only under `--grants`, or with an authoritative step. */
+  /**
+   * The live grants that no stack owns. Present only under `--grants`, or if the playbook has an authoritative step.
+   */
   readonly grants?: readonly UncoveredGrant[] | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -72,33 +76,33 @@ export interface OrphanEntry extends Authored {
   readonly resource_type: string;
   readonly last_desired: Json;
   readonly last_execution_id: ExecutionId;
-  /** When the stack came to own it; null where the log's rows carry no time. */
+  /** The time at which the stack began to own the resource. Null if the log's rows have no times. */
   readonly since: string | null;
   readonly protected: boolean;
 }
 
-/** An IAM grant on a managed resource that the log does not record. */
+/** A live IAM grant that no stack owns, on a resource that a stack manages. */
 export interface UncoveredGrant extends Authored {
   readonly resource: string;
   readonly role: string;
   readonly member: string;
   readonly condition: JsonObject | null;
-  /** The URN that a step would give it. Like the next four, it is not part of the JSON. */
+  /** The URN that the grant would have if a step declared it. This key and the next four are not part of the JSON. */
   readonly urn: string;
   readonly stack: string;
-  /** The member stands for everybody. */
+  /** The member stands for everybody, as `allUsers` does. */
   readonly isPublic: boolean;
-  /** The URN of its resource, if the stack owns that. */
+  /** The URN of the resource that the grant is on, if the stack owns that resource. */
   readonly holder: string | null;
-  /** The settings that open a provider on its resource. */
+  /** The connection settings, such as a Yandex folder, with which a provider can reach the grant's resource. */
   readonly settings?: JsonObject;
 }
 
-/** The diagnostics name the policies that could not be read. */
+/** The result of a search for grants that no stack owns. `diagnostics` name the IAM policies that could not be read. */
 export interface FoundGrants {
-  /** The number of owned resources whose grants are not searched. */
+  /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
-  /** The unrecorded grants that are no findings. */
+  /** The unowned grants that are deliberately not reported, such as the grants of the cloud's service agents. */
   readonly leftOut?: readonly LeftOut[];
   readonly grants: readonly UncoveredGrant[];
   readonly diagnostics: readonly Diagnostic[];
@@ -107,16 +111,20 @@ export interface FoundGrants {
 export interface OrphansReport {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: 'orphans';
-  /** Those of the log, the selection and the policies. `orphansGaps` has all. */
+  /**
+   * The things left unchecked because of the log, the selection or the IAM policies. `orphansGaps` adds the other gaps.
+   */
   readonly gaps?: readonly Gap[];
   readonly target: string;
   readonly stack: string;
   readonly orphans: readonly OrphanEntry[];
   readonly conflicts: readonly { readonly urn: string; readonly stacks: readonly string[] }[];
-  /** Owned URNs that name the same resource. `resource_id` falls back to the name in the URN. */
+  /**
+   * Groups of owned URNs that name the same resource. If the log has no cloud id, `resource_id` is the name in the URN.
+   */
   readonly aliases: readonly { readonly resource_id: string; readonly urns: readonly string[] }[];
   readonly grants: readonly UncoveredGrant[];
-  /** Only under `--unmanaged`. */
+  /** The live resources that no stack owns. Present only under `--unmanaged`. */
   readonly unmanaged?: UnmanagedReport | undefined;
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -125,7 +133,7 @@ export function driftGaps({ gaps = [], summary, diagnostics }: DriftReport): rea
   const countOf = (wanted: Code) => diagnostics.filter(({ code }) => code === wanted).length;
   const failed = { unread_metadata: countOf('METADATA_UNCHECKED'), unread_policies: countOf('GRANTS_UNCHECKED') };
   const all = [...gaps, ...gapsOf({ no_baseline: summary.no_baseline, unread: summary.unchecked, ...failed })];
-  // Nearly every run has the gap of the grants, so it must not bury the others.
+  // Sort the gap `grants` last: nearly every run has it, and it must not distract from rarer gaps.
   return all.toSorted((a, b) => Number(a.reason === 'grants') - Number(b.reason === 'grants'));
 }
 
@@ -146,7 +154,7 @@ export interface OwnedReport {
   readonly command: 'log owned';
   readonly target: string;
   readonly stack: string | null;
-  /** RFC 3339; null: now. */
+  /** The past time, in RFC 3339, for which ownership is listed. Null means now. */
   readonly at: string | null;
   readonly owned: readonly OwnedEntry[];
   /** The number of forgotten or deleted resources. */
@@ -158,14 +166,14 @@ type PrintedInGraph = 'address' | 'step' | 'action' | 'provider' | 'urn' | 'stac
 type DescribesResource = 'words' | 'input' | 'desired' | 'actual' | 'resource_id';
 
 export interface GraphStep extends Pick<PlanStep, PrintedInGraph | DescribesResource> {
-  /** Steps that must have ended first, whether they succeed or fail. */
+  /** The addresses of the steps that must end before this step starts, whether they succeed or fail. */
   readonly after: readonly string[];
 }
 
 export interface GraphReport {
-  /** Their paths. */
+  /** The paths of the playbooks. */
   readonly playbooks: readonly string[];
-  /** Dependencies first. */
+  /** The steps, each after its dependencies. */
   readonly steps: readonly GraphStep[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -185,7 +193,7 @@ export interface HistoryEntry {
         readonly operationName: string | null;
       }
     | { readonly kind: 'other'; readonly type: string };
-  /** The unchanged row. */
+  /** The log's row as it is stored. */
   readonly json: ExactJson;
 }
 
@@ -201,26 +209,27 @@ export interface DoctorReport {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: 'doctor';
   readonly checks: readonly Check[];
-  /** From the checks that failed or warned. */
+  /** The diagnostics of the checks that failed or warned. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** The result of the last read of a request's resource, for any kind of request. */
+/**
+ * The result of `recover`'s last search for the resource of an interrupted request, whether a create, update or delete.
+ */
 export type RecoverVerdict = 'found' | 'not_found' | 'unreadable' | 'conflict';
 
-/** One interrupted request, with its printed keys. */
-/** Its hint is null if the user has nothing left to do. */
+/** One interrupted request in the report of `recover`. Its `hint` is null if the user has nothing left to do. */
 export interface RecoverEntry extends Hinted {
   readonly urn: string;
   readonly address: string;
-  /** The nonce of the request. */
+  /** The nonce of the request: the random id that its intent has in the log. */
   readonly operation_id: string;
   readonly verdict: RecoverVerdict;
   /** The cloud's id of the resource, from the read or from the log. */
   readonly resource_id: string | null;
-  /** Not printed in JSON. */
+  /** The kind of write that the request was. Not part of the JSON. */
   readonly operation: WriteChange;
-  /** Whether the request took effect; null if unknown. Not printed in JSON. */
+  /** Whether the request took effect, or null if that is unknown. Not part of the JSON. */
   readonly happened: boolean | null;
 }
 
@@ -239,7 +248,7 @@ export interface RecoverReport {
 /** The result of `infra explain` for a provider, a service, a kind or a field. It is also the command's JSON. */
 export interface Explanation {
   readonly name: string;
-  /** Lists by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
+  /** The explanation's lists, by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
   readonly facts: Readonly<Record<string, readonly string[]>>;
   readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
   readonly example: JsonObject | null;

@@ -1,30 +1,41 @@
-/** One argument of a Terraform type, and where a step has its value. */
+/** One argument of a Terraform resource type, and the keys of a step that correspond to it. */
 export interface ArgumentWords {
-  /** Dotted from the resource: `versioning.enabled`. */
+  /** The argument's dotted path in the Terraform resource, such as `versioning.enabled`. */
   readonly name: string;
-  /** Dotted from the step, without list positions: `input.kmsKeyName`, `protect`. Empty if infra knows none. */
+  /**
+   * The matching keys of a step, as dotted paths without list positions: `input.kmsKeyName`, `protect`. Empty if
+   * `infra` knows no equivalent.
+   */
   readonly keys: readonly string[];
   readonly is_block: boolean;
 }
 
-/** The result of `infra explain` for a type of Terraform, or for one of its arguments. It is also the command's JSON. */
+/**
+ * The result of `infra explain` for a Terraform resource type or one of its arguments. It is also the command's JSON.
+ */
 export interface TerraformWords {
   readonly name: string;
-  /** The main action comes first. */
+  /** The `infra` actions that correspond to the Terraform type, the main action first. */
   readonly actions: readonly [string, ...string[]];
-  /** The inputs that follow from the type. `{project}` stands for the value of the argument `project`. */
+  /**
+   * The step inputs that the Terraform type implies. In a value, `{project}` stands for the Terraform argument
+   * `project`.
+   */
   readonly input: Readonly<Record<string, string>>;
   readonly arguments: readonly ArgumentWords[];
   readonly notes: readonly string[];
 }
 
-/** A word of a playbook that infra does not know, and that may be Terraform's. */
+/** An action or input key in a playbook that `infra` does not know, and that may be Terraform's name for something. */
 export type UnknownWord =
   | { readonly type: string }
-  /** `path` leads from the step's input to the unknown key. */
+  /** An unknown input key of this action. `path` leads from the step's input to that key. */
   | { readonly action: string; readonly path: readonly string[] };
 
-/** The type that a text such as `google_pubsub_topic.labels` starts with. No action has an underscore there. */
+/**
+ * The Terraform resource type that a text starts with: `google_pubsub_topic.labels` gives `google_pubsub_topic`. Null
+ * for any other text. No action of `infra` matches, because none has an underscore after the provider's name.
+ */
 export function terraformTypeOf(text: string): string | null {
   return /^(?:google|yandex)_\w*(?=\.|$)/.exec(text)?.[0] ?? null;
 }

@@ -1,42 +1,55 @@
 import type { Reference, ValueObject } from '../values/value.ts';
 import type { LeftOut, StepDraft } from './inventory.ts';
 
-/** A step that declares a Terraform resource, or a part of one. */
+/** A step that `import` drafts for a resource in a Terraform state, or for a part of such a resource. */
 export interface TranslationStep extends Pick<StepDraft, 'key' | 'names' | 'section' | 'notes'> {
-  /** The resource's address in Terraform. */
+  /** The Terraform address of the resource that the step comes from. */
   readonly origin: string;
-  /** The loop that it may share with the other instances of its block, and its own key there. */
+  /**
+   * For an instance of a `count` or `for_each` block: the looped step that all the block's instances may be merged
+   * into, and this instance's key (`element`) in that loop.
+   */
   readonly loop: (Pick<StepDraft, 'key' | 'names'> & { readonly element: string }) | null;
-  /** References have the other step's key as their address. One without a path stands for that step's name. */
+  /**
+   * The step's `tool`. A reference in it has the other step's `key` as its address. A reference without a path stands
+   * for that step's name.
+   */
   readonly tool: ValueObject;
-  /** For each block or module that the resource depends on, the keys of its instances. */
+  /**
+   * The step's dependencies: for each Terraform block or module that the resource depends on, the keys of its
+   * instances.
+   */
   readonly after: readonly (readonly string[])[];
-  /** The configured values that it lacks or guesses. Any of them holds the step. */
+  /**
+   * The values of the Terraform configuration that the step lacks or only guesses. If there are any, the step is held.
+   */
   readonly losses: readonly string[];
 }
 
 export interface TerraformResource {
   readonly address: string;
-  /** The address without any instance key, as a `removed` block takes it. */
+  /** The Terraform address without instance keys, in the form that a `removed` block takes. */
   readonly block: string;
-  /** The keys of the steps that declare it. Null: it is left out. */
+  /** The keys of the steps that declare this resource. Null if the import leaves the resource out. */
   readonly steps: readonly string[] | null;
 }
 
-/** Terraform's resources as steps. */
+/** The resources of a Terraform state, translated into steps. */
 export interface Translation {
   readonly steps: readonly TranslationStep[];
   readonly resources: readonly TerraformResource[];
   readonly leftOut: readonly LeftOut[];
-  /** Keys that the steps need in `defaults`, and comment lines about them. */
+  /** The keys that the steps need in the playbook's `defaults`. `remarks` are comment lines about them. */
   readonly defaults: ValueObject;
   readonly remarks: readonly string[];
 }
 
-/** `refusals` has the keys of steps to leave out, each with the reason. */
+/**
+ * Translates a Terraform state into steps. `refusals` maps the key of each step to leave out to the reason for that.
+ */
 export type Translator = (refusals: ReadonlyMap<string, string>) => Translation;
 
-/** A part of a text that is written as `{{ text }}`. */
+/** A pseudo-reference that the importer writes into the playbook as the template `{{ text }}`. */
 export function expression(text: string): Reference {
   return { address: '', path: text };
 }

@@ -7,12 +7,13 @@ export type FactVerb = 'ensure' | 'delete' | 'adopt';
 export type FactOutcome = 'planned' | 'changed' | 'noop' | 'deleted' | 'absent' | 'adopted';
 export type Origin = 'created' | 'adopted' | 'found';
 
-/** A 64-bit integer: a number while it is safe, its decimal text beyond 2^53. */
+/** The id of a run, a 64-bit integer. It is a number up to 2^53, and a decimal string above that. */
 export type ExecutionId = number | string;
 
 /**
- * One recorded outcome, in the shape of NoETL's provider tool; the keys after `outcome` are ours and ignored by strict
- * readers of that shape. Keys are snake_case because this is the wire format.
+ * A row of the log that records an outcome for one resource. The keys up to `outcome` follow the format of NoETL's
+ * provider tool. `infra` adds the later keys, and readers of that format ignore them. The keys are snake_case because
+ * they are stored as they are.
  */
 export interface ProviderFact {
   readonly urn: string;
@@ -20,7 +21,7 @@ export interface ProviderFact {
   readonly service: string;
   readonly resource_type: string;
   readonly verb: FactVerb;
-  /** `<unscoped>` when the step sets none. */
+  /** The stack of the step, or `<unscoped>` if the step sets none. */
   readonly stack: string;
   readonly desired: Json;
   readonly execution_id: ExecutionId;
@@ -28,70 +29,99 @@ export interface ProviderFact {
   readonly resource_id?: string;
   readonly origin?: Origin;
   readonly protect?: boolean;
-  /** The address of the step. */
+  /** The address of the step that wrote this fact, such as `queue[dev]/topic`. */
   readonly step?: string;
-  /** `metadata.name` of the step's playbook. Older facts have none. */
+  /** The `metadata.name` of the step's playbook. The facts of early releases lack it. */
   readonly playbook?: string;
-  /** The digest it was confirmed under. */
+  /** The digest that the user confirmed for the run which wrote this fact. */
   readonly digest?: string;
-  /** The name of the caller's credential. */
+  /** The name of the credential that the run used, and never its secret. */
   readonly credential?: string;
   readonly forgotten?: boolean;
   /**
-   * The fact is about its stack's claim alone, and other stacks' claims stay as they are. With `forgotten`, an `origin`
-   * says that a destroy or prune left the resource to them, so its making still counts. Releases up to 0.3.0 wrote none.
+   * The fact changes only its own stack's claim, and leaves other stacks' claims on the resource as they are. If it
+   * also has `forgotten` and an `origin`, a destroy or prune left the resource to the other stacks, and the resource
+   * still counts as made by a stack. Releases up to 0.3.0 did not write this key.
    */
   readonly shared?: boolean;
-  /** The stack created the resource while it was ephemeral. Its later facts repeat that while the resource is disposable. */
+  /**
+   * The stack created the resource while the stack was ephemeral. Later facts repeat this while the resource is
+   * disposable.
+   */
   readonly ephemeral?: boolean;
-  /** The `shared` fact of a create: the other stacks' claims are older than the resource, so none of them made it. */
+  /**
+   * Set on the `shared` fact of a create. The other stacks' claims date from an earlier resource under this URN, so
+   * those stacks count as having found the new resource.
+   */
   readonly remade?: boolean;
-  /** Recorded by a create or an adoption, and repeated by each later fact. Releases up to 0.4.0 wrote none. */
+  /**
+   * Tells the resource from a namesake. A create or an adoption records it, and each later fact repeats it. Releases up
+   * to 0.4.0 did not write this key.
+   */
   readonly creation_mark?: CreationMark;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
-  /** The URNs of resources to delete only after this one. They enter no digest. */
+  /**
+   * The URNs of the resources that this resource depends on, which are deleted only after it. No digest covers them.
+   */
   readonly depends_on?: readonly string[];
-  /** Releases up to 0.2.0 wrote none. */
+  /** Knowledge about single fields, passed on from fact to fact. Releases up to 0.2.0 did not write this key. */
   readonly memory?: FieldMemory;
 }
 
-/** The knowledge about single fields that each fact of a resource passes on to the next. It enters no digest. */
+/** The knowledge about single fields that each fact of a resource passes on to the next fact. No digest covers it. */
 export type FieldMemory = {
-  /** Fields that left the playbook and are still live. `prunable`: a release after 0.2.0 applied the field. */
+  /**
+   * The fields that were removed from the playbook and still have their value in the cloud. `prunable` says that
+   * `--prune` may clear the field, which requires that a release after 0.2.0 applied it.
+   */
   readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
   readonly spellings?: readonly Spelling[];
-  /** Releases up to 0.3.0 wrote none. */
+  /**
+   * The remembered values of the fields that the step does not declare. Releases up to 0.3.0 did not write this key.
+   */
   readonly baseline?: Baseline;
-  /** Releases up to 0.4.0 wrote none. */
+  /** Changes by other people that are still drift after this fact. Releases up to 0.4.0 did not write this key. */
   readonly open_changes?: readonly OpenChange[];
-  /** Set while the making of a key is not complete. */
+  /** Set from the create of a new key until its secret is stored and the step's older keys are deleted. */
   readonly keys?: KeyMemory;
 };
 
-/** A key has no place for a marker, so only the log knows which keys a step has made. */
+/** The progress of making a key. The cloud can't label a key, so only the log knows which keys a step has made. */
 export type KeyMemory = {
-  /** Whether the secret of the fact's key has reached all its version steps. */
+  /** Whether every secret version step has stored the secret of the key that this fact records. */
   readonly is_stored: boolean;
-  /** The ids of the step's earlier keys. They are deleted once the secret is stored. */
+  /** The ids of the step's earlier keys. They are deleted once the new key's secret is stored. */
   readonly older: readonly string[];
-  /** Of an intent: the keys that existed just before the create, and the time of that read in milliseconds. */
+  /**
+   * Only in an intent: the keys that existed just before the create, and the time of that read in milliseconds since
+   * the epoch. If the create's answer is lost, they tell which key is new.
+   */
   readonly before?: { readonly names: readonly string[]; readonly at: number };
 };
 
-/** Somebody's change that the fact neither undoes nor accepts. Times are milliseconds since the epoch. */
+/**
+ * A change that somebody made to a field outside `infra`, and that the fact neither undoes nor accepts. `drift --who`
+ * searches the audit log between its times, which are in milliseconds since the epoch.
+ */
 export type OpenChange = {
   readonly path: string;
-  /** A fingerprint of the live value's mark, if it has one. */
+  /** A fingerprint of the changed value, to notice whether the field changes again. Null if there is none. */
   readonly mark: string | null;
-  /** It was made after this time. Null: at any time. */
+  /** The change was made after this time. Null: there is no lower bound. */
   readonly after: number | null;
-  /** It was live by this time. Null: by the time of the fact. */
+  /** The change was made by this time. Null: by the time of the fact. */
   readonly until: number | null;
 };
 
-/** A mark for each settable field that the fact does not declare, by its path. */
+/**
+ * The remembered values of the settable fields that a resource's step does not declare, by path. Each value is stored
+ * as a mark, in which free texts are fingerprints and secrets are left out.
+ */
 export type Baseline = Readonly<Record<string, Json>>;
 
-/** The text that the cloud answers for a text that it was sent. `path` names no list element. */
+/**
+ * A value that the cloud rewrites: it was `sent` this text for the field, and `answered` another text of the same
+ * meaning. `path` has no list positions, so it applies to every element.
+ */
 export type Spelling = { readonly path: string; readonly sent: string; readonly answered: string };

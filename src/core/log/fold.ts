@@ -3,7 +3,10 @@ import type { CreationMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
 import { type ExecutionId, type FieldMemory, type Origin, type ProviderFact, UNSCOPED } from './facts.ts';
 
-/** A stack's claim on a resource. The model has the newest claim of each URN, with the others under `sharing`. */
+/**
+ * A stack's claim on a resource, as folded from its facts. The model's entry for a URN is the newest claim, and has the
+ * other stacks' claims under `sharing`.
+ */
 export interface Owned {
   readonly urn: string;
   readonly stack: string;
@@ -13,47 +16,61 @@ export interface Owned {
   readonly resourceId: string | null;
   readonly lastDesired: Json;
   readonly lastExecutionId: ExecutionId;
-  /** Null if no fact states it, as in other tools' logs. Use `originOf`. */
+  /**
+   * How the stack came to own the resource. Null if no fact says, as in other tools' logs. Read it through `originOf`.
+   */
   readonly origin: Origin | null;
-  /** `said`: a fact states an origin or an adoption. Otherwise the outcome of the first fact. */
+  /**
+   * How the claim began, for guessing a missing origin. `said`: a fact states an origin or is an adoption. Otherwise it
+   * is the outcome of the first fact.
+   */
   readonly began: 'said' | 'changed' | 'noop';
   readonly credential: string | null;
-  /** The step's address and the playbook's name in the newest fact, if it has them. */
+  /** The step's address and the playbook's name, as the newest fact has them. Null if that fact lacks them. */
   readonly step: string | null;
   readonly playbook: string | null;
   readonly dependsOn?: readonly string[] | undefined;
   readonly memory?: FieldMemory | undefined;
-  /** The newest fact is an adoption. */
+  /** The newest fact of this claim is an adoption. */
   readonly isAdoption?: true | undefined;
-  /** The stack created it while it was ephemeral, and no other stack has had a part in it since. */
+  /**
+   * The stack created the resource while the stack was ephemeral, and no other stack has claimed the resource since.
+   */
   readonly isEphemeral?: true | undefined;
-  /** All claims have the one of the newest fact. */
+  /** The creation mark in the resource's newest fact. All claims on the resource have the same mark. */
   readonly creationMark?: CreationMark | undefined;
   readonly sharing?: Sharing | undefined;
-  /** The `protect` of this claim. It is kept only while there is `sharing`. */
+  /**
+   * The `protect` that this claim's stack applied. Set only for a shared resource; otherwise see
+   * `OwnershipModel.protection`.
+   */
   readonly protect?: boolean | undefined;
 }
 
-/** The part that other stacks have, or had, in a resource. */
+/** The claims that other stacks have, or had, on a resource. */
 export interface Sharing {
-  /** Their claims, oldest first. These have no `sharing` themselves. */
+  /** The other stacks' current claims, oldest first. These entries have no `sharing` of their own. */
   readonly rivals: readonly Owned[];
   /** The stacks that have given up their claim. */
   readonly former: readonly string[];
-  /** One of those made or adopted the resource, and did not forget it. */
+  /**
+   * One of the `former` stacks created or adopted the resource, and gave it up by a destroy or prune, not by `forget`.
+   */
   readonly wasMade: boolean;
-  /** The newest fact is `shared`. False after a fact of an earlier release or of another tool. */
+  /** The resource's newest fact has `shared`. False if an earlier release or another tool wrote that fact. */
   readonly isStated: boolean;
 }
 
 const UNSHARED: Sharing = { rivals: [], former: [], wasMade: false, isStated: false };
 
-/** Every claim on the entry's URN, the entry's own last. */
+/** Every stack's claim on the entry's resource: the other stacks' claims first, and the entry itself last. */
 export function claimsOn(owned: Owned | undefined): readonly Owned[] {
   return owned === undefined ? [] : [...(owned.sharing?.rivals ?? []), owned];
 }
 
-/** The entry that has these claims. The last one is its owner's. */
+/**
+ * Builds the model's entry from a resource's claims, of which the last is the owner's. Undefined if there is no claim.
+ */
 function entryWith(claims: readonly Owned[], sharing: Omit<Sharing, 'rivals'>): Owned | undefined {
   const plain = claims.map((claim) => ({ ...claim, sharing: undefined }));
   const owner = plain.pop();
@@ -62,7 +79,10 @@ function entryWith(claims: readonly Owned[], sharing: Omit<Sharing, 'rivals'>): 
   return isAlone ? { ...owner, protect: undefined } : { ...owner, sharing: { ...sharing, rivals: plain } };
 }
 
-/** The entry with the claim of one of these stacks in the owner's place, if one has a claim. */
+/**
+ * The entry from the viewpoint of `stacks`: if one of them has a claim on the resource, that stack becomes the owner.
+ * Otherwise the entry is returned unchanged.
+ */
 export function ownedBy(owned: Owned, stacks: ReadonlySet<string>): Owned {
   const claims = claimsOn(owned);
   const ours = claims.findLast(({ stack }) => stacks.has(stack)) ?? owned;
@@ -70,21 +90,28 @@ export function ownedBy(owned: Owned, stacks: ReadonlySet<string>): Owned {
   return entryWith([...claims.filter((claim) => claim !== ours), ours], owned.sharing ?? UNSHARED) ?? owned;
 }
 
-/** Whether a stack made or adopted the resource, and did not forget it. */
+/** Whether any stack created or adopted the resource, and did not `forget` it. False if the stacks only found it. */
 export function isMade(owned: Owned): boolean {
   return owned.sharing?.wasMade === true || claimsOn(owned).some((claim) => originOf(claim) !== 'found');
 }
 
-/** `true` outranks the kind's default, and the default outranks `false`. */
+/**
+ * The protection that several claims give together: true if any claim has `protect: true`, false if all have
+ * `protect: false`, and otherwise undefined, so that the kind's default applies.
+ */
 export function jointProtection(claims: readonly Pick<Owned, 'protect'>[]): boolean | undefined {
   if (claims.some(({ protect }) => protect === true)) return true;
   return claims.every(({ protect }) => protect === false) ? false : undefined;
 }
 
-/** The parts of a fact that end one stack's claim. */
+/** The fields of a fact that are needed to end one stack's claim. */
 export type Leaving = Pick<ProviderFact, 'stack' | 'origin' | 'shared'>;
 
-/** The other claims inherit the protection of the one that ends, until their stacks apply `protect` again. */
+/**
+ * The entry without the claim of `stack`; undefined if no claim remains. After a `shared` fact, the remaining claims
+ * inherit the ended claim's protection. So if prod protects a shared bucket and gives it up, the bucket stays protected
+ * until the remaining stack applies `protect: false` again.
+ */
 export function withoutClaim(owned: Owned, { stack, origin = 'found', shared = false }: Leaving): Owned | undefined {
   const { former, wasMade, isStated } = owned.sharing ?? UNSHARED;
   const ending = claimsOn(owned).filter((claim) => claim.stack === stack);
@@ -102,15 +129,19 @@ export function withoutClaim(owned: Owned, { stack, origin = 'found', shared = f
   });
 }
 
-/** The claims on a resource that is gone, once a stack has made another in its place. Their stacks merely find that one. */
+/**
+ * The entry with every claim marked as found. This applies once the resource was gone and a stack has created it again:
+ * the stacks with older claims did not make the new resource.
+ */
 export function withoutMakers(owned: Owned): Owned {
   const claims = claimsOn(owned).map((claim): Owned => ({ ...claim, origin: 'found', isEphemeral: undefined }));
   return entryWith(claims, { ...(owned.sharing ?? UNSHARED), wasMade: false, isStated: true }) ?? owned;
 }
 
 /**
- * Adds a later entry's claims to those of the earlier one. An origin in a fact that is not `shared` stands for the whole
- * resource, so whatever an earlier release recorded as found has no maker.
+ * Merges two entries of one resource: the claims of `later`, and the claims of other stacks in `earlier`.
+ * `statesOrigin` says that the later fact has an origin. If that fact is not `shared`, as in earlier releases, its
+ * origin holds for the whole resource, and all earlier claims count as found.
  */
 export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean): Owned {
   const [before, after] = [earlier.sharing ?? UNSHARED, later.sharing ?? UNSHARED];
@@ -125,26 +156,31 @@ export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean):
   return entryWith([...standing, ...claimsOn(later)], { former, wasMade, isStated: after.isStated }) ?? later;
 }
 
-/** The entry with its `protect`, which the model keeps apart while no other stack shares the resource. */
+/**
+ * The entry with its `protect` filled in. For a resource of a single stack, the model keeps that value in `protection`.
+ */
 export function withOwnProtection(owned: Owned, { protection }: OwnershipModel): Owned {
   return owned.sharing === undefined ? { ...owned, protect: protection.get(owned.urn) } : owned;
 }
 
-/** Without a stated origin, a resource whose first fact is a no-op was found. Null: it may have been created. */
+/**
+ * How the stack came to own the resource. If no fact says, a resource whose first fact is a no-op was found. Null means
+ * that the origin is unknown, and the stack may have created the resource.
+ */
 export function originOf({ origin, began }: Pick<Owned, 'origin' | 'began'>): Origin | null {
   return origin ?? (began === 'noop' ? 'found' : null);
 }
 
-/** The result of folding facts: the last writer wins per URN. */
+/** Which stack owns which resource, as computed from the log's facts. For each URN the newest fact wins. */
 export interface OwnershipModel {
   readonly owned: ReadonlyMap<string, Owned>;
-  /** URNs given up or deleted, with the fact that did it. */
+  /** The URNs whose resources were deleted or given up, each with the fact that recorded that. */
   readonly tombstones: ReadonlyMap<string, ProviderFact>;
-  /** The latest `protect` value of each URN, newest last. It outlives declaration and ownership. */
+  /** The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. */
   readonly protection: ReadonlyMap<string, boolean>;
-  /** URNs by cloud id, as read from the cloud. They override the ids in facts. */
+  /** The URNs for each cloud id, as reads of the cloud showed them in this run. They override the ids in the facts. */
   readonly learned?: ReadonlyMap<string, readonly string[]>;
-  /** Whether infra.yaml calls a stack ephemeral today. A plan knows that only of its own stack. */
+  /** Whether infra.yaml currently marks a stack as ephemeral. A plan knows that only for its own stack. */
   readonly isEphemeral?: (stack: string) => boolean;
 }
 
@@ -160,22 +196,31 @@ export interface OwnershipFold {
   readonly model: MutableModel;
 }
 
-/** Applied ensures and adoptions make their stack the owner; a planned fact is intent, not ownership. */
+/**
+ * Whether the fact makes its stack an owner of the resource: an applied ensure or adoption does, a planned one does
+ * not.
+ */
 export function assertsOwnership({ verb, outcome }: ProviderFact): boolean {
   return verb === 'ensure' ? outcome === 'changed' || outcome === 'noop' : verb === 'adopt' && outcome === 'adopted';
 }
 
-/** True for deletions, and also for forgetting and for the old URN of a rename. */
+/**
+ * Whether the fact ends ownership of its URN: a delete does, and so do `forget` and the fact for a rename's old URN.
+ */
 export function endsOwnership({ verb, outcome }: ProviderFact): boolean {
   return verb === 'delete' && (outcome === 'deleted' || outcome === 'absent');
 }
 
-/** Whether a fact that ends ownership leaves the claims of other stacks standing. */
+/**
+ * For a fact that ends ownership: whether it ends only its own stack's claim, and leaves other stacks' claims in place.
+ */
 export function endsOneClaim(fact: ProviderFact, owned: Owned | undefined): boolean {
   return fact.shared === true || (fact.forgotten === true && owned !== undefined && owned.stack !== fact.stack);
 }
 
-/** Folds facts in log order. `from` is copied, not changed. */
+/**
+ * Starts a fold, to which the caller adds facts in log order. It starts from a copy of `from`, which stays unchanged.
+ */
 export function startFold(from?: OwnershipModel): OwnershipFold {
   const { owned, tombstones, protection } = from ?? {};
   const model = { ...from, owned: new Map(owned), tombstones: new Map(tombstones), protection: new Map(protection) };
@@ -188,7 +233,7 @@ export function foldFact(model: MutableModel, fact: ProviderFact): void {
   let { protect } = fact;
   if (assertsOwnership(fact)) {
     assertOwnership(model, fact);
-    // A resource under its new URN is as protected as under the old one.
+    // A renamed resource keeps the protection that it had under its old URN.
     if (fact.renamed_from !== undefined) protect ??= protection.get(fact.renamed_from);
   } else if (endsOwnership(fact)) endOwnership(model, fact);
   const shared = fact.shared === true ? owned.get(fact.urn) : undefined;
@@ -227,12 +272,16 @@ function sharedEntry(model: OwnershipModel, fact: ProviderFact): Owned {
   return before === undefined ? entry : withClaims(before, entry, fact.origin !== undefined);
 }
 
-/** It inherits only from its own stack's claim. A maker that finds its resource again stays its maker. */
+/**
+ * The claim that a `shared` fact gives its stack. It inherits from that stack's `own` earlier claim, and takes only the
+ * resource id from the `owner`. A stack that made the resource stays its maker, even if the fact says "found".
+ */
 function sharedClaimOf(fact: ProviderFact, own: Owned | undefined, owner: Owned | undefined): Owned {
   const claim = claimOf(fact, own);
   const origin = own !== undefined && fact.origin === 'found' ? originOf(own) : claim.origin;
   const resourceId = fact.resource_id ?? owner?.resourceId ?? null;
-  // Release 0.4.0 repeated `ephemeral` even after another stack's claim.
+  // Release 0.4.0 kept writing `ephemeral` after another stack had claimed the resource, so the fact alone is not
+  // trusted.
   const isEphemeral = fact.remade === true || own?.isEphemeral ? claim.isEphemeral : undefined;
   return { ...claim, origin, resourceId, isEphemeral, sharing: { ...UNSHARED, isStated: true } };
 }
@@ -271,13 +320,16 @@ export function foldFacts(facts: Iterable<ProviderFact>): OwnershipModel {
   return fold.model;
 }
 
-/** The `protect` that the URN's owner has applied. Another claim may protect the resource all the same. */
+/**
+ * The `protect` that the resource's owning stack has applied. Another stack's claim may protect the resource
+ * regardless.
+ */
 export function recordedProtection({ owned, protection }: OwnershipModel, urn: string): boolean | undefined {
   const entry = owned.get(urn);
   return entry?.sharing?.isStated === true ? entry.protect : protection.get(urn);
 }
 
-/** A fact is written only if it would change the model. */
+/** Whether adding the fact would change the model. A fact that changes nothing need not be written to the log. */
 export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.protect !== undefined && recordedProtection(model, fact.urn) !== fact.protect) return true;
   const owned = model.owned.get(fact.urn);
@@ -285,12 +337,14 @@ export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
     return claimsOn(owned).some(({ stack }) => stack === fact.stack || !endsOneClaim(fact, owned));
   if (owned === undefined || owned.stack !== fact.stack) return true;
   if (fact.resource_id !== undefined && owned.resourceId !== fact.resource_id) return true;
-  // Record a move to another playbook, but write no fact only to add a missing name.
+  // A move to another playbook is worth a fact. Filling in a playbook name that older facts lack is not.
   if (fact.playbook !== undefined && owned.playbook !== null && owned.playbook !== fact.playbook) return true;
   return !jsonEquals(owned.lastDesired, fact.desired);
 }
 
-/** One stack's resources and tombstones. Protection is not filtered: it applies whoever the owner is. */
+/**
+ * The model narrowed to one stack's resources and tombstones. `protection` stays whole, because it holds for any owner.
+ */
 export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
   const stacks = new Set([stack]);
   const entries = [...model.owned.values()].map((item) => (item.sharing?.isStated ? ownedBy(item, stacks) : item));
@@ -301,7 +355,10 @@ export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
   };
 }
 
-/** URNs by cloud id: those read from the cloud, else the owned ones followed by the tombstones. */
+/**
+ * Maps each cloud id to its URNs: the owned URNs first, and then those of tombstones. For an id that was read from the
+ * cloud (`learned`), that answer replaces the log's.
+ */
 export function urnsByResourceId({ owned, tombstones, learned }: OwnershipModel): Map<string, readonly string[]> {
   const urns = new Map<string, string[]>();
   const note = (id: string | null | undefined, urn: string): void => {
@@ -316,7 +373,7 @@ export function urnsByResourceId({ owned, tombstones, learned }: OwnershipModel)
   return urns;
 }
 
-/** Every stack that owns something, sorted. */
+/** The sorted names of all stacks that own or claim a resource. */
 export function stacksOf(model: OwnershipModel): readonly string[] {
   const claims = [...model.owned.values()].flatMap((item) => (item.sharing?.isStated ? claimsOn(item) : item));
   return [...new Set(claims.map((item) => item.stack))].sort();
@@ -329,39 +386,51 @@ export function stackName(stack: string | null): string {
 /** A URN that several stacks claim at the same time. */
 export interface StackConflict {
   readonly urn: string;
-  /** In order of their first claim. */
+  /** The claiming stacks, in the order in which they first claimed the URN. */
   readonly stacks: readonly string[];
 }
 
 /** The stacks that claim one URN. */
 export interface Claims {
-  /** Oldest first. A claim ends when its stack forgets the resource, or anyone deletes it. */
+  /**
+   * The stacks with a current claim, oldest first. A claim ends when its stack gives the resource up, or any stack
+   * deletes it.
+   */
   readonly claims: readonly string[];
-  /** Every stack that claimed it at the same time as another, until a `shared` fact ends its claim. */
+  /**
+   * The stacks that have claimed the URN at the same time as another stack. A stack leaves this list only when a
+   * `shared` fact ends its claim.
+   */
   readonly contested: readonly string[];
 }
 
 export const NO_CLAIMS: Claims = { claims: [], contested: [] };
 
-/** Updates a URN's claims with its next fact. A transfer (one stack forgets, the next adopts) is not a conflict. */
+/**
+ * The claims on a URN after its next fact. A handover, in which one stack forgets the resource before another adopts
+ * it, is not a conflict.
+ */
 export function foldClaims(before: Claims, fact: ProviderFact): Claims {
   const { claims, contested } = before;
   if (assertsOwnership(fact))
     return contest(claims.includes(fact.stack) ? before : { claims: claims.concat(fact.stack), contested });
   if (!endsOwnership(fact)) return before;
-  // Forgetting ends one stack's claim; a deletion, whoever did it, ends all of them.
+  // `forget` ends only its own stack's claim. A delete by any stack ends all claims.
   const others = (stacks: readonly string[]) => stacks.filter((stack) => stack !== fact.stack);
   if (fact.shared !== true) return { claims: fact.forgotten === true ? others(claims) : [], contested };
   return { claims: others(claims), contested: others(contested).length > 1 ? others(contested) : [] };
 }
 
-/** Marks stacks that claim the URN at the same time as contested. */
+/** If several stacks claim the URN now, adds them all to `contested`. */
 export function contest({ claims, contested }: Claims): Claims {
   const isContested = claims.length > 1 && !claims.every((stack) => contested.includes(stack));
   return { claims, contested: isContested ? [...new Set([...contested, ...claims])] : contested };
 }
 
-/** Takes facts in log order. @public */
+/**
+ * The URNs that several stacks have claimed at the same time. `facts` must be in log order.
+ * @public
+ */
 export function detectStackConflicts(facts: Iterable<ProviderFact>): readonly StackConflict[] {
   const claims = new Map<string, Claims>();
   for (const fact of facts) claims.set(fact.urn, foldClaims(claims.get(fact.urn) ?? NO_CLAIMS, fact));

@@ -1,4 +1,5 @@
-// A provider's side of policies: its kinds, their fields, and a step's resource as a condition reads it.
+// The information that a provider gives to policies: its kinds, their fields, and a step's resource in the form that a
+// policy's condition reads.
 import type { ComparedResource, Declaration } from '../steps/resource.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 
@@ -7,20 +8,22 @@ type ScalarType = 'text' | 'integer' | 'int64' | 'number' | 'boolean' | 'time' |
 /** The type of a resource, or of a field at any depth. */
 export interface FieldShape {
   readonly type: ScalarType | 'object' | 'list' | 'map';
-  /** Dotted, without list positions. */
+  /** The field's dotted path, without list positions. */
   readonly path: string;
-  /** An object's members. */
+  /** For an object: the names of its members. */
   readonly keys: readonly string[];
-  /** An enum's values, and the one that stands for no value. */
+  /** For an enum: its values. `zero` is the enum value that means "not set". */
   readonly values: readonly string[];
   readonly zero: string | undefined;
   readonly item: FieldShape;
-  /** True for every key of a map. */
+  /** Whether the field can have the member `key`. Always true for a map. */
   has(key: string): boolean;
   at(key: string): FieldShape;
 }
 
-/** A shape as it is written down. A list has its element. `map` maps texts to texts. */
+/**
+ * A short notation for a `FieldShape`. `[spec]` is a list of that element, and `'map'` is a map from texts to texts.
+ */
 export type ShapeSpec = ScalarType | 'map' | readonly [ShapeSpec] | { readonly [key: string]: ShapeSpec };
 
 export function shapeOf(spec: ShapeSpec, path = ''): FieldShape {
@@ -48,7 +51,10 @@ export function shapeOf(spec: ShapeSpec, path = ''): FieldShape {
   };
 }
 
-/** The values that the cloud gives to unset fields, by path. A function gets the object around the field. */
+/**
+ * The values that the cloud gives to unset fields, by path. A default that depends on other fields is a function, which
+ * gets the object that contains the field.
+ */
 export type FieldDefaults = Readonly<Record<string, Json | ((siblings: JsonObject) => Json | undefined)>>;
 
 export interface KindFields {
@@ -62,44 +68,62 @@ export interface StepResource {
   readonly live: ComparedResource | null;
 }
 
-/** A step's resource. Secrets are redacted, and unknown values have their placeholders. */
+/**
+ * A step's resource as a policy's condition sees it. Secrets are redacted, and unknown values are placeholder texts.
+ */
 export interface ResourceView extends KindFields {
-  /** Few conditions ask for it. The location is in lower case; '' if it has none. */
+  /**
+   * The resource's project and location, computed on demand because few conditions use them. The location is in lower
+   * case, and empty if the resource has none.
+   */
   place(): { readonly project: string; readonly location: string };
-  /** Null without a live resource. */
+  /** The resource's fields before the change. Null if there is no live resource. */
   readonly before: JsonObject | null;
-  /** Without a live resource: as a create would make it. */
+  /** The resource's fields after the change. If there is no live resource, the fields that a create would give it. */
   readonly after: JsonObject;
 }
 
-/** The resource whose `list` has a step's resource as an element. */
+/**
+ * For a step that manages one element of another resource's list, such as a rule of a firewall policy: the `kind` of
+ * that other resource, and the name of its `list`.
+ */
 export interface Holder extends KindFields {
   readonly kind: string;
   readonly list: string;
 }
 
 /**
- * A function that conditions may call. A method's receiver is its first argument. It throws if it can't answer.
- * A call is charged as one pass over the shorter arguments for each element of the longest, so it must do no more.
+ * A function that a policy's condition may call. If it is called as a method, the receiver is its first argument. It
+ * throws if it can't answer. The cost budget charges a call with one pass over the shorter arguments for each element
+ * of the longest argument, so the function must not do more work than that.
  */
 export type PolicyFunction = (...args: readonly Json[]) => boolean;
 
 export interface PolicyCatalogue {
-  /** The step's kind, such as `google.storage.buckets`, and then other kinds that manage the same resource. */
+  /**
+   * The kinds whose policies apply to the step: its own kind, such as `google.storage.buckets`, and then other kinds
+   * that manage the same resource.
+   */
   kindsOf(declaration: Declaration): readonly [string, ...string[]];
-  /** The kinds that an entry of `resourceTypes` means: the vendor's name of a type, a kind, or a pattern. */
+  /**
+   * The kinds that an entry of a policy's `resourceTypes` selects. The entry is the cloud's name for a type, a kind, or
+   * a pattern.
+   */
   kindsNamed(type: string): Iterable<string>;
-  /** Kinds that a misspelt one may mean. */
+  /** The kinds to suggest for a misspelt entry of `resourceTypes`. */
   kindsNear(type: string): Iterable<string>;
-  /** One for each version of its API, the usual one first. */
+  /** The kind's field shapes: one for each version of its API, the default version first. */
   shapesOf(kind: string): Iterable<FieldShape>;
-  /** `isNew`: a live resource is replaced, so `after` keeps nothing of it. */
+  /**
+   * The step's resource as conditions see it. `isNew`: the live resource is replaced, so `after` keeps none of its
+   * fields.
+   */
   viewOf(step: StepResource, isNew: boolean): ResourceView;
   holderOf?(step: StepResource): Holder | null;
   readonly functions?: Readonly<Record<string, PolicyFunction>>;
 }
 
-/** `google.storage.buckets` of `google.storage.buckets.ensure`. */
+/** The kind of an action: `google.storage.buckets.ensure` gives `google.storage.buckets`. */
 export function kindOfAction(action: string): string {
   return action.slice(0, action.lastIndexOf('.'));
 }

@@ -1,48 +1,53 @@
-// The engine's side of policies: the question about one resource, and the answers.
+// The interface between the engine and the policies: the resource to judge, and the findings about it.
 import { type Diagnostic, diagnostic } from '../diagnostics.ts';
 import type { StepResource } from './catalogue.ts';
 
 export type Method = 'CREATE' | 'UPDATE' | 'DELETE';
 
-/** The values of `step.change`. A live resource that drift judges has `none`. */
+/** The values that a policy's condition can see in `step.change`. When `drift` judges a live resource, it is `none`. */
 export const STEP_CHANGES = ['create', 'update', 'move', 'undelete', 'replace', 'delete', 'adopt', 'none'];
 
-/** A write, or a live resource, to be judged. */
+/** The subject that policies judge: a planned write, or a live resource under `drift`. */
 export interface PolicySubject extends StepResource {
   readonly address: string | null;
   readonly stack: string;
   readonly urn: string;
   readonly change: string;
-  /** A policy for any of these applies. */
+  /** The methods that this write counts as. A policy applies if it covers any of them. */
   readonly methods: readonly Method[];
   /** The resource was not read, so it may exist although `live` is null. */
   readonly isUnread: boolean;
-  /** The names of its dangers. */
+  /** The kinds of danger that the change has, such as `data-loss`. */
   dangers(): readonly string[];
 }
 
 export interface PolicyFinding {
   readonly policy: string;
   readonly description: string;
-  /** `deferred`: the condition needs a value that is not known yet. */
+  /**
+   * `undecided`: the condition could not be evaluated. `deferred`: it needs a value that is not known until the apply.
+   */
   readonly verdict: 'violated' | 'undecided' | 'deferred';
   readonly severity: 'error' | 'warning';
-  /** Why it is undecided. */
+  /** Why the condition could not be evaluated, if the verdict is `undecided`. */
   readonly why: string | null;
-  /** The reason from infra.yaml, if the resource is exempt. */
+  /** If infra.yaml exempts the resource from this policy, the reason that it gives. Otherwise null. */
   readonly exempted: string | null;
-  /** The policy's file and line. */
+  /** The file and line at which the policy is defined. */
   readonly place: string;
 }
 
 export interface Policies {
-  /** Has a finding for each policy that does not pass. Throws DiagnosticError once the run's budget is used up. */
+  /**
+   * Returns a finding for each policy that the subject does not pass. Throws DiagnosticError once the run has used up
+   * its budget for evaluating conditions.
+   */
   judge(subject: PolicySubject): readonly PolicyFinding[];
-  /** The same, but the event loop turns between costly conditions, so that the process gets its signals. */
+  /** Like `judge`, but yields to the event loop between costly conditions, so that the process can handle Ctrl-C. */
   judgeInTurns(subject: PolicySubject): Promise<readonly PolicyFinding[]>;
 }
 
-/** A finding of `drift`, with its printed keys. */
+/** A policy's finding about a live resource, as `drift` prints it in JSON. */
 export interface Violation extends Omit<PolicyFinding, 'verdict' | 'place'> {
   readonly code: 'POLICY_VIOLATED' | 'POLICY_UNDECIDED';
   readonly urn: string;
@@ -58,7 +63,7 @@ export function isPolicyError({ code, severity }: Diagnostic): boolean {
   return severity === 'error' && (code === 'POLICY_VIOLATED' || code === 'POLICY_UNDECIDED');
 }
 
-/** The errors for which an apply of these steps is refused. */
+/** The policy errors among the steps' diagnostics. If there are any, `apply` refuses the plan. */
 export function policyErrorsOf(
   steps: readonly { readonly diagnostics: readonly Diagnostic[] }[],
 ): readonly Diagnostic[] {
@@ -67,7 +72,9 @@ export function policyErrorsOf(
 
 const worded = new WeakMap<PolicyFinding, Diagnostic>();
 
-/** The steps that violate one policy share its finding, and so its texts. */
+/**
+ * The diagnostic for a finding. It is cached, because all steps that violate one policy share the same finding object.
+ */
 export function findingDiagnostic(finding: PolicyFinding): Diagnostic {
   const known = worded.get(finding);
   if (known !== undefined) return known;

@@ -1,5 +1,6 @@
-// Texts that open a door to whoever reads them, although no password is named. A playbook may declare them in plain
-// text; an import does not write them, and a plan does not print a live one.
+// Recognises texts that give access to whoever reads them although no password is named, such as a webhook's URL or a
+// DSN. A playbook may declare them in plain text. But an import does not write them into a playbook, and a plan does
+// not print such a live value.
 
 import { type Keys, memberAt } from '../paths.ts';
 import { namedValueAt } from './named-values.ts';
@@ -8,34 +9,36 @@ import { isPublicText, isSecretLeaf } from './secret-places.ts';
 import { secretWords } from './secret-words.ts';
 
 const URL_PARTS = /\b([a-z][a-z\d+.-]{0,30}):\/\/([^\s/?#"']*)([^\s?#"']*)([^\s"']*)/gi;
-/** `$X`, `{x}` and `<x>` only stand for a value. */
+/** A URL parameter that holds a credential, such as `?token=abc`. Placeholders (`$X`, `{x}`, `<x>`) don't match. */
 const QUERY_CREDENTIAL = new RegExp(String.raw`[?&#;][\w.-]*${secretWords('query')}=([^\s&$%{<]|%[\da-f]{2})`, 'i');
 const HOOK_HOST = /(^|[.-])(web)?hooks?[.-]/i;
 const HOOK_PATH = /\/(incoming-?)?(web)?hooks?\w*\/(.*\/)?(?=[\w-]*\d)(?=[\w-]*[a-z])[\w-]{8}/i;
-/** A long run of letters and digits, or a UUID. */
+/** A token in a URL's path: a long run of letters and digits, a UUID, or a Telegram bot's id. */
 const TOKEN_IN_PATH = /[/:](?=[\w]{0,40}\d)(?=[\w]{0,40}[a-z])[a-z\d]{24}|\/[\da-f]{8}(-[\da-f]{4}){3}-|\/bot\d+:/i;
-/** Their paths have the ids of resources. */
+/** Cloud hosts whose URL paths contain long resource ids, which must not be mistaken for tokens. */
 const GOOGLE_HOST = /(^|\.)(googleapis\.com|google\.com|pkg\.dev|gcr\.io|microsoftonline\.com|windows\.net)$/;
-/** An Apps Script runs for whoever knows its address. */
+/**
+ * The path of an Apps Script web app. It counts as a credential, because anybody who knows the URL can run the script.
+ */
 const SCRIPT_PATH = /^\/macros\/s\/[\w-]{8}/;
 const DSNS: readonly RegExp[] = [
-  // `app:x@db:5432/shop`, and anywhere in a script `app:x@tcp(db)/shop`.
+  // A DSN such as `app:password@db:5432/shop`; and, anywhere in a script, `app:password@tcp(db)/shop`.
   /^[\w.-]+:[^\s@$%{</][^\s@]*@(\/|[\w.-]+(:\d+|\/))(?<!@sha\d+:\d+)/,
   /(^|[\s="'])[\w.-]+:[^\s@$%{</][^\s@]{0,200}@(tcp\(|unix\(|cloudsql)/,
-  // Oracle: `app/x@db:1521`.
+  // Oracle's form: `app/password@db:1521`.
   /^jdbc:\S+[:/]\w+\/[^\s@]+@|^\w+\/[^\s@/$%{<]+@(?!sha\d+:)(\/\/)?[\w.-]+:\d+/i,
-  // `Server=db;Pwd=x`. ODBC may put the password in braces.
+  // A connection string such as `Server=db;Pwd=x`. ODBC may put the password in braces.
   new RegExp(String.raw`(^|;)\s*${secretWords('connection string')}=([^\s$%{<'"]|\{[^{\s])`, 'i'),
-  // Kafka's login modules.
+  // The configuration of a Kafka login module, with its `password="..."`.
   /LoginModule required\b[^;]{0,500}\bpassword="[^"$%{<]/,
 ];
 const CREDENTIAL_NAME = new RegExp(`(^|[_-])${secretWords('address')}([_-]?ur[il])?$`, 'i');
 
-/** A URL with a key in it, a DSN or a webhook. */
+/** Whether the text contains a credential by its form: a URL with a key in it, a DSN, or a webhook's URL. */
 export function isCredentialText(text: string): boolean {
-  // Each form has one of these, and most words of a playbook have none.
+  // A quick exit for most texts: every form of credential contains `@`, `=` or `:/`.
   if (!/[@=]|:\\?\//.test(text)) return false;
-  // JSON may escape a slash.
+  // A URL inside JSON may have its slashes escaped as `\/`.
   const plain = text.replaceAll('\\/', '/');
   if (DSNS.some((dsn) => dsn.test(plain))) return true;
   return plain.includes('://') && [...plain.matchAll(URL_PARTS)].some(isCredentialUrl);
@@ -48,7 +51,10 @@ function isCredentialUrl([, scheme = '', host = '', path = '', query = '']: read
   return (HOOK_HOST.test(host) && path.length > 1) || HOOK_PATH.test(path) || TOKEN_IN_PATH.test(path);
 }
 
-/** Whether an import holds the leaf back: a secret, a credential by its form, or a value named like `SENTRY_DSN`. */
+/**
+ * Whether an import must not write this value into a playbook: it is a secret, has the form of a credential, or has a
+ * name like `SENTRY_DSN`. `keys` lead from `root` to the value.
+ */
 export function isHeldBack(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (isSecretLeaf(leaf, root, keys)) return true;
   if (typeof leaf !== 'string' || isPublicText(leaf)) return false;

@@ -1,15 +1,21 @@
-// Says whether a line of a playbook may hold a secret. It reads the text alone, because the file has an error.
+// Decides whether a line of a playbook may hold a secret, before an error message quotes that line. It works on the raw
+// text, because a file with an error may not parse.
 import { isCredentialText } from './credential-texts.ts';
 import { secretWords } from './secret-words.ts';
 
-/** A module of the user's may declare any input secret. */
+/**
+ * Words that suggest a secret nearby. A `use` of the user's own module counts too, since it may declare any input
+ * secret.
+ */
 const SIGN_OF_SECRETS = new RegExp(
   String.raw`${secretWords('key', 'word ending', 'sign')}|(\b|_)${secretWords('last word', 'whole name')}(\b|_)|-----BEGIN|\buse["']?:(?! *["']?infra/)`,
   'i',
 );
-/** `auth` itself is no sign: its value says whether it has a secret. */
+/** Fields such as `authToken` suggest a secret. The key `auth` alone does not: only its contents can. */
 const AUTH_FIELD = /auth[A-Z_]/;
-/** The name of an API, as in a list of services or a role. */
+/**
+ * The name of the Secret Manager API, as in a list of services or a role. It contains "secret", but suggests no secret.
+ */
 const PRODUCT_NAME = /\bsecretmanager\b/g;
 
 function hasSign(text: string): boolean {
@@ -19,25 +25,36 @@ function hasSign(text: string): boolean {
   return [...new Set(text.split(/\s+/))].some(isCredentialText);
 }
 
-/** The errors of a file share its lines, and one search of it. A program that uses the library keeps no earlier texts. */
+/**
+ * A cache of the last file's lines and of whether it mentions a secret, shared by all errors in that file. It holds
+ * only one file, so that a long-running program does not retain earlier texts.
+ */
 let lastFile: { text: string; lines: readonly string[]; hasSign: boolean | null } = {
   text: '',
   lines: [''],
   hasSign: null,
 };
 
-/** No template reads a value of these root keys. It can make a secret of any other, such as a variable of `workload`. */
+/**
+ * The root keys whose values no template can read. A template can turn any other value, such as a variable of
+ * `workload`, into a secret.
+ */
 const UNREAD_BY_TEMPLATES = /^(apiVersion|kind|metadata|defaults|workflow):/;
-/** A pair's value or a payload. Its name is elsewhere, and may be a template. */
+/**
+ * A key such as `value:` or `data:`. Whether its value is secret depends on a name elsewhere, which may be a template.
+ */
 const NAMELESS_VALUE = /(?<!\$)\b(values?|\w+Value|data|payload)["']?\s*:/;
 const ANCHOR_OR_ALIAS = /(^|[\s[{,])[&*][^\s&*"',\]}]/;
-/** Any part of its step may read a loop's list. */
+/** The key `loop:`. Any part of the step may read the loop's list, and so make its values secret. */
 const LOOP = /\bloop["']?\s*:/;
-/** These keys say which of a step's inputs are secret. */
+/** The keys `use:` and `action:`, whose values decide which of a step's inputs are secret. */
 const NAMES_TOOL = /\b(use|action)["']?\s*:/;
 const STARTS_WITH_KEY = /^[\s-]*[\w$@][\w./$@-]*:(\s|$)/;
 
-/** `isParsed`: the text is valid YAML, so its indentation tells which value a line belongs to. */
+/**
+ * Whether the given line of a playbook's text may hold a secret. `isParsed` says that the text is valid YAML, so that
+ * its indentation tells which value a line belongs to.
+ */
 export function mayHoldSecret(text: string, line: number, isParsed: boolean): boolean {
   if (text !== lastFile.text) lastFile = { text, lines: text.split('\n'), hasSign: null };
   if (!isNearSecret(lastFile.lines, line, isParsed)) return false;
@@ -45,7 +62,10 @@ export function mayHoldSecret(text: string, line: number, isParsed: boolean): bo
   return lastFile.hasSign;
 }
 
-/** Whether the line's own scope has a sign of a secret, or reaches parts of the file that may have one. */
+/**
+ * Whether the lines around this line suggest a secret, or tie it to other parts of the file that may have a secret, as
+ * a YAML alias does.
+ */
 function isNearSecret(lines: readonly string[], line: number, isParsed: boolean): boolean {
   const path = [...outerIndexes(lines, line - 1), line - 1];
   const [root = 0, child = root] = path;
@@ -56,30 +76,36 @@ function isNearSecret(lines: readonly string[], line: number, isParsed: boolean)
   const scope = [...own, ...(isPlainMember ? entry.filter((one) => NAMES_TOOL.test(one)) : entry)];
   const reachesOutside =
     scope.some((one) => NAMELESS_VALUE.test(one)) || [...own, ...entry].some((one) => ANCHOR_OR_ALIAS.test(one));
-  // A stray line may be the rest of the value above it.
+  // In invalid YAML, a stray line may be the rest of the value on the line above, so check that line too.
   const above = isParsed ? '' : (lines.slice(0, line - 1).findLast((one) => depthOf(one) !== null) ?? '');
   return reachesOutside || hasSign([above, ...scope].join('\n'));
 }
 
-/** Whether each line has a key, and closes what it opens. Then no other line says what the last one holds. */
+/**
+ * Whether each of these nested lines starts with a key, and leaves no bracket, quote or text block open. If so, these
+ * lines alone tell what the last line's value is.
+ */
 function isBlockMember(path: readonly string[]): boolean {
   return path.every((line) => STARTS_WITH_KEY.test(line) && !goesOn(line));
 }
 
-/** The line leaves a bracket, a quote or a block of text open. */
+/** Whether the line's value continues on the next line, because it leaves a bracket, a quote or a text block open. */
 function goesOn(line: string): boolean {
   const count = (pattern: RegExp) => line.match(pattern)?.length ?? 0;
   return count(/[[{]/g) !== count(/[\]}]/g) || count(/["']/g) % 2 === 1 || /:\s+[|>]/.test(line);
 }
 
-/** Null for a blank line or a comment. An element of a list is below its key even if it is not indented. */
+/**
+ * The line's nesting depth, by its indentation. Null for a blank line or a comment. A list element counts as half a
+ * level deeper, because YAML allows it at the same indentation as its key.
+ */
 function depthOf(line: string): number | null {
   const indent = line.search(/\S/);
   if (indent === -1 || line[indent] === '#') return null;
   return /^\s*-(\s|$)/.test(line) ? indent + 0.5 : indent;
 }
 
-/** The lines that a line is indented under, outermost first. */
+/** The indexes of the lines that the line at `index` is nested under, outermost first. */
 export function outerIndexes(lines: readonly string[], index: number): readonly number[] {
   const found: number[] = [];
   let depth = depthOf(lines[index] ?? '') ?? Infinity;
@@ -92,7 +118,7 @@ export function outerIndexes(lines: readonly string[], index: number): readonly 
   return found;
 }
 
-/** A line, and those below it. */
+/** The line at `start`, and the following lines that are nested under it. */
 function linesOfValue(lines: readonly string[], start: number): readonly string[] {
   const depth = depthOf(lines[start] ?? '') ?? 0;
   const end = lines.findIndex((line, index) => index > start && (depthOf(line) ?? Infinity) <= depth);

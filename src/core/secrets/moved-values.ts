@@ -1,5 +1,5 @@
-// A value that a playbook once declared in plain text may now be on its way into a secret store. The log keeps the
-// text, but a run that has the new playbook reads the fact without it.
+// Hides values that a playbook once declared in plain text and is now moving into a secret store. The log still has the
+// old text. A run with the new playbook redacts that text when it reads the fact, so that no diff prints it.
 
 import { groupBy } from '../graph.ts';
 import type { Owned, OwnershipModel } from '../log/fold.ts';
@@ -8,7 +8,9 @@ import { localAddress, type Step } from '../steps/step.ts';
 import { isUnknown, type Json, objectOf, omit, textAt, type Unknown, type Value } from '../values/value.ts';
 import { hideAt, mentionsSecret, type NamedValue, namedValuesIn } from './named-values.ts';
 
-/** A shorter secret is too often part of a public text. */
+/**
+ * A secret must be this long to be searched for inside other texts. A shorter secret too often occurs in public texts.
+ */
 const SHORTEST_PART = 10;
 
 export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]): OwnershipModel {
@@ -17,7 +19,9 @@ export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]
   return { ...model, owned: new Map([...model.owned, ...changed.map((one) => [one.urn, one] as const)]) };
 }
 
-/** An entry without a moved value is returned as it is. */
+/**
+ * Redacts the last applied values that the steps have since moved into a secret. Any other entry is returned as it is.
+ */
 export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
   let finder: MoveFinder | undefined;
   const hidden = (owned: Owned): Owned => {
@@ -36,7 +40,7 @@ export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[
 class MoveFinder {
   readonly #byName: ReadonlyMap<string, readonly Step[]>;
   readonly #byAddress: ReadonlyMap<string, readonly Step[]>;
-  /** The addresses of the steps that keep secrets. */
+  /** The addresses of the steps that manage secrets, such as Secret Manager's secrets and versions. */
   readonly #stores: ReadonlySet<string>;
   /** The secrets that this run knows without reading a payload, such as the data of a new secret version. */
   readonly #secrets: string[] = [];
@@ -54,7 +58,7 @@ class MoveFinder {
     const inputs = this.#stepsOf(owned).map((step) => this.#knownInput(step));
     const declared = inputs.flatMap(({ input }) => namedValuesIn(input));
     const unknownPaths = inputs.flatMap((one) => one.unknownPaths);
-    // An adoption of release 0.3.0 recorded values that no playbook declared.
+    // An adoption by release 0.3.0 recorded live values that no playbook declared, and those may be secrets.
     const hidesRemoved = inputs.some(
       ({ input }) => mentionsSecret(JSON.stringify(input)) || owned.origin === 'adopted',
     );
@@ -71,7 +75,10 @@ class MoveFinder {
     return this.#secrets.some((secret) => text === secret || (secret.length >= SHORTEST_PART && text.includes(secret)));
   }
 
-  /** A step may have been renamed, or may give the resource's name in parts. */
+  /**
+   * The steps that declare this owned resource. They are matched by the resource's name, because a step may have been
+   * renamed. Failing that they are matched by address, because a step may give only the last part of the name.
+   */
   #stepsOf({ lastDesired, step, resourceType }: Owned): readonly Step[] {
     const name = textAt(objectOf(lastDesired), 'name');
     const named = name === '' ? undefined : this.#byName.get(name);
@@ -80,14 +87,17 @@ class MoveFinder {
     );
   }
 
-  /** A value that is not known yet reads `secret` if it will be a secret's name, else ''. */
+  /**
+   * The step's input without unknown values, and the paths of those values. An unknown value becomes the word `secret`
+   * if it will be a secret's name, and an empty string otherwise.
+   */
   #knownInput(step: Step): { readonly input: Json; readonly unknownPaths: readonly string[] } {
     const unknownPaths: string[] = [];
     const namesSecret = ({ parts, refs }: Unknown) =>
       parts !== null && refs.some(({ address, path }) => this.#stores.has(address) && path === 'resource.name');
     const input = mapLeaves(omit(step.input, ['name']), (leaf, keys) => {
       const value = leaf as Value;
-      // A fact has a variable's `true` as a text.
+      // Compare booleans as texts, because a fact records a variable's `true` as the text "true".
       if (!isUnknown(value)) return typeof leaf === 'boolean' ? String(leaf) : leaf;
       unknownPaths.push(keys.join('.').replace(/\.\d+(?=\.|$)|\.(name|key)$/g, ''));
       return namesSecret(value) ? 'secret' : '';

@@ -1,37 +1,42 @@
-// A named value is a variable, a header or a metadata item. People keep secrets in them under any name, so a live one
-// is shown only as far as the playbook has declared it. So is an argument or a command, and a payload: a request's
-// body, a message or a script.
+// A named value is an environment variable, a header or a metadata item. People keep secrets in them under any name, so
+// a live value is shown only if the playbook has declared it. The same holds for arguments and commands, and for
+// payloads: request bodies, messages and scripts.
 
 import { eachLeaf, type Keys, mapLeaves, memberAt, placeText } from '../paths.ts';
 import type { Json } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
 import type { Rendered } from './secret.ts';
 
-/** The fields that hold named values, as a map or as a list of pairs. */
+/** The names of the fields that hold named values, either as a map or as a list of name-value pairs. */
 const HOLDER = /(^env|Env|[eE]nvVars|[vV]ariables|[hH]eaders?|HeadersToAdds?|[mM]etadata|^substitutions)$/;
-/** Their elements are texts: `NAME=value`, `Name: value`. */
+/** The names of the list fields whose elements are single texts such as `NAME=value` or `Name: value`. */
 const TEXT_HOLDER = /^(env|custom(Request|Response)Headers)$/;
 const PAIR_VALUE = /^(values?|stringValue|headerValue)$/;
 const PAIR_NAMES = ['name', 'key', 'variable', 'header', 'headerName'];
-/** The members of an object called `metadata` that describe its resource. */
+/** The keys of a Kubernetes-style `metadata` object that describe the resource itself, and so are not named values. */
 const ENVELOPE =
   /^(name|namespace|kind|fingerprint|uid|selfLink|resourceVersion|generation|creationTimestamp|@type|(cre|upd)ateTime)$/;
-/** The members of such an object that are no free values. */
+/** The nested parts of a `metadata` object that are structure, and not the value of a metadata item. */
 const ENVELOPE_PARTS = /^(items|labels|annotations|ownerReferences|finalizers)$/;
 const ARGUMENTS = /(^args|Args|^arguments|Arguments|^commands?|(container|harness|run)Command|^entrypoint)$/;
-/** They describe an element of a list, such as a parameter of a SQL routine. */
+/**
+ * Keys that describe an element of an argument list, such as a SQL routine's parameter, and hold no argument's value.
+ */
 const SIGNATURE = /^(name|key|typeKind|argumentKind|mode)$/;
 const OPTION = /^--[a-z][a-z\d-]{0,30}(?==|$)/;
 const PAYLOAD = /(?<![lL]abels)\.(body|script|startupScript|pubsubTarget\.(data|attributes\..+))$/;
-/** The metadata items that a machine runs: `startup-script`, `windows-startup-script-ps1`, `user-data`. */
+/** The names of the metadata items that a machine runs as scripts, such as `startup-script` and `user-data`. */
 const SCRIPT_NAME = /-script(-(ps1|cmd|bat))?$|^user-data$/;
-/** `debug`, `FALSE`, `8080`. */
+/** A short word or number that is taken to be no secret, such as `debug`, `FALSE` or `8080`. */
 const PLAIN_WORD = /^([a-z][a-z_-]{0,15}|[A-Z][A-Z_-]{0,15}|[\d.]{1,5})$/;
 
 export interface NamedValue {
   readonly keys: Keys;
   readonly name: string;
-  /** The name with its holder's path. It is the same on the live and the declared side. */
+  /**
+   * The name after the path of its field, such as `template.containers.env.DB_HOST`. It has no list positions, so it
+   * matches a live value with its declared value.
+   */
   readonly id: string;
   readonly text: string;
 }
@@ -45,7 +50,9 @@ export function namedValuesIn(root: Json): readonly NamedValue[] {
   return found;
 }
 
-/** Null if the leaf at `keys` is no named value. */
+/**
+ * The variable, header or metadata item whose value is at `keys` in `root`. Null if the value there is none of these.
+ */
 export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   const fields = keys.filter((key) => !/^\d+$/.test(key));
   const [key = '', holder = '', outer = ''] = fields.toReversed();
@@ -55,7 +62,7 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   if (TEXT_HOLDER.test(key) && keys.at(-1) !== key)
     return named(String(memberAt(root, keys)).replace(/[=:].*/s, ''), fields);
   const isInHolder = holdsNamedValues([outer, holder]);
-  // A project's metadata item is a resource of its own.
+  // A top-level `value` counts too, because a project's metadata item is a resource of its own with `key` and `value`.
   if (PAIR_VALUE.test(key) && (isInHolder || keys.length === 1)) {
     const pair = memberAt(root, keys.slice(0, keys.lastIndexOf(key)));
     const name = (isInHolder ? PAIR_NAMES : ['key']).map((one) => memberAt(pair, [one])).find(Boolean);
@@ -65,17 +72,17 @@ export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
   return isEntry && !(holder === 'metadata' && ENVELOPE.test(key)) ? named(key, fields.slice(0, -1)) : null;
 }
 
-/** Whether the keys lead to arguments or a command, or into them. */
+/** Whether the keys lead to a field of arguments or commands, or to a value inside such a field. */
 export function isInArguments(keys: Keys): boolean {
   return keys.some((key, at) => ARGUMENTS.test(key) && !/[lL]abels$/.test(keys[at - 1] ?? ''));
 }
 
-/** `--port` of `--port=80`; '' for any other argument. */
+/** The option that an argument starts with: `--port=80` gives `--port`. Empty if the argument is not a long option. */
 export function optionOf(argument: string): string {
   return OPTION.exec(argument)?.[0] ?? '';
 }
 
-/** A variable or a metadata item may be an object or a list. */
+/** Whether the keys lead into a variable or metadata item whose value is itself an object or a list. */
 function isInsideNamedValue(keys: Keys): boolean {
   return keys.some((key, at) => {
     const [name = '', ...inner] = keys.slice(at + 1);
@@ -84,7 +91,10 @@ function isInsideNamedValue(keys: Keys): boolean {
   });
 }
 
-/** The arguments, the commands, and the texts inside named values. Each is named by its option, else by its place. */
+/**
+ * Finds the arguments, the commands, and the texts nested inside variables and metadata items. Each is identified by
+ * its option, such as `--port`, or else by its path.
+ */
 export function innerValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
   eachLeaf(root, (text, keys) => {
@@ -102,12 +112,14 @@ export function innerValuesIn(root: Json): readonly NamedValue[] {
   return found;
 }
 
-/** Without the positions in lists. */
+/** The keys as a dotted path with a leading dot, and without list positions. */
 function pathOf(keys: Keys): string {
   return keys.map((key) => (/^\d+$/.test(key) ? '' : `.${key}`)).join('');
 }
 
-/** The places of the live payloads in fields that none of `declared` has. */
+/**
+ * The keys of the live payloads (request bodies, messages, scripts) in fields that none of the `declared` values sets.
+ */
 export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): readonly Pick<NamedValue, 'keys'>[] {
   const found: { keys: Keys }[] = [];
   eachLeaf(live, (leaf, keys) => {
@@ -118,14 +130,20 @@ export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): re
   return found.filter(({ keys }) => !known.has(pathOf(keys)));
 }
 
-/** A payload, or a named value that is a script or a file. No name tells whether it has a secret inside. */
+/**
+ * Whether the value is a payload, or a named value that holds a script or a file. Its name can't tell whether there is
+ * a secret inside.
+ */
 export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' || leaf === '') return false;
   const named = namedValueAt(root, keys);
   return named === null ? PAYLOAD.test(pathOf(keys)) : SCRIPT_NAME.test(named.name) || leaf.trim().includes('\n');
 }
 
-/** Whether the leaf is a named value or an argument, and more than a plain word. */
+/**
+ * Whether the text is the value of a variable, header, metadata item or argument, and more than a plain word such as
+ * `debug`. Such a text may be a secret, whatever its name.
+ */
 export function isFreeValue(leaf: string, root: Rendered, keys: Keys): boolean {
   const isInner = isInArguments(keys) || isInsideNamedValue(keys);
   const value = isInner ? withoutOption(leaf) : (namedValueAt(root, keys)?.text ?? '');
@@ -137,13 +155,15 @@ function withoutOption(argument: string): string {
   return option === '' ? argument : argument.slice(option.length + 1);
 }
 
-/** Whether the field at the end of these keys holds named values. */
+/** Whether the last of these keys names a field that holds variables, headers or metadata items. */
 export function holdsNamedValues(fields: Keys): boolean {
   const [key = '', outer = ''] = fields.toReversed();
   return HOLDER.test(key) || (key === 'items' && HOLDER.test(outer));
 }
 
-/** The name of an element of such a field, if it has one. */
+/**
+ * The name in one element of a list of variables, headers or metadata items: `NAME=value` gives `NAME`. Null if none.
+ */
 export function pairName(element: Json): string | null {
   const [name] =
     typeof element === 'string'
@@ -159,14 +179,15 @@ export function hideAt(value: Json, places: readonly Pick<NamedValue, 'keys'>[])
   return mapLeaves(value, (leaf, keys) => (paths.has(keys.join('\n')) ? REDACTED : leaf)) as Json;
 }
 
-/** Whether a text is a secret, or may say where one is kept. */
+/** Whether a text is a redacted secret, or may point to a secret, as `sm://db` or any text with "secret" in it does. */
 export function mentionsSecret(text: string): boolean {
   return /secret|^(sm|berglas|vault):/i.test(text) || text.includes(REDACTED);
 }
 
 /**
- * The live named values and arguments that neither the step nor its last fact has. If the step declares the name with a
- * plain text, a plain word in its place is shown too, so that drift can say `info → debug`.
+ * The live variables, headers, metadata items and arguments that must be hidden, because neither the step (`declared`)
+ * nor its last fact (`applied`) has their values. One exception: if the step declares the name with a public text, a
+ * live plain word is shown, so that drift can say `info → debug`.
  */
 export function undeclaredValues(live: Json, declared: Json, applied: Json): readonly NamedValue[] {
   return [NAMED, INNER].flatMap(({ findIn, identityOf, wordOf }) => {
@@ -187,7 +208,9 @@ const NAMED = {
   wordOf: (text: string) => text,
 };
 
-/** A declared argument stays visible when it moves within its field. */
+/**
+ * How arguments are matched: by field and text, not by position. So a declared argument stays visible when it moves.
+ */
 const INNER = {
   findIn: innerValuesIn,
   identityOf: ({ keys, text }: NamedValue) => `${pathOf(keys)}\n${text.trim()}`,

@@ -1,14 +1,14 @@
 import type { ExactJson, Json } from '../values/value.ts';
 import { secretWords } from './secret-words.ts';
 
-/** Replaces a secret in all printed and stored data. */
+/** The placeholder that stands for a secret in all printed and stored data. */
 export const REDACTED = '***redacted***';
 
-/** Stands for a live secret that is not the declared one. */
+/** The placeholder for a live secret whose value differs from the declared secret. */
 export const OTHER_SECRET = `${REDACTED} (differs)`;
 
 const SENSITIVE = new RegExp(secretWords('key'));
-/** Nothing below these keys is redacted, whatever its name. */
+/** Nothing below these keys is redacted, even under a key that is named like a secret. */
 const PUBLIC_SUBTREES: ReadonlySet<string> = new Set(['labels', 'condition', 'conditions', 'description', 'desc']);
 
 export function isSensitiveKey(key: string): boolean {
@@ -26,7 +26,7 @@ export function redact(value: Json): Json {
   return replaceSecrets(value, { secret: () => REDACTED }) as Json;
 }
 
-/** Redacts a log row, and passes its other strings through `text`. */
+/** Redacts the values under secret keys in a log row, and passes every other string through `text`. */
 export function redactRow(row: ExactJson, text: (value: string) => string): ExactJson {
   return replaceSecrets(row, { secret: () => REDACTED, text });
 }
@@ -45,14 +45,14 @@ export function replaceSecrets(value: ExactJson, replace: Replacements, parentKe
   const copy = { ...(value as ExactObject) };
   for (const key of Object.keys(copy)) {
     const item = copy[key] as ExactJson;
-    // A null is no secret.
+    // A null stays visible even under a secret key, because it gives nothing away.
     if (item === null || PUBLIC_SUBTREES.has(key) || namesCredential(copy, key, parentKey)) continue;
     copy[key] = isSensitiveKey(key) ? replace.secret(item) : replaceSecrets(item, replace, key);
   }
   return copy;
 }
 
-/** In an auth block or a fact, `credential` is only the credential's name. */
+/** Whether the key is the `credential` of an `auth` block or of a fact. That value is only a name, and not a secret. */
 function namesCredential(parent: ExactObject, key: string, parentKey: string | undefined): boolean {
   if (key !== 'credential' || typeof parent[key] !== 'string') return false;
   return parentKey === 'auth' || (typeof parent['urn'] === 'string' && typeof parent['verb'] === 'string');

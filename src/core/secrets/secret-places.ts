@@ -1,4 +1,5 @@
-// Tells from names alone where a value is secret. Playbooks, live resources and log rows share these rules.
+// Decides which values are secret, mostly from the names of their keys. Playbooks, live resources and log rows share
+// these rules.
 
 import { eachLeaf, elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
 import { isJsonObject, type Json, listOf, objectOf, type Value } from '../values/value.ts';
@@ -11,35 +12,46 @@ const LAST_WORD = ` ${secretWords('last word')}`;
 const HAS_SECRET_WORD = new RegExp(`${SECRET_WORD}\\b|${LAST_WORD}$|^${secretWords('whole name')}$`);
 const ENDS_WITH_SECRET_WORD = new RegExp(`(${SECRET_WORD}|${LAST_WORD})( string| value| data)?$`);
 
-/** A variable such as `STRIPE_KEY` holds a credential, unless it is one of the keys that are public or identify things. */
+/**
+ * A variable named like `STRIPE_KEY` counts as a credential, unless `OPEN_KEY` knows it as a public key or an
+ * identifier.
+ */
 const KEY_VARIABLE = /^[A-Z][A-Z\d_]*_KEY$/;
 const OPEN_KEY =
   /\b(pub|public|publishable|ssh|site|crypto|cmek|partition|sort|primary|routing|ordering|cache|object|tag|label|project|env|stage|team|issue) key$/;
 
-/** The value names or locates a secret: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
+/** Names whose value only names or locates a secret, and is not secret itself: `TOKEN_URL`, `DB_PASSWORD_SECRET`. */
 const LOCATES_SECRET = new RegExp(
   String.raw`\b(names?|ids?|file|path|dir|ur[il]|endpoint|version|ref|env|project|header|prefix)$|\b${secretWords('kept in a secret')} secret$|\b(kms|secret manager|application credentials)\b`,
 );
 const MOSTLY_A_NAME = new RegExp(String.raw`\b${secretWords('mostly a name')}$`);
 const NEVER_A_NAME = new RegExp(String.raw`\b${secretWords('never a name')}$`);
-/** The value is a setting: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
+/** Names whose value is a setting, and not a secret: `password_encryption`, `TOKEN_TTL`, `pageToken`. */
 const CONFIGURES_SECRET =
   /\b(ttl|length|size|count|limit|type|mode|policy|encryption|algorithm|issuer|audience|lifetime|expiry|timeout|interval|history|seconds|minutes|days|enabled|revision)$|\b(page|sync|execution) token$/;
 
-/** Fields of Google's APIs that end like a secret, and only identify something. Each is given with its holder. */
+/**
+ * Fields of Google's APIs that are named like a secret but only identify something. Each is given as
+ * `<parent>.<field>`.
+ */
 const IDENTIFYING_FIELDS: ReadonlySet<string> = new Set(['authConfig.authKey', 'buildConfig.sourceToken']);
-/** These fields of Google's APIs name a KMS key or a secret version, in whichever form. */
+/**
+ * Fields of Google's APIs that hold the name of a KMS key or a secret version, so their value is public in any form.
+ */
 const NAMING_FIELD = /^secretVersionFor[A-Z]|^(customerManaged|controlPlaneDisk|gkeopsEtcdBackup)EncryptionKey$/;
 
 const SWITCH = /^(true|false|on|off|yes|no|none|enabled|disabled|)$/i;
 const NAME_OF_SECRET_OR_KEY = /^(\S*\/)?projects\/[^/\s]+\/(locations\/[^/\s]+\/)?(secrets|keyRings)\/\S+$/;
-/** A URL with a password, or a private key. */
+/** Matches a text that contains a URL with a password, or a PEM private key. */
 const CREDENTIAL_TEXT = /:\/\/[^\s:/@]*:(?![$%{<])[^\s/@]+@|-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----/;
-/** A connection string. In a script, the same words are mostly code. */
+/** Matches `password=...` in a one-line connection string. In a text of several lines, those words are mostly code. */
 const INLINE_PASSWORD = /^(?!.*\n).*[\s;&?]password=[^\s$%{<'"]/i;
-/** A pair written as one element of a list: `--db-password=x`, `X-Api-Key: x`. `$X` only refers to a variable. */
+/**
+ * A name and a value in one list element: `--db-password=x`, `X-Api-Key: x`. A value such as `$X` does not match,
+ * because it only refers to a variable.
+ */
 const PAIR_TEXT = /^-{0,2}(\w[\w.-]*)(?:=|: ?)([^$\s].*)$/;
-/** Spares most keys the work of being split into words. */
+/** A quick first test that rules out most names, so that they need not be split into words. */
 const MAY_BE_SECRET = new RegExp(`key|${secretWords('word ending', 'word', 'last word', 'whole name')}`, 'i');
 
 function spacedLowerCase(name: string): string {
@@ -47,7 +59,9 @@ function spacedLowerCase(name: string): string {
   return spaced.replace(/[^a-z]+/g, ' ').trim();
 }
 
-/** For a variable, a header or a pair: `DB_PASSWORD`, `X-Api-Key`, `db-password`. */
+/**
+ * Whether the name of a variable, header or pair suggests a secret value: `DB_PASSWORD`, `X-Api-Key`, `db-password`.
+ */
 export function isNamedLikeSecret(name: string): boolean {
   if (!MAY_BE_SECRET.test(name)) return false;
   const words = spacedLowerCase(name);
@@ -55,19 +69,26 @@ export function isNamedLikeSecret(name: string): boolean {
   return isCredential && !LOCATES_SECRET.test(words) && !CONFIGURES_SECRET.test(words);
 }
 
-/** Narrower, for keys of an API or a workload. There `secret`, `db_secret` and `credential` usually hold a name. */
+/**
+ * Whether a field of an API, or a key under `workload`, holds a secret. This is narrower than `isNamedLikeSecret`,
+ * because there `secret`, `db_secret` and `credential` usually hold a secret's name.
+ */
 export function isSecretField(key: string): boolean {
   if (!isNamedLikeSecret(key)) return false;
   const words = spacedLowerCase(key);
   return (MOSTLY_A_NAME.test(words) ? NEVER_A_NAME : ENDS_WITH_SECRET_WORD).test(words);
 }
 
-/** A switch, or the name of a secret or KMS key, is public wherever it stands. */
+/**
+ * Whether the text is public even under a secret's key: a switch such as `true`, or the name of a secret or KMS key.
+ */
 export function isPublicText(text: string): boolean {
   return SWITCH.test(text) || NAME_OF_SECRET_OR_KEY.test(text);
 }
 
-/** Whether the leaf at `keys` has a key, or is the value of a pair, that is named like a secret. */
+/**
+ * Whether the value at `keys` is secret by its name: its own key, or the `name` of the pair that it is the value of.
+ */
 export function isSecretPlace(root: Rendered, keys: Keys): boolean {
   const [key = '', above] = [keys.at(-1), keys.slice(0, -1)];
   const parent = memberAt(root, above);
@@ -86,18 +107,23 @@ function isSecretPairText(element: Rendered | undefined): boolean {
   return isNamedLikeSecret(name) && name !== 'secret' && !isPublicText(value);
 }
 
-/** Whether a plain leaf is secret, by its place or by its form. */
+/**
+ * Whether a string or number is secret: by the name that it stands under, or by its form, such as a URL with a
+ * password.
+ */
 export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
   const text = String(leaf);
   return (isSecretPlace(root, keys) && !isPublicText(text)) || CREDENTIAL_TEXT.test(text) || INLINE_PASSWORD.test(text);
 }
 
-/** Also hides the copies of those secrets elsewhere in the value. */
+/**
+ * Redacts every value that is secret by its name or form, and every other text in `value` that contains such a secret.
+ */
 export function hideSecretPlaces(value: Json): Json {
   const secrets: string[] = [];
   const hidden = mapLeaves(value, (leaf, keys) => {
-    // An adoption records the live side of a diff, where the placeholder may have a remark.
+    // An adoption may have recorded the placeholder with a remark, as in `***redacted*** (differs)`. Drop the remark.
     if (typeof leaf === 'string' && leaf.startsWith(REDACTED)) return REDACTED;
     if (!isSecretLeaf(leaf, value, keys)) return leaf;
     secrets.push(String(leaf));
@@ -106,11 +132,14 @@ export function hideSecretPlaces(value: Json): Json {
   return hideCopies(hidden as Json, secrets);
 }
 
-/** A shorter secret, such as `postgres`, is too often part of a public text. */
+/**
+ * The shortest secret that is searched for in other texts. A shorter secret, such as `postgres`, is too often public
+ * text.
+ */
 const SHORTEST_COPY = 10;
 const IDENTIFIER_KEYS = ['name', 'id', 'urn', 'selfLink'];
 
-/** Hides the texts that contain one of the secrets, wherever they stand. */
+/** Redacts every text in `value` that contains one of the secrets. Short secrets and keys such as `name` are exempt. */
 export function hideCopies(value: Json, secrets: readonly string[], shortest = SHORTEST_COPY): Json {
   const long = secrets.filter(({ length }) => length >= shortest);
   if (long.length === 0) return value;
@@ -120,7 +149,10 @@ export function hideCopies(value: Json, secrets: readonly string[], shortest = S
   ) as Json;
 }
 
-/** Hides what stands where one of `models` has a secret. An element is held against its namesakes, else against all. */
+/**
+ * Redacts the parts of `value` at the positions where one of `models` has a redacted secret. A list element is compared
+ * with the models' elements of the same name, or with all their elements if it has no name.
+ */
 export function hideLike(value: Json, models: readonly (Json | undefined)[]): Json {
   if (value === null || models.every((model) => model === undefined)) return value;
   if (models.includes(REDACTED) && !models.includes(value)) return REDACTED;

@@ -1,4 +1,5 @@
-// A secret that is made from other steps' results is never recorded. The results are, so that a plan sees them change.
+// A secret that is computed from other steps' results is never recorded. The log records those results instead, such as
+// a secret version's name, so that a plan notices when the secret's sources change.
 
 import { placeText } from '../paths.ts';
 import type { Step } from '../steps/step.ts';
@@ -15,17 +16,23 @@ import {
 import type { Secret, Secrets } from './secret.ts';
 import { redactedPlaces } from './secret-places.ts';
 
-/** The key of `desired` that lists those results. For a payload it has the version's name. */
+/**
+ * The key of `desired` that lists the results which the step's secrets are made from. For a secret version's payload,
+ * the list has the version's name.
+ */
 export const SOURCES = '@sources';
 
-/** Each secret of a step with its place in the input, in the order of `step.secrets`. */
+/** Each secret of the step with its readable path in the input, in the order of `step.secrets`. */
 export function placedSecrets({ input, secrets }: Pick<Step, 'input' | 'secrets'>) {
   if (secrets === undefined) return [];
   const places = new Map(redactedPlaces(input).map((keys) => [keys.join('.'), placeText(input, keys)]));
   return [...secrets].map(([path, secret]) => ({ path, secret, place: places.get(path) ?? path }));
 }
 
-/** The value for `SOURCES`. Empty if no secret of the step refers to a result. */
+/**
+ * The value that `desired` has under `SOURCES`: for each secret, the results that it is made from. Empty if no secret
+ * of the step refers to another step.
+ */
 export function sourcesOf(step: Step): readonly Value[] {
   const recorded = (ref: Reference) =>
     unknownOf([ref.isPayload ? { address: ref.address, path: 'resource.name' } : ref]);
@@ -34,14 +41,17 @@ export function sourcesOf(step: Step): readonly Value[] {
   );
 }
 
-/** The addresses of the keys whose secrets the step uses. */
+/** The addresses of the key steps, such as for service account keys, whose secrets this step uses. */
 export function keysUsedBy({ secrets }: Pick<Step, 'secrets'>): readonly string[] {
   if (secrets === undefined) return [];
   const refs = [...secrets.values()].flatMap((secret) => secret.refs);
   return [...new Set(refs.flatMap(({ isIssued, address }) => (isIssued ? address : [])))];
 }
 
-/** A step's secrets, with the results that its `desired` has for them by now. */
+/**
+ * Computes the real values of a step's secrets, from the other steps' results that `desired` has under `SOURCES` by
+ * now.
+ */
 export class ResolvedSecrets {
   readonly #results = new Map<Reference, Json>();
 
@@ -56,13 +66,16 @@ export class ResolvedSecrets {
     }
   }
 
-  /** The names of the secret versions whose payloads are needed. */
+  /** The names of the secret versions whose payloads must be read from the cloud before `reveal` is called. */
   get versions(): readonly string[] {
     const readable = [...this.#results].filter(([ref]) => ref.isPayload && !ref.isIssued);
     return [...new Set(readable.map(([, name]) => String(name)))];
   }
 
-  /** Undefined while a variable, a result or a payload is missing. Throws DiagnosticError. */
+  /**
+   * The secret's real value. `payloads` has the payloads of `versions`, by name. Undefined while a variable, a result
+   * or a payload is missing. Throws DiagnosticError.
+   */
   reveal(secret: Secret, payloads: ReadonlyMap<string, string> = new Map()): Json | undefined {
     return secret.reveal(({ address, path }) => {
       const ofStep = secret.refs.filter((one) => one.address === address);

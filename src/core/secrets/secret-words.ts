@@ -1,36 +1,50 @@
-/** Where a word tells of a secret. Names are read as words: `dbPassword` and `DB_PASSWORD` are `db password`. */
+/**
+ * The positions in which a word suggests a secret. Names are split into words first: `dbPassword` and `DB_PASSWORD`
+ * both become `db password`.
+ */
 type WordPosition =
-  /** Anywhere in a key of a step's input or a log row. Digests hash these keys' values, so a change here changes digests. */
+  /**
+   * Anywhere in a key of a step's input or of a log row. Digests treat the values of such keys specially, so changing
+   * these words changes digests.
+   */
   | 'key'
-  /** A word of a name, or its end: `dbpassword`. */
+  /** As a word of a name, or as the end of a word: `dbpassword`. */
   | 'word ending'
   | 'word'
-  /** The last of several words. */
+  /** As the last word of a name that has several words: `DB_PASS`. */
   | 'last word'
   | 'whole name'
-  /** The end of a parameter's name in a URL. */
+  /** At the end of a parameter's name in a URL: `?api_key=`. */
   | 'query'
-  /** A key of a connection string: `Server=db;Pwd=x`. */
+  /** As a key of a connection string: `Server=db;Pwd=x`. */
   | 'connection string'
-  /** The whole name, or the end of a longer one, of an output-only field in which a cloud issues a credential. */
+  /**
+   * As the whole name (`issued`) or the end of the name (`issued ending`) of an output-only field in which the cloud
+   * returns a credential.
+   */
   | 'issued'
   | 'issued ending'
-  /** An attribute of a Terraform provider whose schema infra does not have. */
+  /** As the name of a Terraform attribute, for Terraform providers whose schema `infra` does not have. */
   | 'attribute'
-  /** A word in a playbook's text, after which an error does not quote the values around it. */
+  /** Anywhere in a playbook's text. An error message then does not quote the values near the word. */
   | 'sign'
-  /** Before `secret`, it makes that a secret's name: `DB_PASSWORD_SECRET`. */
+  /** Just before a final `secret`. The value is then only the name of a secret: `DB_PASSWORD_SECRET`. */
   | 'kept in a secret'
-  /** As the last word of an API's field it usually holds a name: `secret`, `db_credential`. */
+  /**
+   * As the last word of an API's field, which then usually holds a secret's name and not its value: `db_credential`.
+   */
   | 'mostly a name'
-  /** A field that ends so holds the secret itself after all: `clientSecret`. */
+  /** As the end of a field that holds the secret itself, as an exception to `mostly a name`: `clientSecret`. */
   | 'never a name'
-  /** The end of a variable's name that an import holds back: `SENTRY_DSN`. */
+  /** At the end of a variable's name whose value an import does not write into the playbook: `SENTRY_DSN`. */
   | 'address';
 
 const KEY_KINDS = 'api|private|secret|access|signing|encryption|license|service|account|master|auth';
 
-/** Each word is a regular expression in lower case. */
+/**
+ * The words that suggest a secret, each with the positions in which it does. Each word is a lower-case regular
+ * expression.
+ */
 const SECRET_WORDS: Readonly<Record<string, readonly WordPosition[]>> = {
   password: ['key', 'word ending', 'query', 'connection string', 'issued ending', 'attribute', 'kept in a secret'],
   passwd: ['key', 'word ending'],
@@ -60,7 +74,7 @@ const SECRET_WORDS: Readonly<Record<string, readonly WordPosition[]>> = {
   'dsn|(?:web)?hook|conn(?:ection)?[_-]?str(?:ing)?': ['address'],
 };
 
-/** The words of these places, as one group of a regular expression. */
+/** A regular expression group that matches any word which suggests a secret in one of these positions. */
 export function secretWords(...places: readonly WordPosition[]): string {
   const words = Object.entries(SECRET_WORDS).filter(([, own]) => own.some((place) => places.includes(place)));
   return `(?:${words.map(([word]) => word).join('|')})`;

@@ -2,7 +2,9 @@ import { Decimal } from '../values/decimal.ts';
 import { isUnknown, type Json, type Reference, type ReferenceLookup, type Value } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
 
-/** The source of a secret that is spelt out in a playbook, a data file, `--workload` or `--set`. */
+/**
+ * The name in `Secret.sources` for a secret that is written out in a playbook, a data file, `--workload` or `--set`.
+ */
 export const WRITTEN = 'the playbook or its workload';
 
 interface SecretOrigin {
@@ -14,13 +16,16 @@ interface SecretOrigin {
 
 /** A value that must not be shown or stored. Printing or serialising it gives `***redacted***`. */
 export class Secret {
-  /** As a plan names them: `env.DB_PASSWORD`, `steps.password.value`. */
+  /** Where the value comes from, as a plan names it: `env.DB_PASSWORD`, `steps.password.value`. */
   readonly sources: readonly string[];
   /** The results of other steps that the value is made from. */
   readonly refs: readonly Reference[];
-  /** The `refs` that no `default` or condition guards. */
+  /** The `refs` that must resolve, because no `default` or condition guards them. */
   readonly required: readonly Reference[];
-  /** Identifies the public text around a payload, so that a plan sees an edit without reading the payload. */
+  /**
+   * If the secret is a payload inside a public text, such as a password in a URL: a hash of that public text. So a plan
+   * notices an edit of the text without reading the payload. Otherwise null.
+   */
   readonly form: string | null;
   readonly #read: (results: ReferenceLookup) => Json | undefined;
 
@@ -35,17 +40,23 @@ export class Secret {
     this.#read = read;
   }
 
-  /** Without a value, the secret stands for one that this run was not given. */
+  /** A secret with a known value. If `value` is undefined, it stands for a secret that this run was not given. */
   static of(value: Json | undefined, ...sources: readonly string[]): Secret {
     return new Secret({ sources }, () => value);
   }
 
-  /** Whether the value is in a text that a stored plan would keep. */
+  /**
+   * Whether the value is written out in a file or flag, which a stored plan would keep, and does not come only from the
+   * environment or from other steps.
+   */
   get isWritten(): boolean {
     return this.sources.some((source) => !/^(env|steps)\./.test(source));
   }
 
-  /** For transports, and for making another secret. Undefined if this run lacks the value. Throws DiagnosticError. */
+  /**
+   * The real value. Only transports and code that builds another secret may call this. Undefined if this run lacks the
+   * value. Throws DiagnosticError.
+   */
   reveal(results: ReferenceLookup = () => undefined): Json | undefined {
     return this.#read(results);
   }
@@ -59,7 +70,7 @@ export class Secret {
   }
 }
 
-/** The secrets of a step, by the dotted path of the `***redacted***` that stands for each in its input. */
+/** A step's secrets, by the dotted path at which the step's input has `***redacted***` in place of each. */
 export type Secrets = ReadonlyMap<string, Secret>;
 
 /** A template's result: a value that may hold secrets and decimals anywhere. */

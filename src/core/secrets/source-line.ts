@@ -1,26 +1,27 @@
-// A template can make a secret of any value, and a file with an error is not understood. So a quoted line that may hold
-// a secret keeps only the parts that are known to be public.
+// Prepares a playbook's line for quoting in an error message. A template can turn any value into a secret, and a file
+// with an error can't be fully analysed. So of a line that may hold a secret, only the parts that are known to be
+// public are shown.
 import type { Diagnostic } from '../diagnostics.ts';
 import { isCredentialText } from './credential-texts.ts';
 import { mayHoldSecret, outerIndexes } from './line-scope.ts';
 import { isNamedLikeSecret } from './secret-places.ts';
 
-/** A line, cut where its caret stands. Not escaped. */
+/** A quoted line, split at the position of the error's caret. The texts are not yet escaped for output. */
 export interface SourceLine {
   readonly before: string;
   readonly after: string;
 }
 
 const HIDDEN = '…';
-/** A longer line is a whole file of JSON. */
+/** A longer line is not quoted: it is probably a whole JSON file on one line. */
 const LONGEST_LINE = 4000;
 
 const ROOT_KEYS = [/^apiVersion:/m, /^workflow:/m];
 const SYNTAX_ERRORS: readonly Diagnostic['code'][] = ['YAML_INVALID', 'YAML_LIMIT'];
-/** A playbook shows the values of these keys in every plan. */
+/** The keys whose values are public, because every plan shows them anyway. */
 const PUBLIC_KEYS = /^(apiVersion|step|kind|action|use|stack|reconcile)$/;
 
-/** Below these, `action` and `stack` are names that the user chose. */
+/** The keys under which users put their own data. Below them, a key such as `action` or `stack` may hold anything. */
 const OPENS_DATA = /\b(workload|inputs?|with)\W?:/;
 
 const KEY = String.raw`(?:[\w$@][\w./$@-]*(?=:(?:\s|$))|"[\w./$@-]+"(?=\s*:)|'[\w./$@-]+'(?=\s*:))\s*:\s*`;
@@ -31,14 +32,14 @@ const FLOW_TOKEN = new RegExp(
   String.raw`(?<key>${KEY})|(?<value>${QUOTED}|(?:${TEMPLATE}|[^\s,[\]{}])(?:${TEMPLATE}|\s*[^\s,[\]{}])*)|.`,
   'g',
 );
-/** A block scalar, or a quoted text that goes on in the next line. */
+/** Matches a line that starts a block scalar, or a quoted text that continues on the next line. */
 const OPENS_TEXT = /(^|[:-]\s)\s*([!&]\S*\s+)*([|>][\d+-]*\s*(#.*)?|"([^"\\]|\\.)*\\?|'([^']|'')*)$/;
 
 interface WrittenValue {
   readonly key: string;
-  /** Without its quotes. */
+  /** The value as written, without its quotes. */
   readonly text: string;
-  /** Its line up to here. */
+  /** The part of the line before the value. */
   readonly before: string;
 }
 
@@ -47,7 +48,10 @@ interface Piece {
   readonly shown: string;
 }
 
-/** A value that the error's detail quotes is public. Null if the line can't be shown. */
+/**
+ * The line at an error's position, with the values that may be secret replaced by `…`. A value that the error's
+ * `detail` quotes anyway stays visible. Null if the line can't be shown safely.
+ */
 export function sourceLine(
   text: string,
   at: { line: number; column: number },
@@ -70,7 +74,10 @@ export function sourceLine(
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }
 
-/** The line has `pasword`, and the hint quotes the key that was meant. */
+/**
+ * Whether the hint suggests a key that is named like a secret. If the line has the typo `pasword`, only the hint
+ * `did you mean "password"?` shows that its value is secret.
+ */
 function meansSecret(hint: string | null): boolean {
   return (hint?.match(/(?<=")[\w-]+(?=")/g) ?? []).some(isNamedLikeSecret);
 }
@@ -79,7 +86,10 @@ function outerLines(lines: readonly string[]): readonly string[] {
   return outerIndexes(lines, lines.length - 1).map((index) => lines[index] ?? '');
 }
 
-/** There even a word before a colon may be part of a secret. */
+/**
+ * Whether the last of these lines may be inside a multi-line text. There, even a word before a colon may be part of a
+ * secret.
+ */
 function isInsideText(lines: readonly string[]): boolean {
   return [...outerLines(lines), lines.at(-2) ?? ''].some(
     (line) => line.length > LONGEST_LINE || OPENS_TEXT.test(line.trimEnd()),
@@ -105,7 +115,8 @@ function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): rea
   if (!isFlow) return [kept(start), ...value(rest.replace(/\s+#.*/, ''), 0)];
   const pieces = [kept(start)];
   for (const { 0: written, index, groups = {} } of rest.matchAll(FLOW_TOKEN)) {
-    // A secret that lacks its quotes may have commas and colons, and a comment may have anything.
+    // Hide the whole rest of the line: an unquoted secret may contain commas and colons, and a comment may contain
+    // anything.
     if (isNamedLikeSecret(key) || /(^|\s)#/.test(written)) return [...pieces, ...valuePieces(rest.slice(index), false)];
     pieces.push(...(groups['value'] === undefined ? [kept(written)] : value(written, index)));
     if (groups['key'] !== undefined) key = nameOf(written);
@@ -113,7 +124,10 @@ function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): rea
   return pieces;
 }
 
-/** A template keeps its names and filters, and loses its literals. */
+/**
+ * Splits a written value into the pieces to show and the pieces to hide. Of a value that is not public, only the
+ * variable names and filters of its templates are shown.
+ */
 function valuePieces(written: string, isPublic: boolean): readonly Piece[] {
   if (isPublic) return [kept(written)];
   const [, quote = '', inner = ''] = /^(["']?)(.*)\1$/s.exec(written) ?? [];
@@ -127,7 +141,9 @@ function valuePieces(written: string, isPublic: boolean): readonly Piece[] {
   return [kept(quote), ...parts, kept(quote)];
 }
 
-/** A caret inside a hidden piece stands at its start. */
+/**
+ * Joins the shown pieces, and splits the line at the caret's `offset`. A caret in a hidden piece moves to its start.
+ */
 function cutAt(pieces: readonly Piece[], offset: number): SourceLine {
   let [passed, caret] = [0, 0];
   for (const { written, shown } of pieces) {

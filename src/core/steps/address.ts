@@ -1,22 +1,28 @@
-/** A step's name with the keys of its loops and list inputs. */
+/** One segment of an address: a step's name, with the keys that its loops and list inputs add, as in `queue[dev]`. */
 interface AddressSegment {
   readonly name: string;
   readonly keys: readonly string[];
 }
 
-/** A step's place in its playbook: the steps that use a module, outermost first, then the step itself. */
+/**
+ * The path to a step in its playbook: a segment for each module use around the step, outermost first, and then a
+ * segment for the step itself.
+ */
 export type Address = readonly AddressSegment[];
 
 export function brackets(keys: readonly (string | number)[]): string {
   return keys.map((key) => `[${key}]`).join('');
 }
 
-/** `queue[dev]/topic`. */
+/** The address as text, such as `queue[dev]/topic`. */
 export function printAddress(address: Address): string {
   return address.map(({ name, keys }) => name + brackets(keys)).join('/');
 }
 
-/** Whether a user's word means the address. It may leave out the inner segments, and the last keys of any segment. */
+/**
+ * Whether a word that the user typed, as for `--target`, selects this address. The word may leave out inner segments
+ * and the last keys of any segment: `queue`, `queue[dev]` and `queue/topic` all select `queue[dev]/topic`.
+ */
 export function isMeantBy([segment, ...inner]: Address, word: string): boolean {
   if (segment === undefined || !word.startsWith(segment.name)) return false;
   for (let count = 0; count <= segment.keys.length; count += 1) {
@@ -27,17 +33,20 @@ export function isMeantBy([segment, ...inner]: Address, word: string): boolean {
   return false;
 }
 
-/** For the log, which has only printed addresses: whether one is `outer`, an instance of it, or a step of its module. */
+/**
+ * Whether the printed address is `outer` itself, an instance of its loop (`outer[dev]`), or a step of its module
+ * (`outer/topic`). It compares texts, because the log has only printed addresses.
+ */
 export function isWithin(printed: string | null | undefined, outer: string): boolean {
   return printed?.startsWith(outer) === true && ['', '[', '/'].includes(printed.charAt(outer.length));
 }
 
-/** For the log and for stored plans: `queue/topic` for `queue[dev]/topic`. */
+/** Removes the keys from a printed address: `queue[dev]/topic` gives `queue/topic`. */
 export function withoutKeys(printed: string): string {
   return printed.replace(/\[.*?\](?=\/|$)/g, '');
 }
 
-/** The address as each module around the step would write it: `app/db[eu]/user` gives `db[eu]/user` and `user`. */
+/** The address as seen from inside each module around the step: `app/db[eu]/user` gives `db[eu]/user` and `user`. */
 export function innerAddresses(printed: string): readonly string[] {
   const slashes = [...printed.matchAll(/\[.*?\](?=\/|$)|\//g)].filter(([text]) => text === '/');
   return slashes.map(({ index }) => printed.slice(index + 1));

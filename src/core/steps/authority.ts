@@ -1,4 +1,5 @@
-// The input `authoritative`: a grant step says "these members, and nobody else".
+// Authoritative grants. With the input `authoritative`, a grant step says "these members and nobody else", so the plan
+// removes the other grants of that role or policy.
 import type { Diagnostic } from '../diagnostics.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { Declaration, Placed } from './resource.ts';
@@ -10,34 +11,49 @@ export function isAuthoritative({ input }: Pick<Step, 'input'>): boolean {
   return (input[AUTHORITATIVE] ?? '') !== '';
 }
 
-/** An empty list of members makes a step that only carries the authority. It owns nothing, so it has the kind of a read. */
+/**
+ * Whether the step is authoritative and lists no member, so that it only removes other grants. Such a step owns no
+ * resource, which is why its action has the kind `read`.
+ */
 export function namesNobody({ authority, action }: Declaration): boolean {
   return authority !== undefined && action.kind === 'read';
 }
 
-/** All that a provider needs to know of the playbooks and the log, to judge a policy. One query serves a whole run. */
+/**
+ * The data from the playbooks and the log that a provider needs to judge the grants of a live IAM policy. All IAM
+ * policies of a run share one query.
+ */
 export interface PolicyQuery {
-  /** Milliseconds since the epoch. */
+  /** The current time, in milliseconds since the epoch. */
   readonly now: number;
-  /** The declared resources, and the owned ones of other playbooks. Their own fields may give access. */
+  /**
+   * The resources that the playbook declares, and the resources that other playbooks own. Their own fields may declare
+   * grants, as a dataset's `access` does.
+   */
   readonly resources: readonly Placed[];
-  /** The resources of all declared and owned grants. Several of these names may mean one policy. */
+  /** The name of each resource on which a grant is declared or owned. Several names may mean the same IAM policy. */
   readonly granted: readonly string[];
 }
 
-/** An entry of a live policy that no field of its resource declares. */
+/**
+ * A grant in a live IAM policy. Grants that the resource's own fields declare, as in a dataset's `access`, are left
+ * out.
+ */
 export interface LiveGrant {
   readonly urn: string;
-  /** Its URNs under the other names of its resource. */
+  /** The URNs that the same grant has under the other names of its resource, such as a project's number. */
   readonly aliases: readonly string[];
-  /** `resource`, `role`, `member` and `condition`, as a step would declare them. */
+  /** The grant's `resource`, `role`, `member` and `condition`, as a step would declare them. */
   readonly desired: JsonObject;
   readonly isPublic: boolean;
-  /** The class of grants that the cloud manages, if it is in one. No authority removes it then. */
+  /**
+   * If the cloud itself manages this grant, the name of its class, such as "grants of Google's service agents". An
+   * authoritative step never removes such a grant. Null for an ordinary grant.
+   */
   readonly kept: string | null;
-  /** It is kept, and yet it is access that people gave. So `drift` reports it. */
+  /** `drift` reports the grant although it is `kept`, because a person gave this access, as with an authorised view. */
   readonly isFinding: boolean;
-  /** Its member is named like one of the cloud's agents, and is not on their list. */
+  /** The member's address looks like that of a service agent of the cloud, but is not on the list of known agents. */
   readonly isLikeAgent: boolean;
 }
 
@@ -45,12 +61,15 @@ export type PolicySurvey =
   | {
       readonly kind: 'read';
       readonly grants: readonly LiveGrant[];
-      /** Whether the policy has this grant, even one that a field of the resource declares. */
+      /**
+       * Whether the IAM policy has this grant. Unlike `grants`, this also covers grants that the resource's fields
+       * declare.
+       */
       has(grant: JsonObject): boolean;
-      /** The kept parts of the policy that grant nothing. */
+      /** The parts of the IAM policy that grant nothing and are left alone, such as audit configurations. */
       readonly settings: readonly { readonly kept: string; readonly text: string }[];
     }
-  /** `grantsCreator`: the cloud will give a role to whoever creates the resource. */
+  /** The resource does not exist yet. `grantsCreator`: the cloud will give a role to whoever creates it. */
   | { readonly kind: 'absent'; readonly grantsCreator: boolean }
   | { readonly kind: 'unreadable'; readonly why: Diagnostic };
 

@@ -26,107 +26,152 @@ import type { ResultShape } from './result-shape.ts';
 import type { GuardSpec, Step } from './step.ts';
 import type { Succession } from './succession.ts';
 
-/** The pure, offline half of a provider. Each layer of the engine asks for the part that it uses. */
+/**
+ * The half of a provider that works offline and has no side effects. Each layer of the engine takes only its own part.
+ */
 export interface ProviderCatalogue extends ActionCatalogue, OwnershipCatalogue, PlanCatalogue, ApplyCatalogue {}
 
 export interface WithLive {
   readonly live?: Json | undefined;
 }
 
-/** Why a resource can't be written once another step has applied its values `other`. Null: it can. */
+/**
+ * Why a resource with the values `desired` can't be written after another step has applied the values `other`, or null
+ * if it can. For example, a Cloud SQL user can't be written once another step has stopped its instance.
+ */
 export type StoppedBy = (desired: JsonObject, other: JsonObject) => Diagnostic | null;
 
-/** By the provider's name. */
+/** The catalogue of each provider, by the provider's name. */
 export type Catalogues<Part = ProviderCatalogue> = ReadonlyMap<string, Part>;
 
-/** The playbook loader's part: the actions, and how their inputs become steps. */
+/** The part of a provider's catalogue that the playbook loader uses: the actions, and how their inputs become steps. */
 export interface ActionCatalogue {
   readonly provider: string;
-  /** Full or short form (with `service`); null: no such action. */
+  /**
+   * Looks up an action by its full name, or by its short name together with `service`. Null if there is no such action.
+   */
   findAction(action: string, service: string | null): ActionSpec | null;
-  /** A provider with too many actions to list adds those that resemble `near`. */
+  /**
+   * The names of the provider's actions. If there are too many to list, the usual names and the names similar to
+   * `near`.
+   */
   actionNames(near?: string): readonly string[];
-  /** A kind with its product, as people call it: `Cloud SQL instance`. Null or left out: its noun says enough. */
+  /**
+   * The type's name with its product, such as `Cloud SQL instance`. Null or left out if the plain noun is clear enough.
+   */
   titleOf?(resourceType: string): string | null;
-  /** Splits lists of services or grants. Null: the input is one step as it stands. */
+  /**
+   * Splits an input that lists several services or grants into one input for each. Null if there is nothing to split.
+   */
   expandInput(action: ActionSpec, input: ValueObject): Expansion | null;
 }
 
-/** Ownership's part: the identity, place and protection of a resource, from its fact alone. */
+/**
+ * The part of a provider's catalogue that `ownership` uses. It works out a resource's identity, containers and
+ * protection from the resource's fact alone.
+ */
 export interface OwnershipCatalogue {
-  /** Ownership fields that the provider generates. No playbook sets them. */
+  /** The fields in which the provider puts its own ownership markers, such as Yandex's `labels`. */
   readonly marks?: readonly string[];
-  /** Recorded values without the keys that the provider generated inside its `marks`. */
+  /** The `marks` fields of the last applied values, without the keys that the provider generated in them. */
   withoutMarks?(desired: Json): Json;
-  /** Null for reads, and while the URN depends on an unknown value. */
+  /**
+   * The URN of the step's resource. Null for a read step, and while the URN depends on a value that is not known yet.
+   */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /**
-   * The canonical spelling of a URN, such as with the project's id for its number. `urnsOf` looks a cloud id up in the
-   * log.
+   * The preferred spelling of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that
+   * the log has for a cloud id.
    */
   canonicalUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
-  /** Null if the URN has only one spelling. */
+  /**
+   * Finds the part of a URN that has two spellings, such as a project's id or number. Null if there is no such part.
+   */
   namedWithin?(urn: string): NamedWithin | null;
-  /** Translates the URN and keys of another tool's fact to ours. */
+  /** Translates a fact that another tool wrote: returns its URN and desired values as `infra` spells them. */
   fromForeign(resourceType: string, urn: string, desired: Json): MappedForeign;
   /**
-   * Rebuilds a declaration from a fact in our keys (see `fromForeign`). Its address is the URN. Null for an unknown
-   * type.
+   * Rebuilds a declaration from a fact, with the URN as its address. Pass another tool's fact through `fromForeign`
+   * first. Null for an unknown resource type.
    */
   declarationOf(resourceType: string, urn: string, desired: Json): Declaration | null;
   /** The declaration that a step would have for a live grant, so that policies can judge it. */
   declarationOfGrant?(grant: UncoveredGrant): Declaration | null;
-  /** Connection settings that the URN implies, such as a Yandex folder. They override the caller's. */
+  /** The connection settings that the resource's URN implies, such as its Yandex folder. They override the caller's. */
   settingsOf?(declaration: Declaration): JsonObject;
-  /** The step that deletes an owned resource. Null for an unknown type. */
+  /** The action and input of a step that would delete this owned resource. Null for an unknown resource type. */
   removalOf(resourceType: string, urn: string, desired: Json): RemovalStep | null;
   /** Whether the cloud has no way to delete the step's resource. Default: false. */
   lacksDelete?(declaration: Declaration): boolean;
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
-  /** Whether `inner` may be inside `outer` although `containersOf` does not list it. Default: false. */
+  /**
+   * Whether `inner` might be inside `outer` although `containersOf` does not list `outer`, as a project might be in a
+   * folder further up. Default: false.
+   */
   mayBeInside?(inner: Placed, outer: Identified): boolean;
-  /** Indexes `candidates`. The result gives the URNs of those that a resource uses: its API, and what its fields name. */
+  /**
+   * Returns a function that lists the URNs of the `candidates` that a given resource uses: its enabled API, and the
+   * resources that its fields name.
+   */
   usesAmong?(candidates: readonly Identified[]): (user: Placed) => readonly string[];
-  /** Like `usesAmong`, with all that a resource needs without naming it. `live` is the cloud's JSON, if it was read. */
+  /**
+   * Like `usesAmong`, but the function also lists the candidates that a resource needs without naming them, such as the
+   * grants of its service account. `live` is the cloud's JSON of a resource, if it was read.
+   */
   needsAmong?(candidates: readonly (Placed & WithLive)[]): (user: Placed & WithLive) => readonly string[];
-  /** Indexes all owned resources. The result gives the URNs of those that only a kept resource needs, such as its routes. */
+  /**
+   * Returns a function that lists the URNs of further resources which must stay when a given resource is kept from
+   * deletion, such as the routes of its network. `all` has all owned resources.
+   */
   upkeepAmong?(all: readonly Identified[]): (kept: Placed) => readonly string[];
-  /** Whether the cloud is still carrying out a change that the live fields show already. */
+  /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
   isRollingOut?(live: Json): boolean;
   /**
-   * Whether the declared or the live fields send traffic to a revision other than the latest.
-   * `isOutdated`: an update is due, so the latest live revision is about to be an earlier one.
+   * Whether the declared or the live fields send traffic to a revision other than the latest, as a Cloud Run service
+   * can. `isOutdated` says that an update is due, so the latest live revision is about to become an earlier revision.
    */
   pinsRevision?(resourceType: string, desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean;
-  /** The URNs of the `candidates` that an earlier revision of `user` may need. None for a type that pins no revisions. */
+  /**
+   * The URNs of the `candidates` that an earlier revision of `user` may still need. Empty for a type without revisions.
+   */
   pinnedMayNeed?(user: Placed, candidates: readonly Placed[]): readonly string[];
-  /** The resource's name with its scope, if that name must be unique. */
+  /**
+   * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
+   */
   uniqueName?(resource: Placed): string | null;
   traitsOf(resourceType: string): ResourceTraits;
-  /** Takes desired values or the cloud's JSON. */
+  /** The protection that follows from a resource's `fields`, which may be its desired values or the cloud's JSON. */
   dataStateOf?(resourceType: string, fields: JsonObject): DataState;
 }
 
-/** The planner's part: checked inputs, and the requests that a change would send. */
+/** The part of a provider's catalogue that the planner uses: it checks inputs, and lists the requests of a change. */
 export interface PlanCatalogue extends DangerCatalogue {
-  /** The desired values with the cloud's deletion protection off. Null unless they have it on. */
+  /**
+   * The step's desired values with the cloud's deletion protection turned off. Null if the step does not turn it on.
+   */
   withGuardOff?(declaration: Declaration): ValueObject | null;
-  /** Undefined for a type whose resources only need different names, and serve once they exist. */
+  /**
+   * The rules for when one resource of this type takes the place of another. Undefined if two such resources can exist
+   * together under different names, and each works as soon as it exists.
+   */
   successionOf?(resourceType: string): Succession | undefined;
-  /** Undefined for a type whose container can't be stopped. */
+  /**
+   * The check for whether another step stops the container of such a resource. Undefined if no container can be
+   * stopped.
+   */
   stoppedBy?(resourceType: string): StoppedBy | undefined;
-  /** The fields that a step may declare in place of this one. */
+  /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
   alternativesTo?(resourceType: string, field: string): readonly string[];
-  /** The JSON key `backend`: rest or yc. */
+  /** How the provider reaches its cloud, `rest` or `yc`. Plans and results print it under the JSON key `backend`. */
   readonly backend: string;
-  /** The keys of a resource that no update changes. Left out: `name` and `id`. */
+  /** The keys of a resource's JSON that no update changes, so the plan knows their values. Default: `name` and `id`. */
   readonly identifiers?: readonly string[];
-  /** The shape of `resource` in the action's result. Default: any. */
+  /** The shape of `steps.<step>.resource` for this action, against which references are checked. Default: any shape. */
   resultOf?(action: ActionSpec): ResultShape;
   /**
-   * Checks the inputs of this provider's unskipped steps, and derives their URNs, references and order. `stackOf`
-   * gives a step's effective stack.
+   * Turns this provider's unskipped steps into declarations: checks their inputs, and derives their URNs and their
+   * dependencies on each other. `stackOf` gives the stack that a step belongs to.
    */
   link(
     steps: readonly Step[],
@@ -135,34 +180,49 @@ export interface PlanCatalogue extends DangerCatalogue {
     isDry?: (step: Step) => boolean,
   ): LinkResult;
   /**
-   * Whether a field of the identity may have this late value until the apply. Undefined: only if no expression computes
-   * it.
+   * Whether `field`, which is part of the resource's identity, may have this `value` that is unknown until the apply.
+   * Undefined leaves it to the default rule: a plain reference may wait, and a computed expression may not.
    */
   mayWait?(declaration: Declaration, field: string, value: Value): boolean | undefined;
-  /** Checks values that were unknown when linked, once they are known. */
+  /** Checks the values that were still unknown during `link`, now that other steps' results have filled them in. */
   validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** Normalises values that `validateResolved` accepted, and adds the fields derived from them. Left out: nothing to do. */
+  /**
+   * Normalises the values that `validateResolved` accepted, and adds the fields that are derived from them. A provider
+   * leaves it out if it has nothing to do there.
+   */
   complete?(declaration: Declaration, desired: ValueObject): ValueObject;
-  /** The reverse of `complete`: `desired` while the unknown values of `input` are still to come. */
+  /**
+   * The reverse of `complete`: returns `desired` as it was while the unknown values in `input` were not yet filled in.
+   */
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
-  /** The guard's offline check: refuses references to any organisation or billing account but the pinned one. */
+  /**
+   * Checks a step against its `guard` offline: it must name no other organisation or billing account than the guard's.
+   */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
-  /** The most steps of one batch key in one request. Default: all. */
+  /** How many steps with the same batch key may share one request. Default: no limit. */
   batchLimit?(declaration: Declaration, change: WriteChange): number;
-  /** The writes of a change, the primary one last. `step` gives the endpoint. */
+  /** The write requests that the change would send, with the main request last. `step` supplies the endpoint. */
   requests(context: ChangeContext, step: Step): readonly PlannedRequest[];
-  /** The requests of a read, in order. */
+  /** The requests that a read step would send, in order. */
   readRequests(declaration: Declaration, desired: ValueObject, step: Step): readonly PlannedRequest[];
 }
 
-/** The part of `apply` and `recover`: the checks and lookups around a write. */
+/** The part of a provider's catalogue that `apply` and `recover` use for the checks and lookups around a write. */
 export interface ApplyCatalogue {
-  /** The containers and accounts that the guard's live pass checks for a step. Left out: none. */
+  /**
+   * The containers and accounts that a step acts on or refers to. Before a write, the cloud is asked whether each is
+   * inside the organisation that the step's `guard` pins. Default: none.
+   */
   placesOf?(declaration: Declaration, desired: ValueObject, actual: Json): readonly string[];
-  /** The one of those places that the step itself creates, and that can't be read before. */
+  /**
+   * The container among `placesOf` that the step itself creates, and that therefore can't be read in advance. Else
+   * null.
+   */
   createdPlace?(declaration: Declaration, desired: ValueObject): string | null;
-  /** Whether the provider reads the resource as part of every write, so that an apply need not refresh it. */
+  /**
+   * Whether the provider itself reads the resource in every write. `apply` then skips its own read before the write.
+   */
   readsBeforeWrite?(declaration: Declaration): boolean;
-  /** Instructions for checking an interrupted request by hand. */
+  /** Tells the user how to check by hand whether an interrupted request took effect. */
   lookupOf?(declaration: Declaration, interrupted: Interrupted): Hint | null;
 }

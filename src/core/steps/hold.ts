@@ -1,4 +1,4 @@
-// Why a step is held or skipped. Code asks for the `reason`; only output uses the words.
+// Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
 
 const WORDS = Object.freeze({
   dry_run: 'dry_run',
@@ -12,19 +12,22 @@ const WORDS = Object.freeze({
   with_container: 'goes with what it lies in',
 });
 
-/** Why an unblocked change is not made. */
+/** Why a change is shown in the plan but not applied, although nothing blocks it. */
 export type Hold =
   | { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' }
-  /** A rule of ownership/retention.ts keeps the resource. */
+  /** A rule of ownership/retention.ts keeps the resource from deletion. `text` is that rule's reason. */
   | { readonly reason: 'retained'; readonly text: string; readonly isProtected?: boolean };
 
 /** Why a step is not planned at all. */
 export type Skip =
   | { readonly reason: 'unselected' | 'with_container' }
-  /** `namesNobody`: it is written as an ensure step, but only carries an authority. */
+  /**
+   * `adopt` and `destroy` take only ensure steps. `namesNobody`: the step is written as an ensure step, but it is
+   * authoritative and lists no member, so it has no grant to adopt or destroy.
+   */
   | { readonly reason: 'not_adoptable' | 'not_destroyable'; readonly namesNobody: boolean }
   | { readonly reason: 'held'; readonly hold: Hold }
-  /** The playbook's own conditions leave the step out. */
+  /** A condition in the playbook, such as `when`, leaves the step out. */
   | { readonly reason: 'condition'; readonly text: string };
 
 export function reasonText(why: Hold | Skip): string {

@@ -2,18 +2,18 @@ import { distinctHints, type Hint, joinHints } from '../advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../diagnostics.ts';
 import { groupBy } from '../graph.ts';
 
-/** Something that makes the cloud refuse a resource's delete: it is inside the resource, or uses it. */
+/** Something inside a resource, or using it, that makes the cloud refuse to delete that resource. */
 export interface Occupant {
   readonly relation: 'contents' | 'user';
-  /** As people call it. */
+  /** The occupant's name in messages. */
   readonly name: string;
-  /** Its cloud id and its URN, by which a plan finds its step. Null if no step can take it out of the way. */
+  /** The occupant's cloud id and URN, by which a plan finds the step that removes it. Null if no step can remove it. */
   readonly id: string | null;
   readonly urn: string | null;
   readonly remedy: Hint;
 }
 
-/** The words of a plan, and of an apply that the cloud refuses. */
+/** The `NOT_EMPTY` and `IN_USE` errors for these occupants. A plan and a refused apply use the same words. */
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
   return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);
@@ -24,7 +24,10 @@ export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[
   });
 }
 
-/** A refused delete whose only user is the cloud itself, which lets go after hours or days. */
+/**
+ * The error for a delete that is refused because the cloud itself still uses the resource, as Cloud Run holds a subnet.
+ * The cloud lets go after hours or days, so the error is retryable.
+ */
 export function heldByCloud(detail: string, hint: Hint): Diagnostic {
   return diagnostic('IN_USE', detail, { hint, retryable: true });
 }

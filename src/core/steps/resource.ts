@@ -13,56 +13,74 @@ import type { Occupant } from './occupants.ts';
 import type { ResultSources } from './result-shape.ts';
 import type { StepKind } from './step.ts';
 
-/** The static description of a provider's action. */
+/** The description of one action of a provider. It is the same for every step with that action. */
 export interface ActionSpec extends ResultSources {
-  /** Full form, such as `google.cloudresourcemanager.projects.ensure`. */
+  /** The action's full name, such as `google.cloudresourcemanager.projects.ensure`. */
   readonly name: string;
   readonly provider: string;
   readonly kind: StepKind;
-  /** Service and type as facts carry them: `cloudresourcemanager`/`project`, `iam`/`binding`; reads have the type read. */
+  /**
+   * The service and the resource type as facts record them: `cloudresourcemanager` and `project`, or `iam` and
+   * `binding`. A read action has the resource type `read`.
+   */
   readonly service: string;
   readonly resourceType: string;
-  /** The strategy apply runs: `ensure_folder`, `ensure_iam_binding`, `destroy`, `single`, ... */
+  /**
+   * The name of the strategy by which `apply` carries the action out, such as `ensure_folder`, `destroy` or `single`.
+   */
   readonly converge: string;
-  /** Left out: views take the noun from the action's name. */
+  /** How plans word the action's resource. If left out, views derive a noun from the action's name. */
   readonly words?: Words;
-  /** As in the traits of its resource type. */
+  /** The action's resource is a grant. It equals `ResourceTraits.isGrant` of the resource type. */
   readonly isGrant?: boolean | undefined;
-  /** Its operations can take hours. So it shares no write with other steps, and waits long under `exec` too. */
+  /** The action can take hours. So its write is never batched with other steps, and even `exec` waits long for it. */
   readonly waitsLong?: boolean;
-  /** Every spelling that `input` accepts. */
+  /** Every key that the step's `input` accepts, in every spelling. */
   readonly inputKeys: readonly string[];
-  /** Its input `file` is a path from the playbook's folder. */
+  /** The action has the input `file`, a path relative to the playbook's folder. */
   readonly takesFile?: boolean | undefined;
-  /** The `MODIFIER_KEYS` that an action takes although it is not generic. */
+  /** The `MODIFIER_KEYS`, such as `revision`, that this action accepts although it is not a generic action. */
   readonly modifiers?: readonly string[] | undefined;
-  /** The inputs that `expandInput` reads. */
+  /** The inputs that may list several values, which `expandInput` splits into one step each. */
   readonly listKeys?: readonly string[] | undefined;
-  /** Set if the input is an API's own fields. The provider then checks its keys, and the step takes modifiers. */
+  /**
+   * Set for a generic action, whose input is the API's own fields. The provider then checks the input's keys, and the
+   * step accepts all `MODIFIER_KEYS`.
+   */
   readonly generic?: {
     isWriteOnly(path: Keys): boolean;
     isSecret?(path: Keys): boolean;
     refusesLiteral?(path: Keys): boolean;
-    /** No update changes the field. */
+    /** Whether no update can change the field. */
     isFixed?(path: Keys): boolean;
   };
-  /** Unless the action is generic, any other input refuses a secret. */
+  /**
+   * Which inputs and results are secret. An action that is not generic refuses a secret in any input not listed here.
+   */
   readonly secrets?: {
     /** The inputs that are always secret. */
     readonly inputs?: readonly string[];
-    /** Those of them that a playbook may not spell out. */
+    /** The secret inputs whose value must not be written literally in a playbook. */
     readonly refuseLiteral?: readonly string[];
     readonly mayBeSecret?: readonly string[];
-    /** `steps.<step>.value` is the payload of the secret version `resource.name`. */
+    /**
+     * The step manages a secret version: `steps.<step>.value` is the payload of the version named by `resource.name`.
+     */
     readonly hasPayload?: boolean;
-    /** The result that only the create answers, such as `resource.privateKeyData`. It makes the resource a key. */
+    /**
+     * The path of a secret result that the cloud answers only once, to the create, such as `resource.privateKeyData`.
+     * The engine calls a resource with such a result a key.
+     */
     readonly issued?: string;
   };
-  /** The results that an update leaves as they are, unless it changes one of the fields listed with them. */
+  /**
+   * The results whose values a plan knows even if the step is updated. Each result is listed with the fields whose
+   * change would alter it: `{ address: ['address'], gatewayAddress: [] }`.
+   */
   readonly stableResults?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 
-/** `path` is relative to the step's `input`. */
+/** A problem in a step's input. `path` leads from `input` to the faulty value. */
 export interface InputProblem {
   readonly path: readonly (string | number)[];
   readonly code: Code;
@@ -71,9 +89,14 @@ export interface InputProblem {
 }
 
 /**
- * How a field is compared and changed. `identity`: never compared. `mutable`: updated. `movable`: moved. `merged`: a
- * map, compared by its desired keys. `fixed`: can't change in place. `growOnly`: a number that can only rise.
- * `dropped`: set on `map.key`, removes that key from a merged map.
+ * How a field is compared and changed:
+ * - `identity`: it identifies the resource, and is never compared.
+ * - `mutable`: an update changes it.
+ * - `movable`: a move changes it, as with a project's parent.
+ * - `merged`: a map of which only the declared keys are compared, such as labels.
+ * - `fixed`: it can't be changed in place.
+ * - `growOnly`: a number that an update can only raise.
+ * - `dropped`: the rule for a path `<map>.<key>`, which makes an update remove that key from a `merged` map.
  */
 export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' | 'growOnly' | 'dropped';
 
@@ -81,56 +104,80 @@ export type FieldRule = 'identity' | 'mutable' | 'movable' | 'merged' | 'fixed' 
 export interface Declaration {
   readonly address: string;
   readonly action: ActionSpec;
-  /** Null for reads, and where a folder's id has to be looked up first (`urnOf`). */
+  /**
+   * Null for a read step, and while the URN needs a value that is not known yet, such as a folder's id. See `urnOf`.
+   */
   readonly urn: string | null;
-  /** Managed fields, snake_case, normalised; unknown values where another step decides. */
+  /** The normalised values of the fields that the step manages. A value that another step's result gives is unknown. */
   readonly desired: ValueObject;
   /** Inputs that are not fields of the resource: `was`, `undelete`, `labels_authoritative`. */
   readonly options: ValueObject;
-  /** The values that are redacted in `desired`. A declaration from a fact has none. */
+  /**
+   * The real values of the secrets that `desired` shows as redacted. A declaration that is rebuilt from a fact has
+   * none.
+   */
   readonly secrets?: Secrets | undefined;
   readonly fields: Readonly<Record<string, FieldRule>>;
-  /** Why a field can't be changed in place. Each text continues a sentence that starts with the field's name. */
+  /** By field, why it can't be changed in place. Each text continues a sentence that starts with the field's name. */
   readonly hindrances?: Readonly<Record<string, string>>;
-  /** Fixed fields that the cloud can change in place, though infra can't. They never call for a replacement. */
+  /**
+   * The fixed fields that the cloud can change in place, though `infra` can't. The user changes them by hand, so a
+   * difference in such a field never calls for a replacement.
+   */
   readonly changedByHand?: readonly string[];
-  /** Dependencies that the provider inferred, in addition to the step's own. */
+  /** The addresses of the dependencies that the provider inferred, in addition to the step's own `dependsOn`. */
   readonly dependsOn: readonly string[];
-  /** Further inferred dependencies. The planner leaves out one that would close a circle. */
+  /** Further inferred dependencies. The planner drops any of them that would form a cycle. */
   readonly softDependsOn?: readonly string[];
-  /** The inferred dependencies that no fact shows, so that the log must record them. */
+  /** The inferred dependencies that can't be derived from the resource's fields later, so its fact must record them. */
   readonly recordedOrder?: readonly string[];
-  /** The dependencies without which this resource can't exist, such as its project. The others only set the order. */
+  /**
+   * The dependencies without which this resource can't exist, such as its project. Other dependencies only set the
+   * order.
+   */
   readonly needs: readonly string[];
-  /** Steps to wait for, whether they succeed or fail. */
+  /** The addresses of steps that must end before this step starts, whether they succeed or fail. */
   readonly after?: readonly string[];
-  /** The steps in `after` whose kind can use this resource. Only a read shows whether they do. */
+  /**
+   * The steps in `after` whose resources are of a kind that can use this resource. Only a read shows whether they do.
+   */
   readonly mayUse?: readonly string[];
-  /** Of a key that the cloud names: the last segment of its URN. See ownership/keys.ts. */
+  /** For a key that the cloud names: the id that `infra` gives it, which ends its URN. See ownership/keys.ts. */
   readonly logicalId?: string | undefined;
-  /** Of a key: the addresses of the version steps whose `data` has its secret. */
+  /** For a key: the addresses of the secret version steps that store the key's secret as their `data`. */
   readonly storedBy?: readonly string[];
-  /** Of a pruned resource: the addresses of the creates that replace it. It stays if one of them fails. */
+  /**
+   * For a pruned resource: the addresses of the steps that create its successors. If one of them fails, it is not
+   * deleted.
+   */
   readonly successors?: readonly string[];
-  /** Of a pruned grant: the grants that this plan adds to its policy. */
+  /** For a pruned grant: the grants that this plan adds to the same IAM policy. */
   readonly alongside?: readonly ValueObject[];
-  /** Of a grant that `destroy` or `--prune` removes: all the grants that they take from its policy. */
+  /** For a grant that `destroy` or `--prune` removes: all the grants that the run removes from the same IAM policy. */
   readonly leavingWith?: readonly ValueObject[];
-  /** Of a grant step with the input `authoritative`: the role that it covers, or null for every role. */
+  /**
+   * Set for a grant step with the input `authoritative`: the role whose other members it removes, or null for all
+   * roles.
+   */
   readonly authority?: { readonly role: string | null };
-  /** Of a removal by such a step: all the grants that this plan takes from its policy. */
+  /** For a grant that an authoritative step removes: all the grants that this plan removes from the same IAM policy. */
   readonly removedWith?: readonly ValueObject[];
-  /** Of such a removal: its URN under each name of its resource. */
+  /** For a grant that an authoritative step removes: the grant's URN under each name of its resource. */
   readonly sameAs?: readonly string[];
-  /** Of a replacement's delete. The provider's read then also reports what speaks against replacing. */
+  /**
+   * Set on the delete half of a replacement. The provider's read then also reports any obstacles to the replacement.
+   */
   readonly replacedBy?: Replacement;
-  /** Of a delete: an ephemeral stack made the resource, so its contents may be removed first. */
+  /**
+   * Set on the delete of a resource that an ephemeral stack made. The provider may then empty it first, as with a
+   * bucket.
+   */
   readonly isDisposable?: true;
-  /** Writes with the same key (`iam:organizations/1`) never run at the same time, and may share a request. */
+  /** Writes with the same key, such as `iam:organizations/1`, never run at the same time, and may share one request. */
   readonly batchKey: string | null;
 }
 
-/** The resource that takes the place of a deleted one, and the grants that the plan makes on it. */
+/** The new resource of a replacement: its desired values, and the grants that the plan makes on it. */
 export interface Replacement {
   readonly desired: ValueObject;
   readonly grants: readonly ValueObject[];
@@ -140,93 +187,138 @@ export interface Replacement {
 export type Observation =
   | {
       readonly kind: 'present';
-      /** The cloud's own id: `folders/123`, `projects/123456`; null where the resource has none (a binding). */
+      /**
+       * The cloud's own id, such as `folders/123` or `projects/123456`. Null for a resource without an id, such as a
+       * grant.
+       */
       readonly id: string | null;
-      /** The live values under desired's keys, without secrets. */
+      /** The live values, under the same keys as the declaration's `desired`. Secrets are redacted. */
       readonly actual: JsonObject;
-      /** Of the resource itself; null for bindings, links and services. */
+      /** The resource's own etag. Null for grants, billing links and enabled APIs. */
       readonly etag: string | null;
-      /** Lifecycle state as the cloud says it: ACTIVE, DELETE_REQUESTED, ENABLED, bound, ... */
+      /** The lifecycle state in the cloud's words, such as `ACTIVE`, `DELETE_REQUESTED` or `ENABLED`. */
       readonly state: string | null;
-      /** It was deleted, and keeps its name until it is purged. */
+      /** The resource was deleted, but it keeps its name until the cloud purges it. */
       readonly softDeleted?: boolean;
-      /** ISO time after which a soft-deleted resource is gone. */
+      /** The time, in ISO 8601, at which the cloud purges a soft-deleted resource for good. */
       readonly purgeTime: string | null;
-      /** The cloud's JSON, which templates see as `steps.<step>.resource`. */
+      /** The cloud's JSON of the resource, which templates see as `steps.<step>.resource`. */
       readonly resource: Json;
       readonly warnings: readonly Diagnostic[];
-      /** Obstacles such as folder contents, liens or a taken name. Errors among them block the step. */
+      /**
+       * Obstacles to the change, such as a folder's contents, a lien or a taken name. Any error here blocks the step.
+       */
       readonly blockers: readonly Diagnostic[];
-      /** Read for a delete: the contents and users for which the cloud would refuse it. */
+      /** Only in a read for a delete: the contents and users because of which the cloud would refuse the delete. */
       readonly occupants?: readonly Occupant[];
-      /** A kind leaves it out if the rules in `Declaration.fields` say all. Its session then compares by them. */
+      /**
+       * How the live resource differs from the step. If a kind leaves it out, the read session computes it from the
+       * rules in `Declaration.fields`.
+       */
       readonly change?: Change;
-      /** Left out by a kind whose steps declare all its settable fields. */
+      /**
+       * Finds the live fields that the step does not declare. Left out by a kind whose steps declare all settable
+       * fields.
+       */
       readonly undeclared?: FindUndeclared | undefined;
-      /** Null for an edit that has its effect. Left out: the rules in `Declaration.fields` say all. */
+      /**
+       * Why an edit of the playbook sends nothing to the cloud, or null if the edit does take effect. If a kind leaves
+       * this out, the rules in `Declaration.fields` decide.
+       */
       readonly whyUnsent?: (edit: InputEdit) => Unsent | null;
-      /** The parts that no read can compare, beyond those that `undeclared` names. */
+      /** The parts of the resource that no read can compare, in addition to the omissions that `undeclared` reports. */
       readonly omitted?: readonly Omission[] | undefined;
       /** The paths of the declared secrets that were compared with their live values. */
       readonly comparedSecrets?: readonly string[];
-      /** The update stops the resource and starts it again. `interrupted`: an earlier run left it stopped. */
+      /**
+       * The update stops the resource and starts it again. `interrupted`: an earlier run stopped it and never restarted
+       * it.
+       */
       readonly restart?: 'needed' | 'interrupted';
-      /** The cloud reports that the resource does not work. `isRepairable`: an update deploys it again. */
+      /** The cloud reports that the resource does not work. `isRepairable`: an update would deploy it again. */
       readonly failure?: { readonly reason: string; readonly isRepairable: boolean };
-      /** Says that it is stopped or disabled, although no declared field asks for that. Only `drift` tells. */
+      /**
+       * A sentence saying that the resource is stopped or disabled, although no declared field asks for that. Only
+       * `drift` shows it.
+       */
       readonly halted?: string;
-      /** Nothing on it proves that `infra` made it. Another resource may have taken that name, so compare the id. */
+      /**
+       * The resource was found by its name, and nothing on it proves that `infra` made it. It may be a namesake, so the
+       * caller must compare `id` with the id in the log.
+       */
       readonly byName?: boolean;
-      /** Of a resource that holds data, and whose id is only its name. */
+      /** Tells the resource from a namesake. Set for a resource that holds data and whose id is only its name. */
       readonly creationMark?: CreationMark | undefined;
-      /** Taken from a list, which may lag. A write needs a read of the resource itself. */
+      /**
+       * This answer comes from the parent's list, which may be out of date. Before a write, the resource itself is
+       * read.
+       */
       readonly isListed?: boolean;
-      /** The last applied value, if it still says all that the step says. It then stays the recorded value. */
+      /**
+       * The last applied values, if they still satisfy the step. The log then keeps them instead of the step's values.
+       */
       readonly asRecorded?: JsonObject;
-      /** The field to change first, if the usual order would cause a collision. */
+      /**
+       * The field to change first, if the usual order would collide with another resource. For example, a folder is
+       * moved before it is renamed if its new name is taken in its old parent.
+       */
       readonly first?: string;
-      /** Set if the resource can't be deleted and created again. A hint gives this advice, and offers no replacement. */
+      /**
+       * Set if the resource can't be deleted and created again: the advice that a hint gives instead of offering
+       * `--replace`.
+       */
       readonly insteadOfReplacement?: string | undefined;
-      /** The update makes a new key. Its intent records this. */
+      /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
       readonly issuing?: KeyMemory;
     }
-  /** `warnings` are about creating the resource. `isListed`: only its parent's list, which may lag, says so. */
+  /**
+   * The resource does not exist. `warnings` are about creating it, and `uncreatable` says why it can't be created.
+   * `isListed`: only the parent's list, which may be out of date, shows it as absent.
+   */
   | {
       readonly kind: 'absent';
       readonly warnings?: readonly Diagnostic[];
       readonly uncreatable?: Diagnostic;
       readonly isListed?: boolean;
       readonly issuing?: KeyMemory;
-      /** Of a grant: its member has the role already, without a condition or under a wider one. */
+      /** For a grant: the member has the role already, without a condition or under a wider condition. */
       readonly gainsNothing?: boolean;
     }
-  /** A 403 that may also mean "does not exist". `uncreatable`: why a create would be refused anyway. */
+  /**
+   * The cloud answered 403, which may also mean "does not exist". `uncreatable`: why a create would be refused anyway.
+   */
   | { readonly kind: 'not_visible'; readonly why: Diagnostic; readonly uncreatable?: Diagnostic }
   | {
       readonly kind: 'unreadable';
       readonly why: Diagnostic;
-      /** The resource is absent but its name is taken: the holder's URN, or null if it has none. */
+      /**
+       * Set if the step's resource is absent and another resource has its name: that resource's URN, or null if it has
+       * none.
+       */
       readonly takenBy?: string | null;
-      /** Its container is stopped. If the step is as it was last applied, other steps may go on with this result. */
+      /**
+       * Set if the resource can't be read because its container, such as a Cloud SQL instance, is stopped. If the step
+       * is unchanged since its last apply, other steps may use this JSON as its result.
+       */
       readonly presumed?: Json;
     };
 
 export type PresentObservation = Extract<Observation, { kind: 'present' }>;
 
-/** A live resource as a provider's session answers it. */
+/** An existing resource as a provider's read session returns it: always with its `change` from the step. */
 export type ComparedResource = PresentObservation & { readonly change: Change };
 export type ComparedObservation = ComparedResource | Exclude<Observation, PresentObservation>;
 
 export type WriteChange = 'create' | 'update' | 'move' | 'undelete' | 'delete';
 
-/** A request as the plan shows it. Unknown values appear as text. */
+/** An HTTP request as the plan shows it. A value that is not known yet appears as a placeholder text. */
 export interface WouldCall {
   readonly method: string;
   readonly url: string;
   readonly body: Json;
 }
 
-/** One write that a change needs: the logical form enters digests, the call is shown. */
+/** One write request that a change needs. The digest covers `logical`, and the plan shows `call`. */
 export interface PlannedRequest {
   readonly logical: Json;
   readonly call: WouldCall | { readonly argv: readonly string[] };
@@ -236,27 +328,30 @@ export interface PlannedRequest {
 export interface Interrupted {
   readonly change: WriteChange;
   readonly nonce: string;
-  /** The id of the resource to change or delete, if known. */
+  /** The cloud id of the resource that the request was to change or delete, if known. */
   readonly resourceId: string | null;
-  /** The cloud's own operation, where an answer named one. */
+  /** The name of the cloud's long-running operation, if an answer named it. */
   readonly operation: string | null;
 }
 
 export interface ChangeContext {
   readonly declaration: Declaration;
-  /** The declaration's `desired`, with the results known so far filled in. */
+  /** The declaration's `desired`, with the results of other steps filled in as far as they are known. */
   readonly desired: ValueObject;
   readonly change: WriteChange;
-  /** Null when nothing was read or nothing is there. */
+  /** The live resource. Null if it was not read or does not exist. */
   readonly observation: ComparedResource | null;
-  /** `--allow-used-services`: a service is disabled without asking whether it was used lately. */
+  /** `--allow-used-services`: an API is disabled without the check of whether it was used recently. */
   readonly allowUsedServices?: boolean;
 }
 
-/** An input with lists or maps, split into one step for each element. `keys` become the brackets of the address. */
+/**
+ * An input with lists or maps, split into one step for each element. A part's `keys` go into the brackets of its
+ * address.
+ */
 export interface ExpandedInput {
   readonly parts: readonly { readonly keys: readonly string[]; readonly input: ValueObject }[];
-  /** The key that each split input was written under: `{ service_name: 'services' }`. */
+  /** For each input of the parts, the key under which the playbook wrote its list: `{ service_name: 'services' }`. */
   readonly writtenAs: Readonly<Record<string, string>>;
 }
 
@@ -267,47 +362,60 @@ export interface LinkResult {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** A bad format is an error for the real cloud and its emulator, and a warning for an endpoint or a dry run. */
+/**
+ * How a badly formed value is reported: as an error for the real cloud and its emulator, and as a warning for a custom
+ * endpoint or a dry run.
+ */
 export type FormatStrictness = 'error' | 'warning';
 
-/** The rules of `destroy` and `--prune` for a resource type. */
+/** The properties of a resource type that decide how `destroy` and `--prune` treat its resources. */
 export interface ResourceTraits {
-  /** Counts as protected as long as no fact says otherwise. */
+  /** Such a resource is protected from deletion unless its facts record `protect: false`. */
   readonly protectedByDefault: boolean;
-  /** A data store. While it is kept from deletion, so are its contents. */
+  /**
+   * The resource is a data store, such as a dataset. As long as it is kept from deletion, its contents are kept too.
+   */
   readonly holdsData?: boolean;
-  /** A plan ranks its deletion as a loss of data. Unlike `holdsData`, this protects nothing. */
+  /** A plan shows the resource's deletion as the danger `data-loss`. Unlike `holdsData`, this gives no protection. */
   readonly losesData?: boolean;
-  /** The cloud has a deletion protection of its own for it. */
+  /** The cloud has its own deletion protection setting for such a resource. */
   readonly canBeGuarded?: boolean;
-  /** The cloud refuses its delete while it is used, and no read lists its users. */
+  /** The cloud refuses to delete the resource while it is in use, and no read can list its users. */
   readonly hasUnlistedUsers?: boolean;
-  /** The cloud refuses its delete while it is used, and a plan lists its users. */
+  /** The cloud refuses to delete the resource while it is in use, and a plan reads the list of its users. */
   readonly hasListedUsers?: boolean;
-  /** The cloud deletes it with its container, even while it refuses its own delete as in use. */
+  /**
+   * The cloud deletes the resource together with its container, even if it refuses to delete the resource alone because
+   * it is in use. An example is a Cloud SQL database with open sessions.
+   */
   readonly yieldsToContainer?: boolean;
-  /** Deleting it also deletes its contents. */
+  /** Deleting the resource also deletes its contents, as with a project. */
   readonly takesContents: boolean;
-  /** Resources that need it are its contents, and share its protection. */
+  /** The resources that need this resource count as its contents, and its protection covers them too. */
   readonly isContainer: boolean;
-  /** It is deleted with its container. */
+  /** The cloud deletes the resource when its container is deleted. */
   readonly endsWithContainer: boolean;
-  /** It gives someone access. The provider reads the policy as part of every write. */
+  /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */
   readonly isGrant?: boolean;
-  /** A project has it once, and all that runs there needs it, such as an enabled API. */
+  /**
+   * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
+   */
   readonly isProjectWide?: boolean;
-  /** Its URN is a digest of its first fields, but only these tell it from its siblings. */
+  /**
+   * Set for a kind whose URN is a hash of the fields that the resource was first applied with: the fields that really
+   * identify it within its parent, such as the member of a group membership.
+   */
   readonly uniqueBy?: readonly string[] | undefined;
 }
 
-/** The protection that follows from one resource's fields, beyond the traits of its kind. */
+/** The protection that follows from one resource's field values, in addition to the traits of its type. */
 export interface DataState {
-  /** The field that has the cloud's deletion protection on. */
+  /** The name of the field that turns the cloud's deletion protection on. Null if that protection is off. */
   readonly deletionGuard: string | null;
   readonly holdsData: boolean;
-  /** Its deletion loses no data, although its kind holds data: a view among tables. */
+  /** Deleting this resource loses no data, although its type usually holds data. An example is a view among tables. */
   readonly storesNothing?: true;
-  /** The cloud ids of other resources that are deleted with it, although it is not their container. */
+  /** The cloud ids of other resources that are deleted with it without being inside it, such as a machine's disks. */
   readonly takesAlong: readonly string[];
 }
 
@@ -317,11 +425,11 @@ export interface NamedWithin {
   readonly before: string;
   readonly after: string;
   readonly isNumber: boolean;
-  /** The resource to read in order to learn both spellings. */
+  /** The declaration of the resource to read, such as the project, in order to learn both spellings. */
   readonly declaration: Declaration;
 }
 
-/** The parts of a fact or declaration that locate a resource. */
+/** The parts of a fact or a declaration from which a provider works out where the resource is. */
 export interface Placed {
   readonly resourceType: string;
   readonly urn: string;
@@ -332,35 +440,45 @@ export type Identified = Placed & { readonly resourceId: string | null };
 
 export type RemovalStep = { readonly action: string; readonly input: JsonObject; readonly tool?: JsonObject };
 
-/** Another tool's fact, translated to our URN and keys. `dropped` lists the keys without a translation. */
+/**
+ * Another tool's fact, with its URN and keys as `infra` spells them. `dropped` lists the keys that have no translation.
+ */
 export interface MappedForeign {
   readonly urn: string;
   readonly desired: Json;
   readonly dropped?: readonly string[];
 }
 
-/** `words` come before the field's value. Without `isAlwaysTold`, they only stand in for a missing name. */
+/**
+ * A field by which a plan says where a resource is. `words` come before the field's value, as in "of project acme". The
+ * plan shows the field only for a resource without a name, unless `isAlwaysTold` is set.
+ */
 export interface PlaceKey {
   readonly key: string;
   readonly words: string;
   readonly isAlwaysTold?: boolean;
 }
 
-/** A plan's words for a kind. */
+/** How a plan names and describes the resources of one kind. */
 export interface Words {
   readonly noun: string;
-  /** The noun with its product: `Cloud SQL instance`. Left out: the noun says enough. */
+  /** The noun with its product, such as `Cloud SQL instance`. Left out if the noun is clear enough. */
   readonly title?: string | undefined;
-  /** The fields that may have the resource's name for people, the best first. */
+  /** The fields that may hold the resource's readable name, in order of preference. */
   readonly nameKeys?: readonly string[];
-  /** The fields that may say where it lies, the best first. */
+  /** The fields that may say where the resource is, in order of preference. */
   readonly placeKeys?: readonly PlaceKey[];
-  /** A warning about its deletion names no data. */
+  /** The warnings about deleting such a resource are not about data, so they don't make the delete a `data-loss`. */
   readonly hasNoData?: boolean;
-  /** Follows the noun; `{field}` stands for a desired value. Default: the resource's id and name. */
+  /**
+   * The words after the noun, in which `{field}` stands for a desired value: `of {role}`. Default: the id and the name.
+   */
   readonly subject?: string;
-  /** Fields that no input sets. With these values they only say that no run was interrupted, so a plan omits them. */
+  /**
+   * Internal fields that no input sets, with the values that they have when no run was interrupted. A plan hides such a
+   * field while it has that value.
+   */
   readonly atRest?: JsonObject;
-  /** Replace "create" and "delete". */
+  /** The verbs that a plan uses for this kind instead of "create" and "delete". */
   readonly verbs?: readonly ['add' | 'enable' | 'link', 'remove' | 'disable'];
 }

@@ -1,22 +1,22 @@
 import type { ValueObject } from '../values/value.ts';
 
-/** The shape of a step's result: a scalar, anything, known keys, or a list. */
+/** The shape of a step's result: a scalar (`value`), anything (`any`), an object with known keys, or a list. */
 export type ResultShape =
   | 'value'
   | 'any'
   | { readonly keys: Readonly<Record<string, ResultShape>> }
   | { readonly items: ResultShape };
 
-/** The point at which a path stops matching a shape. */
+/** The point at which a reference's path stops matching the shape of a result. */
 export interface Misfit {
-  /** The keys that matched. */
+  /** The keys of the path that did match, before `key`. */
   readonly before: readonly string[];
   readonly key: string;
-  /** The shape that lacks `key`. */
+  /** The shape at that point of the path, which has no member `key`. */
   readonly within: Exclude<ResultShape, 'any'>;
 }
 
-/** Null if a result of this shape can have the path. */
+/** Where the path leaves the shape. Null if a result of this shape can have the whole path. */
 export function misfit(shape: ResultShape, path: readonly string[]): Misfit | null {
   let current = shape;
   for (const [index, key] of path.entries()) {
@@ -33,14 +33,17 @@ function memberOf(shape: Exclude<ResultShape, string>, key: string): ResultShape
   return Object.hasOwn(shape.keys, key) ? shape.keys[key] : undefined;
 }
 
-/** The parts of a step's result that do not come from the cloud's answer as it stands. */
+/** The parts of a step's result that are taken from its input or computed, and not copied from the cloud's answer. */
 export interface ResultSources {
   readonly declaredResults?: readonly DeclaredResult[] | undefined;
-  /** `path` is the last segment of the name at `tailOf`. */
+  /**
+   * Results that are the last segment of another result: the value at `path` is the end of the name at `tailOf`. For
+   * example, `resource.projectNumber` is the `123` of `resource.name`, `projects/123`.
+   */
   readonly derivedResults?: readonly { readonly path: string; readonly tailOf: string }[] | undefined;
 }
 
-/** A part of the result that the input already gives, so other steps can use it before anything runs. */
+/** A part of a step's result that its input already gives, so other steps can use it before anything runs. */
 export interface DeclaredResult {
   readonly path: string;
   /** The input keys that `read` needs. */
@@ -48,7 +51,7 @@ export interface DeclaredResult {
   read(input: ValueObject): string | undefined;
 }
 
-/** A result that repeats one input, given in any of its spellings, if that input matches `pattern`. */
+/** A result at `path` that repeats an input, if the input matches `pattern`. `inputs` are that input's spellings. */
 export function sameAsInput(path: string, inputs: readonly string[], pattern = /./): DeclaredResult {
   const read = (input: ValueObject) => {
     const value = inputs.map((key) => input[key] ?? '').find((given) => given !== '') ?? null;

@@ -1,6 +1,7 @@
 /**
- * The Google services that have a short name. A request to one of them has a path below the version. Any other
- * service goes by its host, such as `pubsub.googleapis.com`, and a request to it has the whole path.
+ * The Google services that have a short name. Their base URL includes the API version, so a request's path starts after
+ * the version. Any other service is named by its host, such as `pubsub.googleapis.com`, and a request's path includes
+ * the version.
  */
 const SERVICES = {
   crm: { host: 'cloudresourcemanager.googleapis.com', version: 'v3' },
@@ -10,7 +11,9 @@ const SERVICES = {
 
 type ShortName = keyof typeof SERVICES;
 
-/** Base URLs by short name or host. Null: the endpoint names no address for that service. */
+/**
+ * The base URL of each service, by its short name or host. Null means that the endpoint has no URL for that service.
+ */
 export type ServiceUrls = Readonly<Record<string, string | null> & Record<ShortName, string | null>>;
 
 export const SHORT_NAMES = Object.keys(SERVICES) as readonly ShortName[];
@@ -30,12 +33,12 @@ function byShortName(url: (name: ShortName) => string | null): ServiceUrls {
 export const NO_URLS = byShortName(() => null);
 export const CLOUD_ENDPOINTS = byShortName(cloudUrl);
 
-/** The base URL of a service on a server that has the same paths as Google's host. */
+/** The base URL of a service on the server at `root`, which must serve the same paths as Google's own host. */
 export function serviceAt(root: string, service: string): string {
   return isShortName(service) ? `${root}/${SERVICES[service].version}` : root;
 }
 
-/** One server for all services. */
+/** The base URLs that send the requests of all services to the one server at `root`. */
 export function allServicesAt(root: string): ServiceUrls {
   return byShortName((name) => serviceAt(root, name));
 }
@@ -44,7 +47,10 @@ export function cloudUrl(service: string): string {
   return serviceAt(`https://${isShortName(service) ? SERVICES[service].host : service}`, service);
 }
 
-/** Where requests to a service go. Null: nowhere, because an endpoint never falls back to the real cloud. */
+/**
+ * The base URL for requests to a service. Null if a custom endpoint has no URL for the service: such requests must
+ * never fall back to the real cloud.
+ */
 export function baseUrlOf(urls: ServiceUrls, service: string): string | null {
   if (isShortName(service)) return urls[service];
   if (!isGoogleHost(service)) return null;

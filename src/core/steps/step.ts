@@ -13,20 +13,23 @@ export type StepPositions = {
 };
 export type Reconcile = 'report' | 'enforce' | 'adopt';
 
-/** A step's `auth`. The caller's configuration decides which identity it resolves to. */
+/** A step's `auth`. The configuration of whoever runs `infra` decides which identity it stands for. */
 export interface AuthSpec {
   readonly type: string;
   readonly credential: string | null;
   readonly scopes: readonly string[];
-  /** `bearer` only: the token spelt in the playbook; never printed, stored or hashed. */
+  /** For the type `bearer`: the token that is written in the playbook. It is never printed, stored or hashed. */
   readonly token: string | null;
   readonly tokenEnv: string | null;
 }
 
-/** A playbook's `endpoint`. */
+/** A playbook's `endpoint`: the base URLs to use instead of Google's own. */
 export type EndpointSpec = ServiceUrls;
 
-/** The pinned targets of a run; null if not pinned. Ids have no collection prefix. */
+/**
+ * A step's `guard`: the organisation, billing account, Yandex cloud or folder that it must stay in. Null means no
+ * restriction. Ids are bare: `123`, not `organizations/123`.
+ */
 export interface GuardSpec {
   readonly requireOrg: string | null;
   readonly requireOrgDisplayName: string | null;
@@ -43,7 +46,10 @@ export const NO_GUARD: GuardSpec = {
   requireFolder: null,
 };
 
-/** Polling stops at whichever limit is reached first. */
+/**
+ * The limits for polling a long-running operation. Polling stops after `maxAttempts` or `maxWaitSecs`, whichever is
+ * first.
+ */
 export interface PollSpec {
   readonly maxAttempts: number;
   readonly intervalMs: number;
@@ -60,18 +66,26 @@ export interface Skip {
   readonly detail: string;
 }
 
-/** The use of a module that a step belongs to. */
+/** The module use (a step with `use`) that a step was expanded from. */
 export interface StepModule {
   readonly address: string;
-  /** Where the files that the step names are, if not beside the playbook. Absolute. */
+  /**
+   * The absolute folder against which the step's file paths are resolved. Null if that is the playbook's own folder.
+   */
   readonly folder: string | null;
-  /** Stands for `address` in derived logical ids. Null unless this use, or one around it, has a `logical_id`. */
+  /**
+   * Takes the place of `address` in the logical ids that are derived for the module's steps. Null unless this use, or
+   * an enclosing use, sets `logical_id`.
+   */
   readonly logicalId: string | null;
-  /** It is one of `infra/<name>`. */
+  /** The module is shipped with `infra`, and is used as `infra/<name>`. */
   readonly isShipped?: true;
 }
 
-/** The addresses of read steps, and a step's input without and with their answers. */
+/**
+ * The read steps that were run before the plan to fill in a step's input. `written` is that input with its references,
+ * and `answered` is the input with the reads' answers.
+ */
 interface EarlyReads {
   readonly addresses: readonly string[];
   readonly written: ValueObject;
@@ -80,63 +94,88 @@ interface EarlyReads {
 
 /** A step after loops are expanded. References to other steps' results are still unknown values. */
 export interface Step {
-  /** Unique in a plan: `prefix`, then `segments` as printed, such as `queue[dev]/apis[dns.googleapis.com]`. */
+  /** Unique within a plan. It is `prefix` followed by the printed `segments`: `queue[dev]/apis[dns.googleapis.com]`. */
   readonly address: string;
-  /** Empty for a step that no playbook has. */
+  /** The address in its parts. Empty for a step that is in no playbook, such as a delete that `--prune` adds. */
   readonly segments: Address;
-  /** Equal for all instances of one written step: `queue/apis`. */
+  /** The address without keys, such as `queue/apis`. All instances of a looped step have the same name. */
   readonly name: string;
   readonly module?: StepModule;
-  /** A bracket of the address is a position in a loop's list, so it shifts when the list changes. */
+  /**
+   * A key in the address is a position in a loop's list, as in `disk[0]`, so the address shifts when the list changes.
+   */
   readonly isPositional?: boolean;
-  /** For a looped step that takes `was`: an expression that tells its elements apart, and its value for this one. */
+  /**
+   * For a looped step that accepts `was`: a template expression that tells the loop's elements apart, and its value
+   * (`key`) for this element. A hint uses them to suggest a `was:` for each element.
+   */
   readonly element?: { readonly expression: string; readonly key: string };
-  /** Written order, from 0. */
+  /** The step's position in the playbook's written order, counted from 0. */
   readonly index: number;
   readonly desc: string | null;
   readonly source: SourcePosition;
-  /** Positions of the keys of `tool`, by dotted path (`input.parent`). Fall back to `source`. */
+  /**
+   * The file positions of the keys under `tool`, by dotted path such as `input.parent`. For a missing key, use
+   * `source`.
+   */
   readonly positions: StepPositions;
   readonly skip: Skip | null;
-  /** For a skipped provider step: the steps that it would run as. Missing if it can't be rendered. */
+  /**
+   * For a skipped provider step: the steps that it would expand to if it ran. Missing if its templates can't be
+   * rendered.
+   */
   readonly declares?: readonly Step[];
-  /** `<playbook>/` if the address starts with it, because another playbook of the plan has a step of this name. */
+  /**
+   * `<playbook>/`, if the address starts with that because another playbook of the plan has a step of the same name.
+   */
   readonly prefix?: string;
   /** In a plan of several playbooks: the name of the step's playbook. */
   readonly playbook?: string;
   readonly provider: string;
-  /** The full name. Empty if this is not a provider step. */
+  /** The action's full name. Empty if this is not a provider step. */
   readonly action: string;
   readonly input: ValueObject;
-  /** The bytes of `input.file`, for an action that takes a file and a verb that may upload it. */
+  /**
+   * The contents of the file that `input.file` names. Loaded only if the action takes a file and the verb may upload
+   * it.
+   */
   readonly file?: Buffer;
-  /** Set if `input` has results that are known beforehand. Gives the input with their references left in. */
+  /**
+   * Set if other steps' results were known in advance and are already filled into `input`. Returns the input with the
+   * references to those results still in place.
+   */
   readonly inputWithReferences?: () => ValueObject;
-  /** Set if `input` has the answers of read steps, which were made before the plan. */
+  /** Set if `input` contains the answers of read steps that were run before the plan. */
   readonly earlyReads?: EarlyReads;
-  /** Generic kinds only: the tool's `MODIFIER_KEYS`. */
+  /** The values of the `MODIFIER_KEYS`, such as `create_only`, that stand beside `input` in the step's `tool`. */
   readonly modifiers?: ValueObject;
-  /** The values that are redacted in `input`. */
+  /** The real values of the secrets that `input` shows as redacted. */
   readonly secrets?: Secrets;
   readonly stack: string | null;
-  /** As written on the step or in defaults; null where neither says. */
+  /** `reconcile` as written on the step or in `defaults`. Null if neither sets it. */
   readonly reconcile: Reconcile | null;
-  /** As written; null when the key is missing. Present but empty is true. */
+  /** `dry_run` as written. Null if the key is missing, and true if the key is there without a value. */
   readonly dryRun: boolean | null;
   readonly auth: AuthSpec | null;
   readonly guard: GuardSpec | null;
   readonly endpoint: EndpointSpec | null;
-  /** The limits that the playbook states. The defaults depend on the action. */
+  /** The polling limits that the playbook sets. The defaults for the other limits depend on the action. */
   readonly poll: { readonly [Limit in keyof PollSpec]?: number | undefined };
   readonly timeoutMs: number | null;
   readonly protect: boolean | null;
-  /** Replace the resource when the playbook changes a fixed field. */
+  /** `replace: true`: delete the resource and create it again whenever the playbook changes a fixed field. */
   readonly replace?: boolean | null;
   readonly confirm: Value | null;
   readonly knownDesired: Value | null;
-  /** Addresses from depends_on, next and template references. Providers add theirs to the declaration. */
+  /**
+   * The addresses of the dependencies from `depends_on`, `next` and template references. The dependencies that a
+   * provider infers are in `Declaration.dependsOn`.
+   */
   readonly dependsOn: readonly string[];
-  /** Yandex: connection settings, ownership identity, logical and resource id. */
+  /**
+   * This key and the next three are Yandex's `settings` (the connection), `identity` (the ownership labels),
+   * `logical_id` and `resource_id`.
+   */
   readonly settings: JsonObject | null;
   readonly identity: JsonObject | null;
   readonly logicalId: string | null;
@@ -145,43 +184,51 @@ export interface Step {
 
 export interface Output {
   readonly name: string;
-  /** Its secrets are redacted. */
+  /** The output's value, with its secrets redacted. */
   readonly value: Value;
   readonly source: SourcePosition;
 }
 
-/** A playbook, read, rendered and checked. */
+/** A playbook after it was read, its templates were rendered and its steps were checked. */
 export interface Playbook {
-  /** As given on the command line. */
+  /** The playbook's file path, as given on the command line. */
   readonly path: string;
   readonly name: string;
-  /** SHA-256 of the decoded text. */
+  /** The SHA-256 of the playbook's text, after decoding. */
   readonly sha256: string;
   readonly steps: readonly Step[];
   readonly outputs?: readonly Output[];
-  /** A secret is spelt out in its text, its data files, `--workload` or `--set`. */
+  /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
-  /** `defaults.prune`. */
+  /** The playbook's `defaults.prune`. */
   readonly prune?: boolean;
-  /** One step without an action for each provider, carrying only the playbook's `defaults`. */
+  /** For each provider, a dummy step without an action that carries only the playbook's `defaults`, such as `auth`. */
   readonly defaults?: readonly Step[];
-  /** The run's stack, if infra.yaml calls it ephemeral. */
+  /** The name of the run's stack, if infra.yaml marks that stack as ephemeral. */
   readonly ephemeralStack?: string | undefined;
-  /** It has no steps, and stands for all that the log gives to `ephemeralStack`. */
+  /**
+   * The playbook is a placeholder without steps. It stands for every resource that `ephemeralStack` owns in the log.
+   */
   readonly isFromLog?: true;
-  /** Set by `combinePlaybooks`, in the order given. Path, name and hash are then those of the first. */
+  /**
+   * The playbooks that `combinePlaybooks` joined into this playbook, in the order given. `path`, `name` and `sha256`
+   * are then those of the first part.
+   */
   readonly parts?: readonly Playbook[];
 }
 
-/** The usable parts of a playbook with errors, so that one run can report further problems. */
+/** The usable parts of a playbook that has errors. They are checked further, so that one run reports more problems. */
 export interface PartialPlaybook {
-  /** The unskipped steps. */
+  /** The steps that are not skipped. */
   readonly steps: readonly Step[];
-  /** Addresses of the steps that have no error and refer to no step with one. */
+  /** The addresses of the steps that have no error, and that refer to no step with an error. */
   readonly sound: ReadonlySet<string>;
 }
 
-/** One playbook with the steps of all. They are joined by name, so that the order given can't reach a digest. */
+/**
+ * Joins several playbooks into one. Their steps are ordered by playbook name, so that the order of the files on the
+ * command line can't change the digest.
+ */
 export function combinePlaybooks(first: Playbook, others: readonly Playbook[]): Playbook {
   if (others.length === 0) return first;
   const parts = [first, ...others];
@@ -199,7 +246,9 @@ export function combinePlaybooks(first: Playbook, others: readonly Playbook[]): 
   };
 }
 
-/** Like steps, outputs of one name are told apart by `<playbook>/`. */
+/**
+ * The outputs of all playbooks. If two playbooks have an output of the same name, each gets the prefix `<playbook>/`.
+ */
 function combinedOutputs(parts: readonly Playbook[]): readonly Output[] {
   const all = parts.flatMap(({ name: playbook, outputs = [] }) => outputs.map((output) => ({ playbook, output })));
   const byName = groupBy(all, ({ output }) => output.name);
@@ -212,12 +261,12 @@ export function playbooksIn(playbook: Playbook): readonly Playbook[] {
   return playbook.parts ?? [playbook];
 }
 
-/** The address that the step has in a plan of its playbook alone. Facts and resource names use this one. */
+/** The step's address without its `<playbook>/` prefix. Facts and derived resource names use this local address. */
 export function localAddress({ address, prefix = '' }: Step): string {
   return address.slice(prefix.length);
 }
 
-/** The fields of a step that sets no tool key. */
+/** The default fields of a `Step`: the values that it has when the playbook sets none of the optional keys. */
 export const BLANK_STEP = {
   segments: [],
   index: 0,

@@ -1,35 +1,53 @@
 import type { JsonObject, ValueObject } from '../values/value.ts';
 
-/** A reason why two resources of one type can't exist together, although their names differ. */
+/**
+ * A rule by which two resources of one type can't exist together although their names differ, such as subnets with
+ * overlapping ranges.
+ */
 export interface Clash {
-  /** The cloud's rule, as a sentence for the plan. */
+  /** The cloud's rule as a sentence, which the plan shows. */
   readonly reason: string;
   readonly between: (old: JsonObject, next: JsonObject) => boolean;
-  /** A delete loses data, although the type is not protected by default. */
+  /** Deleting the old resource loses data, although its type is not protected by default. */
   readonly losesData?: boolean | undefined;
 }
 
-/** The key under which `Clash.between` finds the fields of the resource that `Succession.related` names. */
+/**
+ * `Clash.between` gets each resource's fields. Under this key they have the fields of the `Succession.related`
+ * resource.
+ */
 export const RELATED = '@related';
 
-/** A resource that does not serve as soon as it exists. */
+/**
+ * Describes a kind of resource that does not work as soon as it exists, such as a certificate that must be issued
+ * first.
+ */
 export interface WarmUp {
-  /** The sentence in which the plan says why the new resource does not serve at once. */
+  /** Why the new resource does not work at once, as a sentence that the plan shows. */
   readonly reason: string;
-  /** Completes "Declare the new one in a step of its own, and ...": how to use both until the new one serves. */
+  /**
+   * How to use the old and the new resource together until the new resource works. It completes the hint "Declare the
+   * new one in a step of its own, and ...".
+   */
   readonly useBoth: string;
-  /** Whether a resource that is created with these fields starts without serving. */
+  /** Whether a resource that is created with these fields needs time before it works. */
   readonly startsIdle: (declared: JsonObject) => boolean;
-  /** Whether the live resource says that it does not serve. */
+  /** Whether the live resource reports that it does not work yet. */
   readonly isIdle: (live: JsonObject) => boolean;
-  /** Whether the new resource takes over from the old one, even if another step declared that. */
+  /**
+   * Whether the new resource takes over the old resource's job, as a certificate for the same domains does, even if
+   * different steps declare the two.
+   */
   readonly takesOver?: (old: JsonObject, next: JsonObject) => boolean;
 }
 
-/** The rules that a plan follows when a resource takes the place of another one of its type. */
+/** The rules that a plan follows when a new resource takes the place of an old resource of the same type. */
 export interface Succession {
   readonly clashes?: readonly Clash[];
-  /** Another resource on whose fields the clashes depend, such as the tag value of a binding. '': no name is known. */
+  /**
+   * Another resource whose fields the clashes depend on, such as the tag value that a tag binding names. `nameIn` gives
+   * that resource's name, or an empty string if the name is not known.
+   */
   readonly related?: { readonly resourceType: string; readonly nameIn: (fields: ValueObject) => string };
   readonly warmUp?: WarmUp;
 }

@@ -1,4 +1,7 @@
-/** A sentence, after a blank, that names the first character outside of `allowed`. Empty if there is none. */
+/**
+ * A sentence that names the first character of `text` which `allowed` does not match. It starts with a space, so that
+ * it can be appended to a message. Empty if all characters are allowed.
+ */
 export function refusedCharacter(text: string, allowed: RegExp): string {
   const found = [...text].find((character) => !allowed.test(character));
   if (found === undefined) return '';
@@ -7,7 +10,9 @@ export function refusedCharacter(text: string, allowed: RegExp): string {
   return ` The character ${isInvisible ? code : `"${found}" (${code})`} is not allowed.`;
 }
 
-/** A pattern for one of the words in any case. The patterns of JSON Schema have no flag for that. */
+/**
+ * A regular expression that matches any of the words in upper or lower case. JSON Schema has no flag to ignore case.
+ */
 export function inAnyCase(words: readonly string[]): string {
   return `(?:${words.join('|').replace(/[a-z]/g, (letter) => `[${letter}${letter.toUpperCase()}]`)})`;
 }

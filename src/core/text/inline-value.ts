@@ -4,7 +4,10 @@ const BARE = /^[A-Za-z][\w./:@-]*$/;
 const SCALAR_WORDS: ReadonlySet<string> = new Set(['true', 'false', 'null', 'yes', 'no']);
 const KNOWN_LATER = /^\(known after apply: .*\)$/;
 
-/** One value on one line, never cut: plain words bare, other texts quoted, lists and maps inline. Not escaped. */
+/**
+ * Formats a value on one line, without shortening it: plain words bare, other texts in quotes, and lists and maps
+ * inline. The result is not yet escaped for output.
+ */
 export function inlineValue(value: Json): string {
   if (typeof value === 'string') return stringText(value);
   if (Array.isArray(value)) return `[${value.map((item: Json) => inlineValue(item)).join(', ')}]`;

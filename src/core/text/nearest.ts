@@ -1,7 +1,10 @@
-/** Longer names get no suggestion, because the edit distance takes quadratic time. */
+/** A name longer than this gets no "did you mean" suggestion, because the edit distance takes quadratic time. */
 const MAX_LENGTH = 100;
 
-/** The closest known name, if at most a third of the letters differ. The first one wins a tie. */
+/**
+ * The known name that is most similar to `name`, ignoring case. Null if more than a third of the letters differ. Among
+ * equally similar names, the first wins.
+ */
 export function nearest(name: string, known: Iterable<string>): string | null {
   if (name.length > MAX_LENGTH) return null;
   const wanted = name.toLowerCase();
@@ -17,7 +20,7 @@ export function nearest(name: string, known: Iterable<string>): string | null {
 
 const FEW = 3;
 
-/** The nearest name, and up to two more that are as near. */
+/** Up to three known names that are all as similar to `name` as the `nearest` name is. Empty if none is similar. */
 export function nearestFew(name: string, known: readonly string[]): readonly string[] {
   const best = nearest(name, known);
   if (best === null) return [];
@@ -26,7 +29,10 @@ export function nearestFew(name: string, known: readonly string[]): readonly str
   return known.filter((one) => Math.abs(one.length - name.length) <= least && distanceTo(one) === least).slice(0, FEW);
 }
 
-/** Optimal string alignment distance: insertions, deletions, substitutions, swaps of two neighbours. */
+/**
+ * The number of edits that turn `a` into `b`: insertions, deletions, substitutions and swaps of adjacent characters.
+ * This is the optimal string alignment distance.
+ */
 export function editDistance(a: string, b: string): number {
   let beforeLast: readonly number[] = [];
   let last: readonly number[] = Array.from({ length: b.length + 1 }, (_, column) => column);
@@ -49,7 +55,7 @@ function at(row: readonly number[], column: number): number {
   return row[column] ?? Number.POSITIVE_INFINITY;
 }
 
-/** `did you mean "x"?`, or null. */
+/** The hint `did you mean "x"?` with the most similar known name. Null if no known name is similar. */
 export function didYouMean(name: string, known: Iterable<string>): string | null {
   const found = nearest(name, known);
   return found === null ? null : `did you mean "${found}"?`;

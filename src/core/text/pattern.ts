@@ -1,4 +1,6 @@
-/** `*` stands for any run of characters. It does not backtrack. */
+/**
+ * Whether the whole text matches a pattern in which `*` stands for any run of characters. The match never backtracks.
+ */
 export function matchesPattern(pattern: string, text: string): boolean {
   const [first = '', ...middle] = pattern.split('*');
   const last = middle.pop();

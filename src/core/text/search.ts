@@ -1,9 +1,12 @@
-// Searches in linear time. JavaScript's own search for a long part can take the product of both lengths.
+// Substring search in linear time. For a long substring, JavaScript's own search can take time proportional to the
+// product of both lengths.
 
-/** V8's tables of shifts cover this many characters of a part. */
+/** The longest substring that is left to `indexOf`. V8's skip tables cover only this many characters. */
 const LONGEST_NATIVE = 250;
 
-/** Where a part starts, from left to right and without overlaps. The part must not be empty. */
+/**
+ * The positions at which `part` occurs in `text`, from left to right and without overlaps. `part` must not be empty.
+ */
 function* positionsIn(text: string, part: string): Generator<number, void> {
   if (part.length <= LONGEST_NATIVE)
     for (let at = text.indexOf(part); at !== -1; at = text.indexOf(part, at + part.length)) yield at;
@@ -11,7 +14,7 @@ function* positionsIn(text: string, part: string): Generator<number, void> {
 }
 
 function* knuthMorrisPratt(text: string, part: string): Generator<number, void> {
-  /** For each start of the part, the length of its longest proper start that also ends it. */
+  /** For each prefix of `part`, the length of its longest proper prefix that is also its suffix. */
   const borders = new Int32Array(part.length);
   const extended = (length: number, character: number): number => {
     let matched = length;
@@ -31,14 +34,17 @@ export function containsText(text: string, part: string): boolean {
   return part.length <= LONGEST_NATIVE ? text.includes(part) : positionsIn(text, part).next().done !== true;
 }
 
-/** The separator must not be empty. */
+/** How often the separator occurs in the text, without overlaps. The separator must not be empty. */
 export function countCuts(text: string, separator: string): number {
   let count = 0;
   for (const _ of positionsIn(text, separator)) count += 1;
   return count;
 }
 
-/** After `most` cuts the rest is one piece. A negative number means no limit. The separator must not be empty. */
+/**
+ * Splits the text at no more than `most` separators; the rest is the last piece. A negative `most` means no limit. The
+ * separator must not be empty.
+ */
 export function splitAtMost(text: string, separator: string, most = -1): readonly string[] {
   const pieces: string[] = [];
   let start = 0;

@@ -5,12 +5,12 @@ export type DecodedText =
 export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
 const SAVE_AS_UTF8 = 'save it as UTF-8';
-/** Names the encodings that Windows editors and spreadsheets use. */
+/** The hint for a file that is not UTF-8. It names the encodings that Windows editors and spreadsheets use. */
 const CONVERT = `${SAVE_AS_UTF8}, or convert it: iconv -f WINDOWS-1252 -t UTF-8 (Cyrillic: -f WINDOWS-1251)`;
 
 /**
- * Reads the bytes of a text file as people save them: UTF-8, or UTF-16 as PowerShell's `>` writes it, with or without a
- * byte order mark. Every line of the text ends with `\n` or `\r\n`.
+ * Decodes a text file in UTF-8, or in UTF-16 as PowerShell's `>` writes it, with or without a byte order mark. In the
+ * result, every line break is `\n` or `\r\n`.
  */
 export function decodeText(bytes: Uint8Array): DecodedText {
   if (startsWith(bytes, [0xff, 0xfe, 0, 0]) || startsWith(bytes, [0, 0, 0xfe, 0xff]))
@@ -60,7 +60,9 @@ function firstBadLine(bytes: Uint8Array): number {
   return line;
 }
 
-/** The text without a byte order mark; a carriage return alone ends a line, as in YAML 1.2. */
+/**
+ * Removes a byte order mark, and turns each lone carriage return into `\n`, because YAML 1.2 reads it as a line break.
+ */
 function plainText(text: string): string {
   const unmarked = text.startsWith('\uFEFF') ? text.slice(1) : text;
   return unmarked.includes('\r') ? unmarked.replace(/\r(?!\n)/g, '\n') : unmarked;

@@ -2,13 +2,13 @@ export function isLoopback(hostname: string): boolean {
   return /^(localhost|\[::1\]|127(\.\d{1,3}){3})$/.test(hostname);
 }
 
-/** Works on malformed URLs too, and leaves other texts alone. */
+/** Removes the password from a URL, even from a malformed URL. A text that is not a URL is returned unchanged. */
 export function withoutPassword(url: string): string {
   if (!/^[a-z][a-z0-9]+:\/\//i.test(url)) return url;
   return url.replace(/(?<=[?&])password=[^&]*&|[?&]password=[^&]*$/g, '').replace(/(:\/\/[^:/@]*):.*@/s, '$1@');
 }
 
-/** Why a base URL can't be used at all; null where it can. */
+/** Why a base URL is not acceptable as an endpoint, such as plain http to a remote host. Null if it is acceptable. */
 export function baseUrlProblem(base: string): string | null {
   const url = parseUrl(base);
   if (url === null) return 'it is not a URL';

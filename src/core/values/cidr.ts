@@ -1,15 +1,15 @@
 import ipaddr from 'ipaddr.js';
 
-/** A range of IP addresses. Both ends are inside. */
+/** A range of IP addresses, from `first` to `last` inclusive. */
 export interface Cidr {
-  /** The length of an address. */
+  /** The length of an address in bits: 32 for IPv4, and 128 for IPv6. */
   readonly bits: 32 | 128;
   readonly prefix: number;
   readonly first: bigint;
   readonly last: bigint;
 }
 
-/** Reads `10.0.0.0/16` or `fd00::/8`. Host bits are dropped. Null for any other text. */
+/** Parses a range such as `10.0.0.0/16` or `fd00::/8`. Host bits are set to zero. Null if the text is not a range. */
 export function parseCidr(text: string): Cidr | null {
   const [, written = '', digits] = /^([\da-f.:]{2,45})\/(\d{1,3})$/i.exec(text) ?? [];
   const bytes = bytesOf(written);
@@ -22,7 +22,10 @@ export function parseCidr(text: string): Cidr | null {
   return { bits, prefix, first, last: first + size - 1n };
 }
 
-/** Left alone, ipaddr.js reads `010.1` as 8.0.0.1, and `::1.2.3.4` as `::ffff:1.2.3.4`. No cloud does. */
+/**
+ * The bytes of an IP address, or null if it is invalid. This is stricter than ipaddr.js, which reads `010.1` as 8.0.0.1
+ * and `::1.2.3.4` as `::ffff:1.2.3.4`, as no cloud does.
+ */
 function bytesOf(address: string): readonly number[] | null {
   const ending = address.slice(address.lastIndexOf(':') + 1);
   const endsWithIpv4 = ending === address || ending.includes('.');
@@ -31,7 +34,7 @@ function bytesOf(address: string): readonly number[] | null {
   return ipaddr.isValid(plain) ? ipaddr.parse(plain).toByteArray() : null;
 }
 
-/** The address in its shortest form. */
+/** Formats an IP address as text, in its shortest form. */
 export function formatAddress(address: bigint, bits: Cidr['bits']): string {
   const bytes = Array.from({ length: bits / 8 }, (_, index) =>
     Number((address >> BigInt(bits - 8 - 8 * index)) & 255n),

@@ -1,14 +1,18 @@
 /**
- * A number that would not print as it was written, such as `0.50`. Templates compute with the number, and print the
- * spelling. It exists only while templates are rendered: a step gets `toJSON()`.
+ * A number that JavaScript would print differently from how it was written, such as `0.50`. Templates compute with its
+ * value, and print its original spelling. It exists only while templates are rendered: a step's input gets the result
+ * of `toJSON()`.
  */
 export class Decimal {
-  // Private, so that no path of a template leads to them.
+  // The fields are private, so that a template can't reach them by a path such as `x.spelling`.
   readonly #spelling: string;
   readonly #json: string | number;
   readonly #number: number;
 
-  /** In YAML, `1.10` may be a version, so a step gets its text. */
+  /**
+   * `json` is the value that a step's input gets. By default it is the spelling, because `1.10` in YAML may be a
+   * version.
+   */
   constructor(spelling: string, json: string | number = spelling) {
     this.#spelling = spelling;
     this.#json = json;

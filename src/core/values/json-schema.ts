@@ -8,7 +8,7 @@ export type JsonSchema = Readonly<Record<string, unknown>>;
 export const CONVERSION = { target: 'draft-7', io: 'input', unrepresentable: 'any' } as const;
 
 export interface ActionSchema {
-  /** In full: `google.pubsub.topics.ensure`. */
+  /** The action's full name, such as `google.pubsub.topics.ensure`. */
   readonly name: string;
   readonly input: JsonSchema;
 }
@@ -16,9 +16,9 @@ export interface ActionSchema {
 /** A provider's part of the playbook's schema. */
 export interface ProviderSchema {
   readonly actions: readonly ActionSchema[];
-  /** Patterns for the names of further actions, whose input is not described. */
+  /** Regular expressions for the names of further valid actions, whose input the schema does not describe. */
   readonly otherActions: readonly string[];
-  /** The tool keys whose values the provider defines. */
+  /** The schemas of the keys under a step's `tool` whose values this provider defines. */
   readonly toolKeys: Readonly<Record<string, JsonSchema>>;
   readonly definitions: Readonly<Record<string, JsonSchema>>;
 }
@@ -27,12 +27,15 @@ export function ref(name: string): JsonSchema {
   return { $ref: `#/definitions/${name}` };
 }
 
-/** Flat, because editors look only one `anyOf` deep for the keys of a list's element. */
+/**
+ * An `anyOf` in which nested `anyOf`s are flattened, because editors look only one level deep to complete list
+ * elements.
+ */
 export function anyOf(...options: readonly JsonSchema[]): { anyOf: JsonSchema[] } {
   return { anyOf: options.flatMap((option) => (Array.isArray(option['anyOf']) ? option['anyOf'] : option)) };
 }
 
-/** Draft 7 ignores the neighbours of a `$ref`. */
+/** Adds a description to a schema. A `$ref` is wrapped in `anyOf`, because draft 7 ignores the keys beside a `$ref`. */
 export function described(schema: JsonSchema, description: string | undefined): JsonSchema {
   return { description, ...('$ref' in schema ? anyOf(schema) : schema) };
 }
@@ -45,17 +48,20 @@ export function closedObject(properties: Readonly<Record<string, JsonSchema>>): 
   return { type: 'object', properties, additionalProperties: false };
 }
 
-/** A list whose elements may be repeated by `$loop`, or left out by `$when`. */
+/** The schema of a list in a playbook. An element may also be repeated by `$loop` or left out by `$when`. */
 export function listOf(item: JsonSchema): JsonSchema {
   const built = { ...closedObject({ $loop: ref('loop'), $when: {}, $value: item }), required: ['$value'] };
-  // An element can't be empty. If it could, editors would offer no keys after a bare dash.
+  // The schema must not allow an empty element. If it did, editors would suggest no keys after a bare `-`.
   const options = anyOf(item, built).anyOf.map((one) =>
     jsonEquals(one, ref('templateOrEmpty')) ? ref('template') : one,
   );
   return orTemplate({ type: 'array', items: anyOf(...options) });
 }
 
-/** An input takes a number or boolean as text, and the other way round. A value may also be left empty. */
+/**
+ * The schemas of scalar inputs. A number or boolean may be written as text, and a text as a number or boolean. Any of
+ * them may also be a template, or empty.
+ */
 export const SCALAR_DEFINITIONS: Readonly<Record<string, JsonSchema>> = {
   templateOrEmpty: { type: ['string', 'null'], pattern: '\\{\\{|^$' },
   template: { type: 'string', pattern: '\\{\\{' },

@@ -6,14 +6,14 @@ export interface JsonObject {
   readonly [key: string]: Json;
 }
 
-/** JSON whose integers beyond 2^53 are bigint, so that they can be shown as they came. */
+/** JSON in which integers beyond 2^53 are bigint, so that they can be printed without losing digits. */
 export type ExactJson = Json | bigint | readonly ExactJson[] | { readonly [key: string]: ExactJson };
 
 export function isJsonObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A JSON object, or an empty one for anything else. */
+/** The value itself if it is a JSON object, and otherwise an empty object. */
 export function objectOf(value: unknown): JsonObject {
   return isJsonObject(value) ? value : {};
 }
@@ -23,8 +23,8 @@ export function listOf(value: Json | undefined): readonly Json[] {
 }
 
 /**
- * RFC 8785 canonical JSON: keys sorted by UTF-16 code units, no white space, numbers as ECMAScript prints them.
- * `undefined` members are left out; a number that JSON can't carry is a bug and throws.
+ * Serialises a value as RFC 8785 canonical JSON: keys sorted by UTF-16 code units, no white space, and numbers as
+ * ECMAScript prints them. `undefined` members are left out. NaN and Infinity are a bug, and throw.
  */
 export function canonicalJson(value: unknown): string {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return JSON.stringify(value);
@@ -46,16 +46,16 @@ function canonicalObject(value: Record<string, unknown>): string {
 
 /** Lower-case hex SHA-256 of a text (UTF-8) or bytes. */
 export function sha256Hex(data: string | Uint8Array): string {
-  // `hash` is several times faster for a short text, and exists from Node 20.12.
+  // `crypto.hash` is several times faster for a short text, but exists only from Node 20.12 on.
   return crypto.hash?.('sha256', data) ?? crypto.createHash('sha256').update(data).digest('hex');
 }
 
-/** The digest that a user confirms: of a plan, of one step under `exec`, or of a `forget`. */
+/** Computes the digest that a user confirms. `reviewed` describes a plan, one step of `exec`, or a `forget`. */
 export function digestOf(reviewed: object): string {
   return sha256Hex(canonicalJson({ v: 1, ...reviewed }));
 }
 
-/** Calls `make` once for each key. */
+/** Memoises `make`: the returned function calls it once for each key, and then repeats that result. */
 export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   const known = new Map<Key, T>();
   return (key) => {
@@ -67,7 +67,9 @@ export function once<T, Key = string>(make: (key: Key) => T): (key: Key) => T {
   };
 }
 
-/** Builds a value at its first use, which keeps that work out of the start-up. */
+/**
+ * Returns a function that builds the value on its first call and then reuses it. This keeps the work out of start-up.
+ */
 export function lazily<T extends object>(build: () => T): () => T {
   let built: T | undefined;
   return () => (built ??= build());
@@ -80,29 +82,40 @@ export function jsonEquals(a: unknown, b: unknown): boolean {
   return canonicalJson(a ?? null) === canonicalJson(b ?? null);
 }
 
-// A symbol, so that no text of a playbook can be taken for an unknown value.
+// The brand of an unknown value. It is a symbol, so that no data from a playbook can pass for an unknown value.
 const UNKNOWN: unique symbol = Symbol('unknown');
 
-/** A place in another step's result: `steps.<address>.<path>`; the path is dotted, `[n]` for list items. */
+/**
+ * A reference to a value in another step's result: `steps.<address>.<path>`. The path is dotted, with `[n]` for list
+ * items.
+ */
 export interface Reference {
   readonly address: string;
   readonly path: string;
-  /** Set if no result holds this path: the value is then the last segment of the name at `tailOf`. */
+  /**
+   * Set if the result does not contain `path` itself. The value is then the last segment of the name at the path
+   * `tailOf`, as a project's number is the end of `projects/123`.
+   */
   readonly tailOf?: string;
-  /** The payload of a secret version. No result holds it: a transport reads it by the step's `resource.name`. */
+  /**
+   * The reference is to a secret version's payload. No result contains that: a transport reads it from the cloud, by
+   * the step's `resource.name`.
+   */
   readonly isPayload?: boolean;
-  /** A payload that nothing can read: the secret of a key, which only the create answers. */
+  /** The reference is to a key's secret, which the cloud answers only once, to the create. No later read can get it. */
   readonly isIssued?: boolean;
 }
 
-/** A template with a filter or a condition on a step's result. It is evaluated again once the result is known. */
+/** A template that applies a filter or a condition to a step's result. It is evaluated once that result is known. */
 export class DeferredTemplate {
   readonly text: string;
-  /** A hash of the text, of the values of its variables, and of the names of the results that it waits for. */
+  /** A hash of the template's text, the values of its variables, and the names of the results that it waits for. */
   readonly fingerprint: string;
-  /** The results that it reads in any case, and without a `default`. */
+  /**
+   * The results that the template always reads and has no `default` for. If one of them is missing, that is an error.
+   */
   readonly required: readonly Reference[];
-  // Private, so that a value with this template in it can still be compared and serialised.
+  // The function is private, so that a value which contains this template can still be compared and serialised.
   readonly #evaluate: (lookup: ReferenceLookup) => Json | undefined;
 
   constructor(
@@ -115,15 +128,15 @@ export class DeferredTemplate {
     this.#evaluate = evaluate;
   }
 
-  /** Undefined while a result that it needs is not known. Throws DiagnosticError. */
+  /** The template's value. Undefined while a result that it needs is not known. Throws DiagnosticError. */
   evaluate(lookup: ReferenceLookup): Json | undefined {
     return this.#evaluate(lookup);
   }
 }
 
 /**
- * A value known only after other steps. `parts` are text and references to join; a lone reference keeps its type. If
- * `parts` is null, `template` must be evaluated again.
+ * A value that is known only after other steps have run. `parts` are the texts and references to join into a string; a
+ * single reference gives its value with that value's own type. If `parts` is null, `template` computes the value.
  */
 export interface Unknown {
   readonly [UNKNOWN]: true;
@@ -147,7 +160,7 @@ export function deferred(template: DeferredTemplate, refs: readonly Reference[])
   return { [UNKNOWN]: true, refs, parts: null, template };
 }
 
-/** Joins texts and unknown values into one text. */
+/** Joins texts and unknown values into one text. If any piece is unknown, the result is an unknown value too. */
 export function joined(pieces: readonly (string | Unknown)[]): string | Unknown {
   const unknowns = pieces.filter((piece) => typeof piece !== 'string');
   if (unknowns.length === 0) return pieces.join('');
@@ -165,7 +178,10 @@ export function joined(pieces: readonly (string | Unknown)[]): string | Unknown 
   return deferred(template, referencesIn(unknowns));
 }
 
-/** The results without which the value is an error. */
+/**
+ * The references that must resolve, or the value is an error. References behind a `default` or a condition are left
+ * out.
+ */
 export function requiredBy({ template, refs }: Unknown): readonly Reference[] {
   return template?.required ?? refs;
 }
@@ -178,19 +194,19 @@ export function isMap(value: Value | undefined): value is ValueObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !isUnknown(value);
 }
 
-/** Empty where the value is missing, unknown or no text. */
+/** The string under `key`. An empty string if the value is missing, unknown or not a string. */
 export function textAt(values: ValueObject, key: string): string {
   const value = values[key];
   return typeof value === 'string' ? value : '';
 }
 
-/** Empty where the value is missing, unknown or no map. */
+/** The map under `key`. An empty map if the value is missing, unknown or not a map. */
 export function mapAt(values: ValueObject, key: string): ValueObject {
   const value = values[key];
   return isMap(value) ? value : {};
 }
 
-/** Empty where the value is missing, unknown or no list. */
+/** The list under `key`. An empty list if the value is missing, unknown or not a list. */
 export function listAt(values: ValueObject, key: string): readonly Value[] {
   const value = values[key];
   return Array.isArray(value) ? value : [];
@@ -200,12 +216,14 @@ export function omit<T>(values: Readonly<Record<string, T>>, keys: readonly stri
   return Object.fromEntries(Object.entries(values).filter(([key]) => !keys.includes(key)));
 }
 
-/** A copy with each member replaced. It is several times faster than a way through `Object.entries`. */
+/**
+ * A copy of the object with each value passed through `change`. It is several times faster than using `Object.entries`.
+ */
 export function mapMembers<T, U>(
   values: Readonly<Record<string, T>>,
   change: (value: T, key: string) => U,
 ): Record<string, U> {
-  // The copy has every key already, so that assigning to `__proto__` sets a member too.
+  // Copy first: the copy then has every key as its own, so assigning to a key `__proto__` sets no prototype.
   const copy: Record<string, T | U> = { ...values };
   for (const key of Object.keys(copy)) copy[key] = change(copy[key] as T, key);
   return copy as Record<string, U>;
@@ -229,7 +247,7 @@ export function unknownsIn(value: Value, path = ''): readonly { readonly path: s
 /** An unknown value that a template computes. */
 export type LateExpression = Unknown & { readonly template: DeferredTemplate };
 
-/** The deferred templates inside a value, with the results they wait for. */
+/** The unknown values inside `value` that a template has yet to compute, as opposed to plain references. */
 export function undecidedIn(value: Value): readonly LateExpression[] {
   if (isUnknown(value)) return value.template === null ? [] : [value as LateExpression];
   return isKnown(value) ? [] : Object.values(value).flatMap((item: Value) => undecidedIn(item));
@@ -248,18 +266,21 @@ export function knownAfterApply(ref: Reference): string {
   return `(known after apply: ${referenceText(ref)})`;
 }
 
-/** The literal type at the start of a text, such as `serviceAccount:`. Empty if there is none. */
+/** The type prefix at the start of a text, such as `serviceAccount:` in a member. Empty if there is none. */
 export function leadingType(text: string): string {
   return /^[a-zA-Z]+:/.exec(text)?.[0] ?? '';
 }
 
-/** The hash tells two expressions on one result apart. The text stays out, because a placeholder ends at its first `)`. */
+/**
+ * The placeholder that a plan shows for a template's unknown value. Its hash tells apart two expressions on the same
+ * result. The template's text is left out, because it may contain `)`, which would end the placeholder.
+ */
 function expressionPlaceholder({ text, fingerprint }: DeferredTemplate, refs: readonly Reference[]): string {
   const sources = [...new Set(refs.map(referenceText))].join(', ');
   return `${leadingType(text)}(known after apply: ${sources}, expression ${fingerprint.slice(0, 8)})`;
 }
 
-/** Replaces each unknown value with `(known after apply: <address>.<path>)`. */
+/** The value as plain JSON, with each unknown value replaced by `(known after apply: <address>.<path>)`. */
 export function display(value: Value): Json {
   if (isUnknown(value)) {
     if (value.template !== null) return expressionPlaceholder(value.template, value.refs);
@@ -273,15 +294,15 @@ export function displayObject(value: ValueObject): { readonly [key: string]: Jso
   return mapMembers(value, display);
 }
 
-/** Looks one reference up: its value, or undefined while it is not known. */
+/** Looks up the value of a reference. Undefined while that value is not known. */
 export type ReferenceLookup = (ref: Reference) => Json | undefined;
-/** Evaluates a template whose result depends on results; undefined while those are not known. */
+/** Evaluates a template that depends on other steps' results. Undefined while those results are not known. */
 export type TemplateEvaluator = (template: DeferredTemplate) => Json | undefined;
 
-/** A template's value for `omit`. Recognised by identity: its key or element is left out. */
+/** The value of `omit` in a template. It is recognised by identity (`===`), and its key or list element is left out. */
 export const OMITTED: JsonObject = Object.freeze({});
 
-/** Fills in the references that are known by now. */
+/** Fills in the references and templates whose values are known by now. The other unknown values stay unknown. */
 export function resolveValue(value: Value, lookup: ReferenceLookup, evaluate: TemplateEvaluator): Value {
   if (isUnknown(value)) return resolveUnknown(value, lookup, evaluate);
   if (Array.isArray(value))
@@ -294,7 +315,7 @@ export function resolveValue(value: Value, lookup: ReferenceLookup, evaluate: Te
 }
 
 function resolveUnknown(value: Unknown, lookup: ReferenceLookup, evaluate: TemplateEvaluator): Value {
-  // A result may be null, which is known: only undefined says "not yet".
+  // Null is a known result. Only undefined means that the result is not known yet.
   if (value.parts === null) return orElse(value.template === null ? undefined : evaluate(value.template), value);
   const [first] = value.parts;
   if (value.parts.length === 1 && typeof first === 'object') return orElse(readReference(first, lookup), value);
@@ -322,7 +343,9 @@ export function scalarText(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** Ignores inherited members, because a map's key may be `constructor`. */
+/**
+ * The object's own member `key`, or undefined. Inherited members are ignored, because a map's key may be `constructor`.
+ */
 export function memberOf(value: Json | undefined, key: string): Json | undefined {
   return isJsonObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
