@@ -1,13 +1,17 @@
-// Reads, replaces and walks the members of nested values. An unknown value, a secret and a decimal are leaves.
+// Reads, replaces and visits the members of nested values. An unknown value, a secret and a decimal count as leaves: no
+// function looks inside them.
 
 import { isCollection, type Rendered, type RenderedObject } from './secrets/secret.ts';
 import { Decimal } from './values/decimal.ts';
 import { isMap, type Json, type JsonObject, mapMembers, type Value, type ValueObject } from './values/value.ts';
 
-/** The way to a member, with a list's position as a text: `['containers', '0', 'image']`. */
+/** The keys that lead to a nested member. A position in a list is a string too: `['containers', '0', 'image']`. */
 export type Keys = readonly string[];
 
-/** Undefined where the way ends early. Inherited members don't count, because a map's key may be `constructor`. */
+/**
+ * The member that `keys` lead to, or undefined if any of the keys is missing. Inherited members don't count, because a
+ * map's key may be `constructor`.
+ */
 export function memberAt(value: Json | undefined, keys: Keys): Json | undefined;
 export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined;
 export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | undefined {
@@ -20,12 +24,16 @@ export function memberAt(value: Rendered | undefined, keys: Keys): Rendered | un
   return member;
 }
 
-/** `memberAt` for a dotted path such as `logConfig.enable`, whose keys hold no dots. */
+/**
+ * The member at a dotted path such as `logConfig.enable`, or undefined. No key on the path may itself contain a dot.
+ */
 export function valueAt(value: Json | undefined, path: string): Json | undefined {
   return memberAt(value, path.split('.'));
 }
 
-/** A copy with `value` at `keys`. Missing maps on the way are made, but a list gets no new element. */
+/**
+ * A copy of `holder` with `value` at `keys`. Missing maps along the path are created, but a list gets no new element.
+ */
 export function withValue(holder: JsonObject, keys: Keys, value: Json): JsonObject;
 export function withValue(holder: ValueObject, keys: Keys, value: Value): ValueObject;
 export function withValue(holder: ValueObject, keys: Keys, value: Value): Value {
@@ -37,23 +45,25 @@ function replacedAt(holder: Value | undefined, [key, ...rest]: Keys, value: Valu
   if (Array.isArray(holder))
     return holder.map((item: Value, position) => (String(position) === key ? replacedAt(item, rest, value) : item));
   const members = isMap(holder) ? holder : {};
-  // A computed key makes an own member, even if it is `__proto__`.
+  // A computed key always creates an own member, so even the key `__proto__` can't change the prototype.
   return { ...members, [key]: replacedAt(members[key], rest, value) };
 }
 
-/** Every string at any depth. Keys, numbers and the known parts of an unknown value are left out. */
+/**
+ * Every string inside the value, at any depth. Map keys, numbers and the known parts of an unknown value are left out.
+ */
 export function textsIn(value: Value | undefined): string[] {
   if (typeof value === 'string') return [value];
   return isCollection(value) ? Object.values(value).flatMap(textsIn) : [];
 }
 
-/** Like `textsIn`, and with each number and boolean as a text. */
+/** Every string, number and boolean inside the value, at any depth, each as a string. */
 export function scalarTextsIn(value: Json | undefined): string[] {
   if (value === null || value === undefined) return [];
   return typeof value === 'object' ? Object.values(value).flatMap(scalarTextsIn) : [String(value)];
 }
 
-/** A copy with each scalar, unknown value and secret replaced. */
+/** A copy of the value with each leaf passed through `change`. A leaf is a scalar, an unknown value or a secret. */
 export function mapLeaves(
   value: Rendered,
   change: (leaf: Rendered, keys: Keys) => Rendered,
@@ -64,20 +74,20 @@ export function mapLeaves(
   return mapMembers(value as RenderedObject, (item, key) => mapLeaves(item, change, [...keys, key]));
 }
 
-/** Visits the same leaves as `mapLeaves`, and makes no copy. */
+/** Calls `visit` for each scalar, unknown value and secret inside the value. Unlike `mapLeaves`, it makes no copy. */
 export function eachLeaf(value: Rendered, visit: (leaf: Rendered, keys: Keys) => void, keys: Keys = []): void {
   if (isCollection(value))
     for (const key of Object.keys(value)) eachLeaf((value as RenderedObject)[key] as Rendered, visit, [...keys, key]);
   else visit(value, keys);
 }
 
-/** The `name` or `key` of a list's element. */
+/** The `name` or `key` member of a list's element, or null if it has neither. */
 export function elementName(element: Rendered | undefined): string | null {
   const name = memberAt(element, ['name']) ?? memberAt(element, ['key']);
   return typeof name === 'string' || name instanceof Decimal ? String(name) : null;
 }
 
-/** A path as people read it: `containers[app].env[DB_PASSWORD].value`. */
+/** The keys as a readable path, with list elements named where possible: `containers[app].env[DB_PASSWORD].value`. */
 export function placeText(root: Rendered, keys: Keys): string {
   const parts = keys.map((key, index) => {
     const parent = memberAt(root, keys.slice(0, index));

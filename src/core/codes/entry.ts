@@ -7,7 +7,7 @@ export interface CodeEntry {
   readonly summary: string;
   readonly fault: Fault;
   readonly severity: Severity;
-  /** Shown by `infra explain` and in docs/reference/errors.md. */
+  /** The longer description of the code, which `infra explain` and docs/reference/errors.md show. */
   readonly explanation: string;
 }
 

@@ -1,6 +1,8 @@
 import { type CodeEntry, entry } from './entry.ts';
 
-/** Codes that only earlier releases give. Their output is still around, so `infra explain` answers for them. */
+/**
+ * Codes that only earlier releases print. Users still have such output, so `infra explain` still explains these codes.
+ */
 export const RETIRED_CODES = {
   NOT_AVAILABLE: entry(
     'usage',

@@ -42,7 +42,9 @@ export function gapsOf(counts: Readonly<Partial<Record<GapReason, number>>>): re
   return GAP_REASONS.flatMap((reason) => (counts[reason] ? [{ reason, count: counts[reason] }] : []));
 }
 
-/** The keys of each declared secret that the read did not compare with its live value. */
+/**
+ * For each declared secret that the read did not compare with its live value, the keys that lead to it in `desired`.
+ */
 export function uncomparedPlaces(
   desired: Json,
   { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },

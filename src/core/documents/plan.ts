@@ -294,6 +294,6 @@ export interface DigestInput {
   readonly stacks: readonly string[];
   /** The steps, each after its dependencies, and otherwise sorted by address. */
   readonly steps: readonly DigestEntry[];
-  /** Only for `adopt --write`: a hash for each file that the run edits, by path. */
+  /** Only for `adopt --write`: the SHA-256 of each file that the run may edit, by path. */
   readonly files?: Readonly<Record<string, string>>;
 }

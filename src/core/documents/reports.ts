@@ -193,7 +193,7 @@ export interface HistoryEntry {
         readonly operationName: string | null;
       }
     | { readonly kind: 'other'; readonly type: string };
-  /** The log's row as it is stored. */
+  /** The log's row as JSON, with its secrets redacted. */
   readonly json: ExactJson;
 }
 

@@ -167,7 +167,7 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
 }
 
-/** The keys of each `***redacted***` in a value. */
+/** For each `***redacted***` inside the value, the keys that lead to it. */
 export function redactedPlaces(value: Value): readonly Keys[] {
   const places: Keys[] = [];
   eachLeaf(value, (leaf, keys) => {

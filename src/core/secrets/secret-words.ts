@@ -4,8 +4,8 @@
  */
 type WordPosition =
   /**
-   * Anywhere in a key of a step's input or of a log row. Digests treat the values of such keys specially, so changing
-   * these words changes digests.
+   * Anywhere in a key of a step's input or of a log row. A digest has a hash in place of the value of such a key, so
+   * changing these words changes digests.
    */
   | 'key'
   /** As a word of a name, or as the end of a word: `dbpassword`. */
