@@ -60,7 +60,7 @@ export function resumePostponed(execution: Execution): readonly StepRun[] {
 /**
  * Whether the delete `run` may go ahead although the delete `earlier`, which it waits for, has not succeeded. It may if
  * the cloud itself holds the earlier resource for hours or days, and only the order of creation ties the two. For
- * example, a reserved range may be deleted while Google still holds a subnet.
+ * example, a reserved range may be deleted while the cloud still holds a subnet.
  */
 export function mayOvertake(execution: Execution, run: StepRun, earlier: StepRun): boolean {
   // Only an order that reverses the order of creation may be overtaken. A `depends_on` that the user wrote on a delete

@@ -35,7 +35,7 @@ export function readSessions(): Sessions {
 
 /**
  * The request that opens the provider for a declared resource. Settings that the resource's URN implies, such as its
- * Yandex folder, override the `given` settings.
+ * folder, override the `given` settings.
  */
 export function providerRequest(
   catalogues: Catalogues<OwnershipCatalogue>,
