@@ -2,6 +2,7 @@ import { advice, infra } from '../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { phrase, phraseText } from '../core/steps/phrases.ts';
 import { Retention } from '../ownership/retention.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
@@ -116,13 +117,15 @@ type Recorder = Pick<Execution, 'ports' | 'journal'>;
 export async function* undoCreates<T extends Create>(recorder: Recorder, { creates, uncertain, needsOf }: Rollback<T>) {
   const retention = new Retention(new Map(creates.map(({ key, address }) => [key, address])), needsOf);
   for (const { key } of creates.filter((one) => one.isProtected))
-    retention.keep(key, 'protected', 'protected (protect: true)');
-  for (const { key, address } of uncertain) retention.keepNeedsOf(key, `${address}, whose outcome is uncertain`);
+    retention.keep(key, 'protected', phrase('verbatim', 'protected (protect: true)'));
+  for (const { key, address } of uncertain)
+    retention.keepNeedsOf(key, phrase('verbatim', `${address}, whose outcome is uncertain`));
   for (const create of creates) {
     const reason = retention.reasons.get(create.key);
-    const why = reason && diagnostic(reason.kind === 'protected' ? 'PROTECTED' : 'CONFLICT', `it is ${reason.text}.`);
+    const why =
+      reason && diagnostic(reason.kind === 'protected' ? 'PROTECTED' : 'CONFLICT', `it is ${phraseText(reason.why)}.`);
     const undone: Undone = why === undefined ? await undoCreate(recorder, create) : { kind: 'retained', why };
-    if ('why' in undone) retention.keepNeedsOf(create.key, `${create.address}, which is kept`);
+    if ('why' in undone) retention.keepNeedsOf(create.key, phrase('user_kept', create.address));
     yield [create, undone] as const;
   }
 }

@@ -12,6 +12,7 @@ import { PROVIDERS } from './codes/providers.ts';
 import { REFUSALS } from './codes/refusals.ts';
 import type { UnknownWord } from './documents/terraform-words.ts';
 import { groupBy } from './graph.ts';
+import type { Phrase } from './steps/phrases.ts';
 
 /** A place in a file; lines and columns count from 1. */
 export interface SourcePosition {
@@ -54,6 +55,8 @@ export interface Diagnostic extends Hinted {
    * equivalent.
    */
   readonly unknownWord?: UnknownWord;
+  /** About the access that a replacement loses: the detail as data, because the plan's digest covers it. */
+  readonly phrase?: Phrase;
 }
 
 export type DiagnosticFields = Partial<Omit<Diagnostic, 'code' | 'summary' | 'detail' | keyof Hinted>> & {

@@ -1,6 +1,7 @@
 import { advice, infra, quoteArgument } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { claimsOn, foldFacts, type Owned, type OwnershipModel, ownedBy } from '../core/log/fold.ts';
+import { stackList } from '../core/steps/phrases.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
 import type { Ownership } from './identity.ts';
@@ -95,8 +96,7 @@ export function underEachUrn(ownership: Ownership, claim: Owned): readonly Owned
 
 /** The claims' stacks as words for a message: `stack "a"`, or `stacks "a" and "b"`. */
 export function stackWords(claims: readonly Pick<Owned, 'stack'>[]): string {
-  const names = [...new Set(claims.map(({ stack }) => JSON.stringify(stack)))].sort();
-  return `${names.length === 1 ? 'stack' : 'stacks'} ${names.join(' and ')}`;
+  return stackList(claims.map(({ stack }) => stack));
 }
 
 export function twoOwnersWarning(other: string, isGrant: boolean): Diagnostic {

@@ -1,9 +1,10 @@
 import type { Hint } from '../core/advice.ts';
 import { append } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
+import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
-import { rivalsOf, stackWords } from './claims.ts';
+import { rivalsOf } from './claims.ts';
 import type { Containment, Uses } from './containment.ts';
 import type { Ownership, Placed, ResourceKey } from './identity.ts';
 import type { LiveResources } from './live-guards.ts';
@@ -15,10 +16,8 @@ export interface Reason {
    * may give up its own claim.
    */
   readonly kind: 'shared' | 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
-  /**
-   * The reason in words, which the plan shows as the step's `held`. Digests cover it, so the wording must not change.
-   */
-  readonly text: string;
+  /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
+  readonly why: Phrase;
   /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
   readonly hint?: Hint;
 }
@@ -42,12 +41,12 @@ export class Retention<Key> {
   }
 
   /** Keeps the resource for this reason. If it is kept already, its earlier reason stays. */
-  keep(key: Key, kind: Reason['kind'], text: string, hint?: string): void {
-    if (!this.reasons.has(key)) this.reasons.set(key, { kind, text, ...(hint && { hint }) });
+  keep(key: Key, kind: Reason['kind'], why: Phrase, hint?: string): void {
+    if (!this.reasons.has(key)) this.reasons.set(key, { kind, why, ...(hint && { hint }) });
   }
 
   /** Keeps every resource that `key` needs. `user` names `key` in their reason, which reads "needed by <user>". */
-  keepNeedsOf(key: Key, user: string): void {
+  keepNeedsOf(key: Key, user: Phrase): void {
     this.keepNeeded(this.#needsOf(key), user);
   }
 
@@ -59,12 +58,13 @@ export class Retention<Key> {
     for (const key of keys) this.#blocked.add(key);
   }
 
-  keepNeeded(needed: Iterable<Key>, user: string): void {
+  keepNeeded(needed: Iterable<Key>, user: Phrase): void {
     for (const key of needed) {
       const name = this.#names.get(key);
       if (name === undefined || this.reasons.has(key) || this.#blocked.has(key)) continue;
-      this.keep(key, 'needed', `needed by ${user}`);
-      this.keepNeedsOf(key, `${name}, which is kept (needed by ${user})`);
+      const why = phrase('needed_by', user);
+      this.keep(key, 'needed', why);
+      this.keepNeedsOf(key, phrase('user_kept_because', name, why));
     }
   }
 }
@@ -81,13 +81,13 @@ export interface Candidate {
   /** The resource's step says `protect: true`. */
   readonly isProtected?: boolean;
   /** Why the resource can't be deleted at all. Undefined if it can be deleted. */
-  readonly whyUndeletable?: string | undefined;
+  readonly whyUndeletable?: Phrase | undefined;
   /** The resources that the candidate's step needs, in addition to the containers and dependencies in its facts. */
   readonly needs?: readonly ResourceKey[];
 }
 
 interface Dependant {
-  readonly name: string;
+  readonly name: Phrase;
   readonly needs: readonly ResourceKey[];
 }
 
@@ -105,8 +105,8 @@ export interface Deletion {
   /** Resources that stay because a playbook still declares them. `excluded` stay because the run leaves them out. */
   readonly declared?: readonly Placed[];
   readonly excluded?: readonly Placed[];
-  /** Why the `excluded` resources stay, as the end of "<URN>, which ...". Default: "--exclude leaves alone". */
-  readonly whyExcluded?: string;
+  /** Says why the `excluded` resources stay, if `--exclude` is not the only cause. */
+  readonly whyExcluded?: 'user_not_pruned';
   /**
    * Lists the resources that a given resource uses, such as its API. A resource that stays keeps those resources too.
    */
@@ -136,7 +136,8 @@ export interface Deletion {
   shieldsByDefault(container: Owned): boolean;
 }
 
-const FOUND = 'found as declared, not made by this stack';
+const FOUND = phrase('found');
+const PROTECTED = phrase('protected');
 
 export function guardHint(field: string): string {
   return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.`;
@@ -172,6 +173,11 @@ function wasShared(owned: Owned, stacks: ReadonlySet<string>): boolean {
   return involved.some((stack) => stacks.has(stack)) && claimants.some((stack) => !stacks.has(stack));
 }
 
+function claimedBy(claims: readonly Owned[]): Phrase {
+  const stacks = claims.map(({ stack }) => stack);
+  return phrase('claimed', stacks);
+}
+
 class DeletionRules {
   readonly retention: Retention<ResourceKey>;
   readonly #deletion: Deletion;
@@ -195,10 +201,10 @@ class DeletionRules {
       const { owned, isProtected, whyUndeletable } = candidate;
       const key = ownership.keyOf(owned.urn);
       const guard = this.#guardOf(owned);
-      if (guard !== null) this.retention.keep(key, 'protected', 'protected', guardHint(guard));
-      else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', 'protected');
+      if (guard !== null) this.retention.keep(key, 'protected', PROTECTED, guardHint(guard));
+      else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', PROTECTED);
       else if (this.#rivalsOf(candidate).length > 0)
-        this.retention.keep(key, 'undeletable', whyUndeletable ?? this.#claimedBy(candidate));
+        this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#rivalsOf(candidate)));
       else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
@@ -208,7 +214,7 @@ class DeletionRules {
     for (const [key, { owned }] of this.#followers()) {
       const shield = this.#containersOf(key).find((container) => this.#shields(container, owned));
       if (shield !== undefined)
-        this.retention.keep(key, 'contained', `kept with ${this.#nameOf(shield)}, which is protected`);
+        this.retention.keep(key, 'contained', phrase('kept_with_protected', this.#nameOf(shield)));
     }
   }
 
@@ -219,7 +225,7 @@ class DeletionRules {
       const data = taken.find((one) => this.#isProtected(one));
       if (data === undefined) continue;
       const hint = `Apply protect: false to ${data.urn}, or detach it.`;
-      this.retention.keep(key, 'needed', `it would take ${data.urn} along, which is protected`, hint);
+      this.retention.keep(key, 'needed', phrase('takes_protected_along', data.urn), hint);
     }
   }
 
@@ -235,15 +241,15 @@ class DeletionRules {
     // A Map's iterator also visits the entries that are added during the loop, so newly kept stores are covered too.
     for (const store of reasons.keys())
       for (const key of contents.get(store) ?? []) {
-        const text = `kept with ${this.#nameOf(store)}`;
-        this.retention.keep(key, 'part', text);
-        this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is ${text}`);
+        const why = phrase('kept_with', this.#nameOf(store));
+        this.retention.keep(key, 'part', why);
+        this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), why));
       }
   }
 
   keepNeedsOfKept(): void {
-    for (const [key, { text }] of [...this.retention.reasons])
-      this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is kept (${text})`);
+    for (const [key, { why }] of [...this.retention.reasons])
+      this.retention.keepNeedsOf(key, phrase('user_kept_because', this.#nameOf(key), why));
   }
 
   /**
@@ -257,14 +263,13 @@ class DeletionRules {
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
       const key = ownership.keyOf(owned.urn);
       const isFound = !this.#candidates.has(key) && stacks.has(owned.stack) && this.#staysAsFound(owned);
-      if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is protected`);
-      else if (isFound) this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which was ${FOUND}`);
+      if (this.#isProtected(owned)) this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), PROTECTED));
+      else if (isFound) this.retention.keepNeedsOf(key, phrase('user_was', this.#nameOf(key), FOUND));
       else if (!this.#candidates.has(key) && wasShared(owned, stacks))
-        this.retention.keepNeedsOf(key, `${this.#nameOf(key)}, which is claimed by ${stackWords(claimsOn(owned))}`);
+        this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), claimedBy(claimsOn(owned))));
     }
     const needsOf = (placed: Placed) => [...containment.around(placed), ...this.#usedBy(placed)];
-    for (const placed of declared)
-      this.retention.keepNeeded(needsOf(placed), `${placed.urn}, which a playbook declares`);
+    for (const placed of declared) this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn));
     for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
   }
 
@@ -279,7 +284,7 @@ class DeletionRules {
     for (const owned of ownership.model.owned.values()) {
       if (this.#candidates.has(ownership.keyOf(owned.urn))) continue;
       const used = this.#usedBy(owned).filter((key) => unlisted.has(key));
-      this.retention.keepNeeded(used, `${owned.urn}, which stays`);
+      this.retention.keepNeeded(used, phrase('user_stays', owned.urn));
     }
   }
 
@@ -288,7 +293,7 @@ class DeletionRules {
       const reason = this.retention.reasons.get(key);
       if (reason === undefined) continue;
       const parents = this.#deletion.containment.possibleParents(owned);
-      this.retention.keepNeeded(parents, `${name}, which is kept (${reason.text}) and may lie in it`);
+      this.retention.keepNeeded(parents, phrase('user_maybe_inside', name, reason.why));
     }
   }
 
@@ -302,7 +307,7 @@ class DeletionRules {
       const whole = this.#deletion.containment
         .parentsOf(key)
         .find((parent) => this.#has(parent, 'takesContents') && this.retention.reasons.get(parent)?.kind === 'needed');
-      if (whole !== undefined) this.retention.keep(key, 'part', `kept with ${this.#nameOf(whole)}`);
+      if (whole !== undefined) this.retention.keep(key, 'part', phrase('kept_with', this.#nameOf(whole)));
     }
   }
 
@@ -321,7 +326,7 @@ class DeletionRules {
     // A Map's iterator also visits the entries that are added during the loop, so the needs of needs are kept too.
     for (const key of reasons.keys()) {
       const kept = this.#candidates.get(key);
-      if (kept !== undefined) this.retention.keepNeeded(needs(kept.owned), `${kept.name}, which is kept`);
+      if (kept !== undefined) this.retention.keepNeeded(needs(kept.owned), phrase('user_kept', kept.name));
     }
     return reasons.size > before;
   }
@@ -340,7 +345,7 @@ class DeletionRules {
     for (const [key, one] of shared) {
       const isShield = shields.has(key) && reasons.get(key)?.kind === 'protected';
       if (one.isLeft || !(isShield || one.whyUndeletable))
-        reasons.set(key, { kind: 'shared', text: this.#claimedBy(one) });
+        reasons.set(key, { kind: 'shared', why: claimedBy(this.#rivalsOf(one)) });
     }
   }
 
@@ -367,12 +372,8 @@ class DeletionRules {
     return isLeft ? claimsOn(owned) : rivalsOf(this.#deletion.ownership, owned);
   }
 
-  #claimedBy(candidate: Candidate): string {
-    return `claimed by ${stackWords(this.#rivalsOf(candidate))}`;
-  }
-
-  #excludedName({ urn }: Placed): string {
-    return `${urn}, which ${this.#deletion.whyExcluded ?? '--exclude leaves alone'}`;
+  #excludedName({ urn }: Placed): Phrase {
+    return phrase(this.#deletion.whyExcluded ?? 'user_excluded', urn);
   }
 
   /**

@@ -4,7 +4,7 @@ import type { PlanStep } from '../core/documents/plan.ts';
 import { redact } from '../core/secrets/redaction.ts';
 import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
-import { reasonText, type Skip } from '../core/steps/hold.ts';
+import { reasonText, type Skip, shownHold } from '../core/steps/hold.ts';
 import type { Step } from '../core/steps/step.ts';
 import { displayObject, isKnown, type JsonObject, objectOf } from '../core/values/value.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
@@ -50,7 +50,7 @@ export function showStep(run: PlannedStep): PlanStep {
     converge: item.spec.converge,
     plan_digest: ownDigest(run),
     held: run.held && reasonText(run.held),
-    hold: run.held,
+    hold: run.held && shownHold(run.held),
     drift: isReport ? driftVerdict(recorded, observation, item.declaration.fields) : null,
     preflight: null,
     diagnostics: run.diagnostics,
@@ -112,7 +112,7 @@ export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): Plan
     converge: '',
     plan_digest: null,
     held: null,
-    hold: why.reason === 'held' ? why.hold : null,
+    hold: why.reason === 'held' ? shownHold(why.hold) : null,
     drift: null,
     preflight: null,
     diagnostics: [diagnostic('STEP_SKIPPED', reasonText(why), { address, source })],

@@ -1,9 +1,11 @@
 // The resources of a destroy's playbooks that have no ensure step in the run. `--prune` deletes the undeclared ones.
+
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, isError } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { foldFacts, type Owned } from '../core/log/fold.ts';
-import { reasonText } from '../core/steps/hold.ts';
+import { reasonPhrase } from '../core/steps/hold.ts';
+import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import { localAddress } from '../core/steps/step.ts';
 import { displayObject, once, textAt } from '../core/values/value.ts';
 import { type Containment, usesAmong } from '../ownership/containment.ts';
@@ -25,8 +27,8 @@ export interface Leftovers {
   readonly ownership: Ownership;
   readonly undeclared: readonly UndeclaredEntry[];
   readonly pruned: Teardowns;
-  /** Those that get no step. `why` completes "which ...", and enters digests. */
-  readonly staying: readonly { readonly resource: Owned; readonly why: string }[];
+  /** The owned resources that get no step, each with a phrase that names it and says why it stays. */
+  readonly staying: readonly { readonly resource: Owned; readonly name: Phrase }[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -50,12 +52,12 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
     undeclared: undeclared.entries,
     pruned,
     staying: [
-      ...unpruned.map((resource) => ({ resource, why: 'is no longer declared and stays' })),
-      ...inactive.map((resource) => ({ resource, why: 'this destroy skips' })),
-      ...interrupted.map((resource) => ({ resource, why: 'an interrupted run may have created' })),
+      ...unpruned.map((resource) => ({ resource, name: phrase('user_undeclared', resource.urn) })),
+      ...inactive.map((resource) => ({ resource, name: phrase('user_skipped', resource.urn) })),
+      ...interrupted.map((resource) => ({ resource, name: phrase('user_interrupted', resource.urn) })),
       ...protectedElsewhere(planning, undeclared)
         .filter(hasNoStep)
-        .map((resource) => ({ resource, why: 'is protected' })),
+        .map((resource) => ({ resource, name: phrase('user_is', resource.urn, phrase('protected')) })),
     ],
     diagnostics: [...diagnostics, ...warnings],
   };
@@ -75,20 +77,20 @@ async function prunedResources(planning: Planning, undeclared: Undeclared) {
   const removals = await removalsOf(planning, undeclared, describedResources(planning));
   for (const { owned, item } of removals.pruned) {
     const { urn } = owned;
-    const whyUndeletable = item.held === null ? removals.undeletable.get(urn) : reasonText(item.held);
+    const whyUndeletable = item.held === null ? removals.undeletable.get(urn) : reasonPhrase(item.held);
     pruned.set(urn, { item, urn, owned, tombstone: null, held: null, verdict: null, whyUndeletable });
   }
   return { ...removals, pruned };
 }
 
 /** An ensure step that became a describe step still needs its resource, so no prune deletes it. */
-function describedResources({ prepared, ownership }: Planning): ReadonlyMap<string, string> {
+function describedResources({ prepared, ownership }: Planning): ReadonlyMap<string, Phrase> {
   const reads = [...prepared.declared.values()].filter(({ spec }) => spec.kind === 'read');
   return new Map(
     reads.flatMap(({ step, declaration }) =>
       ownership
         .withId(textAt(displayObject(declaration.desired), 'name'))
-        .map(({ urn }) => [urn, `${step.address} reads it`]),
+        .map(({ urn }) => [urn, phrase('read_by', step.address)]),
     ),
   );
 }
@@ -141,10 +143,10 @@ export async function needsOfTheRest(
   const leftovers = await Promise.all(
     staying
       .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant'))
-      .map(async ({ resource, why }) => {
+      .map(async ({ resource, name }) => {
         const needed = [...named(resource), ...needs(resource)];
         const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
-        return { resource, name: `${resource.urn}, which ${why}`, needs: needed, blocks: blocked.flat() };
+        return { resource, name, needs: needed, blocks: blocked.flat() };
       }),
   );
   if (pruned.size === 0) return { leftovers };
@@ -153,7 +155,10 @@ export async function needsOfTheRest(
   const prunedKeys = new Set(ownedOnes(pruned).map(({ owned }) => keyOf(owned)));
   const users = [...ownership.model.owned.values()]
     .filter((owned) => !withStep.has(keyOf(owned)))
-    .map((owned) => ({ name: `${owned.urn}, which stays`, needs: named(owned).filter((key) => prunedKeys.has(key)) }));
+    .map((owned) => ({
+      name: phrase('user_stays', owned.urn),
+      needs: named(owned).filter((key) => prunedKeys.has(key)),
+    }));
   return { leftovers, users };
 }
 

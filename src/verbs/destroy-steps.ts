@@ -5,6 +5,7 @@ import type { Owned } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import { namesNobody } from '../core/steps/authority.ts';
 import type { Hold, Skip } from '../core/steps/hold.ts';
+import type { Phrase } from '../core/steps/phrases.ts';
 import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import type { Step } from '../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown } from '../core/values/value.ts';
@@ -33,7 +34,7 @@ export interface Teardown {
   held: Hold | null;
   /** Why it stays, where the reason alone does not say how to release it. */
   remark?: Diagnostic | undefined;
-  readonly whyUndeletable?: string | undefined;
+  readonly whyUndeletable?: Phrase | undefined;
   verdict: IntendedVerdict | null;
 }
 

@@ -2,6 +2,7 @@ import { advice, type Hint, hintText, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
+import { phraseText } from '../core/steps/phrases.ts';
 import { localAddress, playbooksIn } from '../core/steps/step.ts';
 import {
   displayObject,
@@ -194,10 +195,10 @@ async function holdRetained(planning: Planning, all: Teardowns, leftovers: Lefto
       one.verdict ??= {
         kind: 'shared',
         claims: isLeft(one) ? [] : underEachUrn(ownership, one.owned),
-        text: kept.text,
+        text: phraseText(kept.why),
       };
     else if (kept !== undefined)
-      one.held = { reason: 'retained', text: kept.text, isProtected: kept.kind === 'protected' };
+      one.held = { reason: 'retained', why: kept.why, isProtected: kept.kind === 'protected' };
     one.remark = kept && one.held !== null ? remarkOn(planning, one, kept) : undefined;
     if (gone.has(key)) one.verdict ??= { kind: 'gone' };
     const container = holder && addresses.get(holder);

@@ -5,6 +5,7 @@ import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { phrase } from '../core/steps/phrases.ts';
 import type { Declaration } from '../core/steps/resource.ts';
 import type { Playbook } from '../core/steps/step.ts';
 import { displayObject, isKnown } from '../core/values/value.ts';
@@ -21,7 +22,7 @@ import { shiftedPosition } from '../ownership/step-resources.ts';
 import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { logGapIn } from '../plan/deletion/deletion-guards.ts';
-import { isOutdated, type OutdatedUser, PINNED } from '../plan/deletion/former-users.ts';
+import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
 
@@ -127,9 +128,9 @@ async function outdatedAmong(resources: readonly DeclaredResource[], ownership: 
     const seen = await observe();
     const user = { ...owned, live: seen.kind === 'present' ? seen.resource : undefined };
     if (isOutdated(item, declaration.desired, owned, seen))
-      return [{ user, name: `${step.address} until its update, which is not applied yet` }];
+      return [{ user, name: phrase('user_until_update', step.address, 'is not applied yet') }];
     const isPinned = catalogue.pinsRevision?.(spec.resourceType, displayObject(declaration.desired), user.live, false);
-    return isPinned && seen.kind !== 'absent' ? [{ user, name: `${step.address}, ${PINNED}` }] : [];
+    return isPinned && seen.kind !== 'absent' ? [{ user, name: phrase('user_pinned', step.address) }] : [];
   });
   return (await Promise.all(reads)).flat();
 }

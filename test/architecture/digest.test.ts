@@ -9,6 +9,13 @@ test('no other code keeps a value or a dependency apart for the digest', () => {
   expect(matching((text) => /[dD]igested|[a-z]ForDigest\b|\bdigestEntry\b|\basReleased\b/.test(text))).toEqual([]);
 });
 
+test('the digest takes no words from what a plan shows', () => {
+  const inside = SOURCE_PATHS.filter((path) => path.startsWith(FOLDER));
+  expect(inside.filter((path) => /\b(reasonText|phraseText|shownHold)\(/.test(read(path)))).toEqual([
+    `${FOLDER}words.ts`,
+  ]);
+});
+
 test("no other code knows of a release's digests", () => {
   const commentsOf = (text: string) => text.match(/\/\*\*[\s\S]*?\*\/|(?:^ *\/\/.*\n)+/gm) ?? [];
   const isAboutOldDigests = (comment: string) =>

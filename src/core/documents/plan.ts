@@ -2,7 +2,7 @@ import type { Diff, FieldDetails } from '../changes/change.ts';
 import type { Danger } from '../changes/dangers.ts';
 import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
-import type { Hold } from '../steps/hold.ts';
+import type { Hold, ShownHold } from '../steps/hold.ts';
 import type { PlannedRequest, Words, WriteChange } from '../steps/resource.ts';
 import type { Reconcile } from '../steps/step.ts';
 import type { Json, JsonObject } from '../values/value.ts';
@@ -145,7 +145,7 @@ export interface PlanStep extends FieldDetails {
    */
   readonly namesNobody?: boolean;
   /** The reason as data for why the step is `held`, or for why `destroy` skips it. Not part of the JSON. */
-  readonly hold?: Hold | null;
+  readonly hold?: ShownHold | null;
 }
 
 /** The keys of a plan's summary, in the order in which they are printed. */

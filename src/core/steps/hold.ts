@@ -1,37 +1,40 @@
-// Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
+// Why a step is held or skipped. Code asks for the `reason`; only output uses the words.
+import { type Phrase, phrase, phraseText } from './phrases.ts';
 
-const WORDS = Object.freeze({
-  dry_run: 'dry_run',
-  report: 'reconcile is report',
-  adopt: 'reconcile is adopt',
-  no_auth: 'no auth',
-  protected: 'protected',
-  unselected: 'not selected by --target or --exclude',
-  not_adoptable: 'adopt takes ensure steps only',
-  not_destroyable: 'destroy takes ensure steps only',
-  with_container: 'goes with what it lies in',
-});
+type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' };
 
-/** Why a change is shown in the plan but not applied, although nothing blocks it. */
+/** Why a step's change is shown but not made, although the step is not blocked. */
 export type Hold =
-  | { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' }
-  /** A rule of ownership/retention.ts keeps the resource from deletion. `text` is that rule's reason. */
+  | PlainHold
+  /** A rule of ownership/retention.ts, or of an authoritative step, keeps the resource. */
+  | { readonly reason: 'retained'; readonly why: Phrase; readonly isProtected?: boolean };
+
+/** A hold as a shown or stored plan has it, with its phrase put into words. */
+export type ShownHold =
+  | PlainHold
   | { readonly reason: 'retained'; readonly text: string; readonly isProtected?: boolean };
 
 /** Why a step is not planned at all. */
 export type Skip =
   | { readonly reason: 'unselected' | 'with_container' }
-  /**
-   * `adopt` and `destroy` take only ensure steps. `namesNobody`: the step is written as an ensure step, but it is
-   * authoritative and lists no member, so it has no grant to adopt or destroy.
-   */
+  /** `namesNobody`: the step is written as an ensure step, but has no member and only makes its role authoritative. */
   | { readonly reason: 'not_adoptable' | 'not_destroyable'; readonly namesNobody: boolean }
   | { readonly reason: 'held'; readonly hold: Hold }
-  /** A condition in the playbook, such as `when`, leaves the step out. */
-  | { readonly reason: 'condition'; readonly text: string };
+  /** The playbook's own conditions leave the step out. */
+  | { readonly reason: 'condition'; readonly why: Phrase };
 
-export function reasonText(why: Hold | Skip): string {
-  if (why.reason === 'held') return `held: ${reasonText(why.hold)}`;
-  if ('namesNobody' in why && why.namesNobody) return 'it names no member, so it has no grant';
-  return 'text' in why ? why.text : WORDS[why.reason];
+export function reasonPhrase(reason: Hold | Skip): Phrase {
+  if (reason.reason === 'held') return phrase('held', reasonPhrase(reason.hold));
+  return 'why' in reason ? reason.why : phrase(reason.reason);
+}
+
+export function reasonText(reason: Hold | ShownHold | Skip): string {
+  if ('namesNobody' in reason && reason.namesNobody) return 'it names no member, so it has no grant';
+  return 'text' in reason ? reason.text : phraseText(reasonPhrase(reason));
+}
+
+export function shownHold(hold: Hold): ShownHold {
+  if (hold.reason !== 'retained') return hold;
+  const { why, ...rest } = hold;
+  return { ...rest, text: phraseText(why) };
 }

@@ -3,6 +3,7 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { Address } from './address.ts';
+import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 
 export type StepKind = 'read' | 'ensure' | 'delete';
@@ -63,7 +64,7 @@ export const DEFAULT_POLL: PollSpec = { maxAttempts: 30, intervalMs: 2000, maxWa
 /** Why a step does not run. */
 export interface Skip {
   readonly kind: 'not_provider' | 'routing' | 'unreachable' | 'not_selected' | 'disabled';
-  readonly detail: string;
+  readonly why: Phrase;
 }
 
 /** The module use (a step with `use`) that a step was expanded from. */

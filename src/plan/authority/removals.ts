@@ -1,10 +1,12 @@
 // The delete steps for the grants that authoritative steps don't allow. Like a pruned one, each has its URN for an address.
+
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { grantText, type LiveGrant } from '../../core/steps/authority.ts';
 import type { Hold } from '../../core/steps/hold.ts';
+import { phrase } from '../../core/steps/phrases.ts';
 import { BLANK_STEP, type Step } from '../../core/steps/step.ts';
 import { objectOf, textAt } from '../../core/values/value.ts';
 import { isNameOf } from '../../ownership/selection.ts';
@@ -135,10 +137,10 @@ function whyHeld(
 ): Hold | null {
   if (item.held !== null) return item.held;
   if (item.reconcile === 'adopt') return { reason: 'adopt' };
-  if (logGap !== null) return { reason: 'retained', text: 'part of the event log is unreadable' };
-  if (declared.unloaded !== null) return { reason: 'retained', text: 'a playbook that may declare it does not load' };
+  if (logGap !== null) return { reason: 'retained', why: phrase('log_unreadable') };
+  if (declared.unloaded !== null) return { reason: 'retained', why: phrase('playbook_unloaded') };
   const unknown = late.find(({ isComing }) => !isComing);
-  return unknown === undefined ? null : { reason: 'retained', text: `${unknown.step.address} may declare it` };
+  return unknown === undefined ? null : { reason: 'retained', why: phrase('may_be_declared_by', unknown.step.address) };
 }
 
 /** It is not linked: a live policy may have members that no playbook could spell. */

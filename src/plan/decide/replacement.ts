@@ -2,6 +2,7 @@ import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError, shortList, throwErrors } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
+import { phraseText } from '../../core/steps/phrases.ts';
 import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, referencesIn } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../../ownership/identity.ts';
@@ -147,13 +148,14 @@ async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: Step
     shieldsByDefault: () => false,
   }).get(ownership.keyOf(owned.urn));
   if (reason === undefined) return [];
-  const detail = `A replacement deletes the resource, but destroy would keep it: ${reason.text}.`;
+  const text = phraseText(reason.why);
+  const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
   if (reason.hint !== undefined) return [diagnostic('PROTECTED', detail, { hint: reason.hint })];
   if (reason.kind === 'shared')
     return [diagnostic('NOT_OURS', detail, { hint: 'Apply with --take-over for that stack first. Then replace it.' })];
   if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];
   if (reason.kind === 'needed')
-    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${reason.text}. ${renameHint(run)}` })];
+    return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is ${text}. ${renameHint(run)}` })];
   const hint = `Apply protect: false to ${quoteArgument(address)} first, with its fields as they are live. Then replace it.`;
   const container = ' Its container stays protected. Removing protect: true from the container lifts nothing.';
   return [diagnostic('PROTECTED', detail, { hint: reason.kind === 'contained' ? hint + container : hint })];

@@ -2,7 +2,8 @@ import { diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { reasonText } from '../../core/steps/hold.ts';
+import { reasonPhrase } from '../../core/steps/hold.ts';
+import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import {
   display,
@@ -30,8 +31,8 @@ import type { StepRun } from '../step-run.ts';
 /** A declared resource that is not as the playbook has it, and that this plan does not update. */
 export interface OutdatedUser {
   readonly user: User;
-  /** Completes "needed by ...". It enters digests. */
-  readonly name: string;
+  /** Names the resource and says why it is not updated. It completes "needed by ...". */
+  readonly name: Phrase;
 }
 
 /** Among the declared resources, selected or not. An unselected one is read only if its fact shows any `needs`. */
@@ -44,7 +45,10 @@ export async function outdatedUsers(
   const resources = new StepResources(ownership, prepared.declared);
   const selected = planned.flatMap((run) => {
     if (!staysOutdated(run, resources)) return [];
-    const why = run.held === null ? (STATES[run.change] ?? 'is blocked') : `is held (${reasonText(run.held)})`;
+    const why =
+      run.held === null
+        ? phrase(STATES[run.change] ?? 'update_blocked')
+        : phrase('update_held', reasonPhrase(run.held));
     return outdated(run.item, userOf(context, run.item, recordOf(run, resources), run.observation), why);
   });
   const unselected = [...prepared.declared.values()]
@@ -55,13 +59,10 @@ export async function outdatedUsers(
       if (recorded === null || needs(recorded).length === 0) return [];
       const { desired, seen } = await readAsDeclared(context, item.step.address);
       if (!isOutdated(item, desired, owned, seen)) return [];
-      return outdated(item, userOf(context, item, owned, seen), 'this run leaves out');
+      return outdated(item, userOf(context, item, owned, seen), phrase('update_unselected'));
     });
   return [...selected, ...(await Promise.all(unselected)).flat()];
 }
-
-/** Ends the name of a user in `pinnedUsers`. It enters digests. */
-export const PINNED = 'whose pinned revision may use it';
 
 /** The declared resources, selected or not, that send traffic to an earlier revision, with the `candidates` it may need. */
 export async function pinnedUsers(context: Planning, planned: readonly StepRun[], candidates: readonly Owned[]) {
@@ -82,15 +83,18 @@ export async function pinnedUsers(context: Planning, planned: readonly StepRun[]
     const live = seen?.kind === 'present' ? seen.resource : owned?.lastDesired;
     const isDue = isOutdated(item, desired, owned, seen);
     if (!catalogue.pinsRevision?.(spec.resourceType, displayObject(desired), live, isDue)) return [];
-    return [{ name: `${step.address}, ${PINNED}`, needs: needed.map((urn) => ownership.keyOf(urn)) }];
+    return [{ name: phrase('user_pinned', step.address), needs: needed.map((urn) => ownership.keyOf(urn)) }];
   });
   return (await Promise.all(users)).flat();
 }
 
-const STATES: Partial<Record<StepRun['change'], string>> = { none: 'has not finished', unknown: 'was not planned' };
+const STATES: Partial<Record<StepRun['change'], 'update_unfinished' | 'update_unplanned'>> = {
+  none: 'update_unfinished',
+  unknown: 'update_unplanned',
+};
 
-function outdated({ step }: PreparedStep, user: User | null, why: string): readonly OutdatedUser[] {
-  return user === null ? [] : [{ user, name: `${step.address} until its update, which ${why}` }];
+function outdated({ step }: PreparedStep, user: User | null, why: Phrase): readonly OutdatedUser[] {
+  return user === null ? [] : [{ user, name: phrase('user_until_update', step.address, why) }];
 }
 
 function staysOutdated(run: StepRun, resources: StepResources): boolean {
@@ -182,7 +186,7 @@ export async function blockNeededDeletes(context: Planning, deletes: readonly St
     );
     const hint = 'Apply that update first, or in the same plan.';
     for (const run of deletions.filter((one) => blocked.has(one.address) && isDeletion(one))) {
-      run.block(diagnostic('BLOCKED', `it is needed by ${name}.`, { hint }));
+      run.block(diagnostic('BLOCKED', `it is needed by ${phraseText(name)}.`, { hint }));
       run.requests = [];
     }
   }

@@ -3,7 +3,8 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { reasonText } from '../../core/steps/hold.ts';
+import { reasonPhrase } from '../../core/steps/hold.ts';
+import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import { displayObject, isKnown, isUnknown, objectOf, textAt } from '../../core/values/value.ts';
 import { underEachUrn } from '../../ownership/claims.ts';
 import { Containment, type Uses, usesAmong } from '../../ownership/containment.ts';
@@ -25,7 +26,6 @@ import { uniqueName, withLeavingGrants } from './obstacles.ts';
 import { carrierOf, notPruned, removalsOf } from './removals.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
-const LEFTOVER = 'in which a live value still names it';
 const GONE = { kind: 'gone' } as const;
 
 /** `--prune`: a delete step for each undeclared resource, dependants first. The playbook's own steps are planned already. */
@@ -46,7 +46,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
   const leftovers = planned
     .flatMap(leftoversOf)
-    .map((user) => ({ name: `${user.urn}, ${LEFTOVER}`, needs: uses(user) }));
+    .map((user) => ({ name: phrase('user_by_live_value', user.urn), needs: uses(user) }));
   const deletion: Deletion = {
     ownership,
     live: await readLiveGuards(ownership, readers, context.sessionOf),
@@ -54,7 +54,7 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     candidates: [...selected].map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
     declared: [...[...ownership.model.owned.values()].filter(staysPut), ...planned.flatMap(placeAfterApply)],
     excluded: undeclared.all.filter((owned) => !selected.has(owned)),
-    whyExcluded: 'this run does not prune',
+    whyExcluded: 'user_not_pruned',
     uses: (user) => (updated.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses(user)),
     needs: keptNeedsAmong(ownership, undeclared.selected),
     users: [
@@ -77,7 +77,10 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     const reason = retained.get(ownership.keyOf(owned.urn));
     if (reason?.kind === 'shared' && item.held === null)
       return [
-        { ...item, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: reason.text } } as const,
+        {
+          ...item,
+          verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: phraseText(reason.why) },
+        } as const,
       ];
     if (reason === undefined) return [];
     const why = notPruned({ ...context, ownership }, item, withRemedy(owned, reason), undeletable.get(owned.urn));
@@ -105,8 +108,8 @@ async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all
   return users.map(({ user, name }) => ({ name, needs: needs(user) }));
 }
 
-/** A URN, and the reason to keep its resource. The texts enter digests. */
-type Kept = readonly [urn: string, why: string];
+/** A URN, and the reason to keep its resource. */
+type Kept = readonly [urn: string, why: Phrase];
 
 /** Of several reasons for one resource, the last one stands. */
 function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
@@ -125,14 +128,15 @@ function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[],
   const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
   return resources.flatMap((owned) => {
     const name = ownership.catalogueOf(owned.urn)?.uniqueName?.(owned) ?? null;
-    return name !== null && wantedBy.has(name) ? [[owned.urn, `${wantedBy.get(name)} declares its name`]] : [];
+    const address = name === null ? undefined : wantedBy.get(name);
+    return address === undefined ? [] : [[owned.urn, phrase('name_declared_by', address)]];
   });
 }
 
 /** Usually a renamed step, which still needs its old resource. */
 function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
   return planned.flatMap(({ observation: seen, address }) =>
-    seen?.kind === 'unreadable' && seen.takenBy != null ? [[seen.takenBy, `${address} declares its name`]] : [],
+    seen?.kind === 'unreadable' && seen.takenBy != null ? [[seen.takenBy, phrase('name_declared_by', address)]] : [],
   );
 }
 
@@ -143,14 +147,14 @@ function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] 
     .flatMap(({ desired, result, address }) =>
       [textAt(desired, 'name'), textAt(objectOf(result.data['resource']), 'name')]
         .flatMap((name) => ownership.withId(name))
-        .map(({ urn }): Kept => [urn, `${address} reads it`]),
+        .map(({ urn }): Kept => [urn, phrase('read_by', address)]),
     );
 }
 
 function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
   return [...stuckSuccessors(prepared, resources, planned)].map(([urn, { held, address }]) => [
     urn,
-    held ? reasonText(held) : `${address} is blocked`,
+    held ? reasonPhrase(held) : phrase('successor_blocked', address),
   ]);
 }
 
@@ -183,7 +187,7 @@ function placeAfterApply({ item: { spec, declaration }, urn, address, desired }:
 }
 
 function keptStep(item: PreparedStep, reason: Reason, why: Diagnostic): PreparedStep {
-  return { ...item, held: { reason: 'retained', text: reason.text }, verdict: { kind: 'kept', why } };
+  return { ...item, held: { reason: 'retained', why: reason.why }, verdict: { kind: 'kept', why } };
 }
 
 function dependantsFirst(

@@ -1,9 +1,11 @@
 // The delete steps of undeclared resources, for the `--prune` of both `apply` and `destroy`.
+
 import { advice, type Hint, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
+import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
@@ -15,24 +17,22 @@ import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
 import { linkRemovals, type PreparedStep, type Removal, reconcileOf } from '../prepare/link.ts';
 import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
-import { PINNED } from './former-users.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
-
-const UNNAMED = 'no fact names its playbook';
 
 /**
  * A delete step for each selected resource, not yet ordered. `undeletable` says by URN why some must stay, and includes
  * the caller's `unsafe`. The returned ownership knows the aliases of these resources.
  */
-export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, string>) {
+export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
   // A playbook that does not load may declare any of them.
   throwErrors(undeclared.errors);
   const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
   const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
-  for (const { owned } of doubtful) undeletable.set(owned.urn, 'it may be declared or owned under another name');
+  for (const { owned } of doubtful) undeletable.set(owned.urn, phrase('may_be_alias'));
   for (const [urn, why] of unsafe) undeletable.set(urn, why);
   if (context.ports.otherPlaybooks === undefined)
-    for (const { urn, playbook } of undeclared.selected) if (playbook === null) undeletable.set(urn, UNNAMED);
+    for (const { urn, playbook } of undeclared.selected)
+      if (playbook === null) undeletable.set(urn, phrase('no_playbook_named'));
   return { ownership, pruned, undeletable, diagnostics };
 }
 
@@ -41,7 +41,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   const { removals, undeletable } = linkRemovals(prepared, resources, accessIn(prepared));
   const pruned = removals.map(({ owned, item: linked, tool }): Removal => {
     if (!options.emulator && targetsOfStep(linked.step).some((target) => !prepared.target.split(' ').includes(target)))
-      undeletable.set(owned.urn, 'the playbook has no step or defaults for its cloud');
+      undeletable.set(owned.urn, phrase('no_access'));
     const mode = reconcileOf(linked.step, options);
     const item: PreparedStep = {
       ...linked,
@@ -58,7 +58,7 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   });
   const withStep = new Set(pruned.map(({ owned }) => owned));
   const withoutStep = ({ urn }: Owned) =>
-    diagnostic('NOT_PRUNED', undeletable.get(urn) ?? '', {
+    diagnostic('NOT_PRUNED', phraseText(undeletable.get(urn) ?? phrase('no_delete_step')), {
       urn,
       hint: advice`Delete it by hand, then: ${infra('forget', urn)}`,
     });
@@ -120,15 +120,15 @@ const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as'
 export function notPruned(
   { ownership, prepared }: Pick<Planning, 'ownership' | 'prepared'>,
   item: PreparedStep,
-  { kind, text, hint: release }: Reason,
-  whyUndeletable?: string,
+  { kind, why, hint: release }: Reason,
+  whyUndeletable?: Phrase,
 ): Diagnostic {
   const { address, source } = item.step;
-  const way = release ?? (text.includes(PINNED) ? UNPIN : releaseOf(kind, prepared, item)) ?? null;
+  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : releaseOf(kind, prepared, item)) ?? null;
   const lasting = kind === 'protected' && release === undefined ? lastingRemark(ownership, item) : '';
-  const naming = whyUndeletable === UNNAMED ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
+  const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
-  return diagnostic('NOT_PRUNED', `It stays: ${text}.${lasting}`, { address, urn: address, source, hint });
+  return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
 }
 
 function releaseOf(kind: Reason['kind'], { playbook }: Prepared, item: PreparedStep): Hint | undefined {

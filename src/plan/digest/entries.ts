@@ -4,6 +4,8 @@
 import { managedFields, withCleared } from '../../core/changes/diff.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
 import { compareText } from '../../core/graph.ts';
+import { reasonPhrase } from '../../core/steps/hold.ts';
+import { phrase } from '../../core/steps/phrases.ts';
 import { digestOf, displayObject, type JsonObject } from '../../core/values/value.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -12,7 +14,8 @@ import type { PlannedStep, StepRun } from '../step-run.ts';
 import { digestedExpressions, withoutExpressions } from './expressions.ts';
 import { inDigestOrder } from './order.ts';
 import { asDigested } from './references.ts';
-import { reasonWords, redactForDigest } from './values.ts';
+import { redactForDigest } from './values.ts';
+import { hashedText } from './words.ts';
 
 /**
  * The `plan_digest` of a delete or an adoption, which the step's `confirm` repeats under `infra exec`. It leaves out
@@ -49,7 +52,7 @@ export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, Ste
   );
   const skipped = prepared.skipped.map(({ step: { address }, why }) => ({
     address,
-    why: `skipped: ${reasonWords(why)}`,
+    why: `skipped: ${hashedText(reasonPhrase(why))}`,
   }));
   skipped.sort((a, b) => compareText(a.address, b.address));
   const files = options.editedFiles && { files: options.editedFiles };
@@ -63,7 +66,7 @@ function sectionOf({ item }: PlannedStep): string {
 
 export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry {
   const { item, address, held } = run;
-  if (held !== null) return { address, why: `held: ${reasonWords(held)}` };
+  if (held !== null) return { address, why: `held: ${hashedText(reasonPhrase(held))}` };
   const { allowSelfLockout, allowUsedServices, takeOver, includeFound } = options;
   return {
     address,
@@ -86,11 +89,12 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
 
 /** The new resource may equal the old one in every field. The run that recorded it gives each replacement its own digest. */
 function digestedDeletion({ ownership, urn, live, requests, diagnostics }: PlannedStep): JsonObject {
+  const lost = diagnostics.find(({ code }) => code === 'GRANTS_LOST');
   return {
     recorded_by: ownership.entryOf(urn ?? '')?.lastExecutionId ?? null,
     etag: live?.etag ?? null,
     requests: redactForDigest(requests.map((request) => request.logical)),
-    lost_grants: diagnostics.find(({ code }) => code === 'GRANTS_LOST')?.detail ?? null,
+    lost_grants: lost === undefined ? null : hashedText(lost.phrase ?? phrase('verbatim', lost.detail)),
   };
 }
 

@@ -5,6 +5,7 @@ import type { Owned } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold.ts';
+import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type Reconcile, type Step } from '../../core/steps/step.ts';
 import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
@@ -179,15 +180,15 @@ export function linkRemovals(
   accessOf: (owned: Owned) => Partial<Step>,
 ) {
   /** Why a resource has no usable step, by URN. */
-  const undeletable = new Map<string | null, string>();
+  const undeletable = new Map<string | null, Phrase>();
   const drafts = resources.flatMap((owned, index) => {
     const draft = draftRemoval(request.catalogues, owned, { index, ...accessOf(owned) });
-    if (draft === null) undeletable.set(owned.urn, 'this version has no step that deletes it');
+    if (draft === null) undeletable.set(owned.urn, phrase('no_delete_step'));
     return draft ?? [];
   });
   const steps = drafts.map(({ step }) => step);
   const { items, diagnostics } = linkSteps(request, steps);
-  for (const { address, detail } of diagnostics.filter(isError)) undeletable.set(address, detail);
+  for (const { address, detail } of diagnostics.filter(isError)) undeletable.set(address, phrase('verbatim', detail));
   const removals = drafts.flatMap(({ owned, tool }): Removal[] => {
     const item = items.get(owned.urn);
     return item === undefined ? [] : [{ owned, item, tool }];

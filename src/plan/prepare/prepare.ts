@@ -96,7 +96,7 @@ export function prepare(
       .sort((a, b) => a.index - b.index)
       .map((step) => ({
         step,
-        why: step.skip ? { reason: 'condition', text: step.skip.detail } : { reason: 'unselected' },
+        why: step.skip ? { reason: 'condition', why: step.skip.why } : { reason: 'unselected' },
       })),
     diagnostics,
   };

@@ -1,5 +1,6 @@
 import { hintOf } from '../../core/advice.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
+import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Skip } from '../../core/steps/step.ts';
 import type { Json } from '../../core/values/value.ts';
 import { Renderer } from '../render/render.ts';
@@ -40,12 +41,12 @@ export function decideFlow(entries: ReadonlyMap<string, WorkflowEntry>, findings
   const { reached, denials } = followArcs(entries, starts, relevant);
   for (const [name, entry] of entries) {
     if (entry.skip?.kind === 'disabled') continue;
-    const unreached = connected.has(name) ? 'no arc that leads to it is taken' : 'no `next` leads to it';
+    const unreached = connected.has(name) ? phrase('no_arc_taken') : phrase('no_next');
     entry.skip = skipOf(entry.written, reached.has(name) ? denials.get(name) : unreached);
     // A module's optional steps are its own business.
     const isOptional = entry.context.scope !== null && denials.has(name);
     if (entry.skip === null || entry.skip.kind === 'routing' || isOptional) continue;
-    const detail = `The step "${name}" is skipped: ${entry.skip.detail}.`;
+    const detail = `The step "${name}" is skipped: ${phraseText(entry.skip.why)}.`;
     findings.add('STEP_SKIPPED', detail, entry.written.node, { address: name });
   }
 }
@@ -57,7 +58,7 @@ function followArcs(
   relevant: ReadonlySet<string>,
 ) {
   const reached = new Set(starts);
-  const denials = new Map<string, string>();
+  const denials = new Map<string, Phrase>();
   // Iterating a Set also visits the names that are added on the way.
   for (const name of reached) {
     const entry = entries.get(name);
@@ -71,7 +72,7 @@ function followArcs(
   return { reached, denials };
 }
 
-const DISABLED: Skip = { kind: 'disabled', detail: 'its `enabled` is false' };
+const DISABLED: Skip = { kind: 'disabled', why: phrase('disabled') };
 
 /** Unlike `when`, it takes only true or false: an empty value must not have a resource pruned. */
 function isDisabled(entry: WorkflowEntry): boolean {
@@ -91,12 +92,10 @@ function alwaysRuns({ name, tool, when, admission, routes }: WrittenStep): boole
   return 'node' in tool && name !== 'start' && when === null && admission.length + routes.length === 0;
 }
 
-/** The details enter the plan's digest: do not reword them. */
-function skipOf({ tool }: WrittenStep, whyNotRun: string | undefined): Skip | null {
-  if (tool.kind === 'routing') return { kind: 'routing', detail: 'it only routes' };
-  if (tool.kind === 'other')
-    return { kind: 'not_provider', detail: `its tool is ${tool.what}, which infra never runs` };
-  return whyNotRun === undefined ? null : { kind: 'unreachable', detail: whyNotRun };
+function skipOf({ tool }: WrittenStep, whyNotRun: Phrase | undefined): Skip | null {
+  if (tool.kind === 'routing') return { kind: 'routing', why: phrase('only_routes') };
+  if (tool.kind === 'other') return { kind: 'not_provider', why: phrase('other_tool', tool.what) };
+  return whyNotRun === undefined ? null : { kind: 'unreachable', why: whyNotRun };
 }
 
 function entryPoints(steps: readonly WrittenStep[]): readonly string[] {
@@ -106,12 +105,12 @@ function entryPoints(steps: readonly WrittenStep[]): readonly string[] {
 }
 
 /** Why a step is not entered, or null. The first admission rule that matches decides. */
-function denialOf(entry: WorkflowEntry): string | null {
-  if (evaluate(entry.written.when, entry) === false) return 'its `when` is false';
+function denialOf(entry: WorkflowEntry): Phrase | null {
+  if (evaluate(entry.written.when, entry) === false) return phrase('when_is_false');
   const rule = entry.written.admission.find(({ when }) => evaluate(when, entry));
   if (rule === undefined) return null;
   if (rule.allow === null) refuse(rule.node, entry, 'The admission rule has no `allow`.', 'then: { allow: true }');
-  return evaluate(rule.allow, entry) === false ? 'an admission rule denies it' : null;
+  return evaluate(rule.allow, entry) === false ? phrase('not_admitted') : null;
 }
 
 function takenArcs(entry: WorkflowEntry, relevant: ReadonlySet<string>): readonly Route[] {

@@ -1,4 +1,5 @@
 // Reads a playbook as it is written, before any template is rendered.
+import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { didYouMean, editDistance } from '../../core/text/nearest.ts';
 import { readInputs } from '../modules/inputs.ts';
 import { type ModuleTool, readUse } from '../modules/use-step.ts';
@@ -21,7 +22,7 @@ import { type Routing, readRouting } from './routes.ts';
 export type StepTool =
   | { readonly kind: 'provider'; readonly node: MapNode }
   | ModuleTool
-  | { readonly kind: 'other'; readonly what: string }
+  | { readonly kind: 'other'; readonly what: string | Phrase }
   | { readonly kind: 'routing' };
 
 /** One entry of the workflow as it is written. */
@@ -179,7 +180,7 @@ function readTool(step: MapNode, name: string, findings: Findings): StepTool | n
   const tasks = tool.items.map(withoutLabel);
   if (tasks.length === 1 && tasks[0]?.kind === 'map') return readTask(tasks[0], name, findings);
   const hasProvider = tasks.some((task) => scalarOf(child(task, 'kind')) === 'provider');
-  if (!hasProvider && tasks.length > 0) return { kind: 'other', what: 'a list of tasks' };
+  if (!hasProvider && tasks.length > 0) return { kind: 'other', what: phrase('task_list') };
   const detail = `A tool that is a list holds exactly one task with \`kind: provider\`, not ${tasks.length} tasks.`;
   return findings.invalid(detail, entryOf(step, 'tool') ?? tool, 'make each provider task a step of its own');
 }

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { isCollection, type Rendered } from '../../core/secrets/secret.ts';
+import { phraseText } from '../../core/steps/phrases.ts';
 import type { Skip } from '../../core/steps/step.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import { TemplateError } from './expression.ts';
@@ -39,8 +40,8 @@ export class SkippedResult extends TemplateError {
   /** An output that reads a skipped step is left out. One that reads a disabled step needs a default. */
   readonly isDisabled: boolean;
 
-  constructor(step: string, { kind, detail }: Skip) {
-    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${detail}.`);
+  constructor(step: string, { kind, why }: Skip) {
+    super('UNKNOWN_STEP', `The step "${step}" has no result here: ${phraseText(why)}.`);
     this.isDisabled = kind === 'disabled';
     this.isOptional = kind === 'unreachable' || this.isDisabled;
   }

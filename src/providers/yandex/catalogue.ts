@@ -25,6 +25,7 @@ import {
   type ValueObject,
 } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
+import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, kindOf } from './actions.ts';
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
@@ -237,23 +238,22 @@ function requests(context: ChangeContext): readonly PlannedRequest[] {
   return withoutGuessedFlags(input, context.desired, (desired) => writeRequests({ ...context, desired }));
 }
 
-/** Texts in angle brackets stand for values that only an apply has. They are part of the digest. */
 function writeRequests(context: ChangeContext): readonly PlannedRequest[] {
   const { declaration, desired, change, observation } = context;
   const definition = findKind(declaration.action.resourceType);
   if (definition === null) return [];
   const planned = (words: Words, logical = words) => plannedRequest(asSent(definition, words), declaration, logical);
   if (isChild(definition))
-    return childCommands(definition, context, '<nonce>').map((command) => planned(argvOfCommand(command)));
-  const id = observation?.id ?? '<resolved id>';
+    return childCommands(definition, context, PLACEHOLDERS.nonce).map((command) => planned(argvOfCommand(command)));
+  const id = observation?.id ?? PLACEHOLDERS.id;
   if (change === 'delete')
     return [...emptyingWords(declaration, id), deleteWords(definition, id)].map((words) => planned(words));
   if (change === 'create') {
     const shown = displayObject(desired);
     const words = createWords(definition, shown, {
-      labels: { ...ownershipLabels(ownerOf(declaration)), ...specLabel(desired), [NONCE_LABEL]: '<nonce>' },
-      publicAddress: `<public address of ${shown['address_id']}>`,
-      userDataPath: sendsUserData(desired) ? '<private copy of the user data>' : null,
+      labels: { ...ownershipLabels(ownerOf(declaration)), ...specLabel(desired), [NONCE_LABEL]: PLACEHOLDERS.nonce },
+      publicAddress: PLACEHOLDERS.publicAddress(String(shown['address_id'])),
+      userDataPath: sendsUserData(desired) ? PLACEHOLDERS.userData : null,
     });
     const completion = completionWords(declaration, shown, id, {}).map((command) => planned(command));
     return [planned([...words, ...(definition.builtInFlags ?? [])], words), ...completion];

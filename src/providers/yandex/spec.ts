@@ -23,6 +23,7 @@ import {
   type ValueObject,
 } from '../../core/values/value.ts';
 import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
+import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
 import { isReservedLabel } from './inputs/labels.ts';
@@ -55,7 +56,7 @@ export function specOf(desired: ValueObject): string {
 
 /** The label to write. A plan shows a placeholder while the digest is unknown. */
 export function specLabel(desired: ValueObject): Labels {
-  return { [SPEC_LABEL]: specOf(desired) || '<digest of the spec>' };
+  return { [SPEC_LABEL]: specOf(desired) || PLACEHOLDERS.specDigest };
 }
 
 /** Adds the label `infra-spec` once every input is known. */

@@ -3,6 +3,7 @@ import { closureOf, type Edges, topologicalOrder } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
+import { phraseText } from '../../core/steps/phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
 import { Containment, usesAmong } from '../../ownership/containment.ts';
@@ -65,7 +66,7 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   };
   const deletion = { ...request, containment, candidates, ...rules };
   const { retained, riders } = await retainedUnlessGone(deletion, request.read);
-  const withoutStep = new Map([...retained].map(([key, { text }]) => [key, text]));
+  const withoutStep = new Map([...retained].map(([key, { why }]) => [key, phraseText(why)]));
   for (const key of orphans.map(({ urn }) => ownership.keyOf(urn))) if (riders.has(key)) withoutStep.set(key, RIDER);
   const going = removals.filter(({ owned }) => !withoutStep.has(ownership.keyOf(owned.urn)));
   return {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { hasChanges } from '../../../src/core/documents/plan.ts';
+import { phrase } from '../../../src/core/steps/phrases.ts';
 import {
   at,
   boxFact,
@@ -161,7 +162,7 @@ test('steps that need no write: noop, read, held, skipped; nothing is sent', asy
       readBox('look', 'same'),
       box('dry', {}, { dryRun: true }),
       box('told', {}, { reconcile: 'report' }),
-      box('off', {}, { skip: { kind: 'routing', detail: 'routing only' } }),
+      box('off', {}, { skip: { kind: 'routing', why: phrase('only_routes') } }),
       dropBox('gone'),
       readBox('dry_look', 'same', { dryRun: true }),
     ]),

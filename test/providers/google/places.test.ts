@@ -1,4 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
+import { phrase } from '../../../src/core/steps/phrases.ts';
 import type { Step } from '../../../src/core/steps/step.ts';
 import { isUnknown, referencesIn, unknownOf } from '../../../src/core/values/value.ts';
 import { googleCatalogue } from '../../../src/providers/google/catalogue.ts';
@@ -164,7 +165,7 @@ it("a project's parent may come from a result", () => {
 });
 
 it('ignores skipped steps and those of other providers', () => {
-  const skipped = folder('a', ORG, 'aaa', { ...GUARD, skip: { kind: 'not_selected', detail: '' } });
+  const skipped = folder('a', ORG, 'aaa', { ...GUARD, skip: { kind: 'not_selected', why: phrase('unselected') } });
   const { declarations } = linked([
     skipped,
     stepOf('y', 'x', {}, { provider: 'yandex' }),

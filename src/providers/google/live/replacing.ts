@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import { valueAt } from '../../../core/paths.ts';
+import { phrase } from '../../../core/steps/phrases.ts';
 import type { Declaration, PresentObservation, Replacement } from '../../../core/steps/resource.ts';
 import {
   isJsonObject,
@@ -10,6 +11,7 @@ import {
   objectOf,
   textAt,
 } from '../../../core/values/value.ts';
+import { grantsLost } from '../../kit/lost-grants.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
 import { lastId } from '../definition/spellings.ts';
@@ -157,18 +159,15 @@ async function lostGrants({ next, name, reads }: Replacing, declared: Replacemen
   if (!hasPolicy(resource) && !losesAccess) return [];
   const policy = await readPolicy(resource, reads);
   const read = await discovery(async () => grantsIn(resource, policy));
-  if (read.kind !== 'complete')
-    return [diagnostic('GRANTS_LOST', `The grants on it can't be read (${read.why.code}), so some may be lost.`)];
+  if (read.kind !== 'complete') return [grantsLost(phrase('grants_unread', read.why.code))];
   const madeAgain = new Set(declared.map((desired) => grantKey(grantOf(desired))));
   const project = lastId(textAt(mapAt(next.desired, '@options'), 'project'));
   const classes = await Promise.all(read.found.map((grant) => whyDefault(grant, { reads, project })));
   const lost = read.found
     // Google gives its default grants to the new resource too.
     .filter((grant, index) => classes[index] === null && !madeAgain.has(grantKey(grant)))
-    .map(({ role, member, condition }) => `${role} for ${member}${condition === null ? '' : ' (with a condition)'}`);
+    .map(({ role, member, condition }) => ({ role, member, hasCondition: condition !== null }));
   if (lost.length === 0) return [];
   const hint = 'To keep a grant, declare it in a step of this plan.';
-  return [
-    diagnostic('GRANTS_LOST', `This plan does not make these grants again: ${lost.sort().join(', ')}.`, { hint }),
-  ];
+  return [grantsLost(phrase('grants_lost', lost), hint)];
 }

@@ -1,6 +1,7 @@
 import { diffFields } from '../../../core/changes/diff.ts';
 import type { ChangeContext, PresentObservation } from '../../../core/steps/resource.ts';
 import { display, displayObject, isKnown, objectOf } from '../../../core/values/value.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Removal } from '../live.ts';
 import type { ChildCommands } from '../model.ts';
 import type { ChildKind } from './child.ts';
@@ -22,7 +23,7 @@ export function childCommands(
   if (parent === null) return [];
   const actual = observation?.actual ?? {};
   const diff = Object.entries(diffFields(desired, actual, declaration.fields));
-  const spec = isKnown(desired) ? shortDigest(desired) : '<digest of the spec>';
+  const spec = isKnown(desired) ? shortDigest(desired) : PLACEHOLDERS.specDigest;
   const { create, update, remove } = definition.child;
   const commandsOf = change === 'create' ? create : change === 'delete' ? remove : update;
   return commandsOf({

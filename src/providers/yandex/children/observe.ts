@@ -1,7 +1,8 @@
 import { diffFields } from '../../../core/changes/diff.ts';
-import { type Diagnostic, diagnostic, failure, isError, shortList } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, failure, isError } from '../../../core/diagnostics.ts';
 import { compareText } from '../../../core/graph.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import { phrase } from '../../../core/steps/phrases.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import {
   displayObject,
@@ -12,6 +13,7 @@ import {
   objectOf,
   textAt,
 } from '../../../core/values/value.ts';
+import { grantsLost } from '../../kit/lost-grants.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { isId } from '../inputs/formats.ts';
@@ -179,9 +181,8 @@ async function lostPermissions({ child, noun }: ChildKind, { parent, item }: Chi
   const names = (await reads.items(users, parent))
     .filter(({ key, fields }) => key !== item.fields['owner'] && listAt(fields, listedIn).includes(item.key))
     .map(({ key }) => key);
-  const detail = `These users lose their permission on the ${noun} ${item.key}: ${shortList(names)}.`;
   const hint = `A step of this plan that has ${item.key} in its ${listedIn} gives it again. Apply the others afterwards.`;
-  return names.length === 0 ? [] : [diagnostic('GRANTS_LOST', detail, { hint })];
+  return names.length === 0 ? [] : [grantsLost(phrase('permissions_lost', noun, item.key, names), hint)];
 }
 
 /** The children that it owns. The engine drops those that the plan deletes first. */

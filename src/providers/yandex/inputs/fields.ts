@@ -1,4 +1,5 @@
 // Fields and input forms that several kinds share.
+
 import { compareText } from '../../../core/graph.ts';
 import { canonicalJson, type JsonObject, listAt, type Value } from '../../../core/values/value.ts';
 import {
@@ -13,6 +14,7 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Field, LocalFile, Words } from '../model.ts';
 import { idRule, pathRule, versionRule } from './formats.ts';
 
@@ -60,11 +62,11 @@ export function fileField(key: string, file: LocalFile): Field {
 
 /** A command has this placeholder until it is sent, so that no digest depends on a path. */
 export function fileFlag({ input, file }: Field): Words {
-  return file === undefined ? [] : [file.flag, `<${input.key}>`];
+  return file === undefined ? [] : [file.flag, PLACEHOLDERS.inputFile(input.key)];
 }
 
 /** For a command that writes its answer to a file. A private one takes the place of the placeholder. */
-export const ANSWER_FILE = ['--output', '<private file>'] as const;
+export const ANSWER_FILE = ['--output', PLACEHOLDERS.answerFile] as const;
 
 /** `revision` beside `input`: a new value sends a secret again, or makes a new one. */
 export const REVISION: Field = { input: textField('revision', { isStatic: true }), change: 'unreadable' };

@@ -12,6 +12,7 @@ import {
   textAt,
 } from '../../../core/values/value.ts';
 import { accepted, asStatic, listField, numberField, objectField, rejected, textField } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { defineChild } from '../children/child.ts';
 import { withEntries } from '../children/identity.ts';
 import { adding, currentKeysOf, laterFate, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
@@ -181,7 +182,7 @@ function generated(length: number): string {
 
 /** The step's newest version goes last, so that an interrupted delete is found again. A plan lists all that may be needed. */
 function removeEntry({ parent, key, actual, removal }: ChildChange): ChildCommands {
-  const { entries = ['<its key>'], leftovers = ['<any that a removal has left with this entry>'] } = removal ?? {};
+  const { entries = [PLACEHOLDERS.entryKey], leftovers = [PLACEHOLDERS.leftoverVersions] } = removal ?? {};
   const withoutEntries = {
     words: adding(parent.id, REMOVAL),
     stdin: () => JSON.stringify(entries.map((one) => ({ key: one }))),

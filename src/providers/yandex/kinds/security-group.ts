@@ -23,6 +23,7 @@ import {
   rejected,
   textField,
 } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Update } from '../inputs/changes.ts';
 import { sorted } from '../inputs/fields.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
@@ -196,7 +197,8 @@ function targetArgument({ cidr, cidrs: ranges, security_group_id: group, predefi
 /** Sends only the difference. Of several equal live rules one is kept. */
 function updateRules({ id: groupId, changed, actual, rules: live, update }: Update): readonly Words[] {
   if (changed['rules'] === undefined) return update;
-  const before = live ?? rulesOf(actual).map((content) => ({ id: `<id of ${describeRule(content)}>`, content }));
+  const before =
+    live ?? rulesOf(actual).map((content) => ({ id: PLACEHOLDERS.ruleId(describeRule(content)), content }));
   const added = new Map(rulesOf(changed).map((rule) => [canonicalJson(rule), rule]));
   const removed = before.filter(({ content }) => !added.delete(canonicalJson(content)));
   const words = [
@@ -207,6 +209,7 @@ function updateRules({ id: groupId, changed, actual, rules: live, update }: Upda
   return [...update, words];
 }
 
+/** Digests cover this text as part of a placeholder, so it must not be reworded. */
 function describeRule(rule: JsonObject): string {
   const ports = rule['from_port'] === undefined ? '' : ` ${rule['from_port']}-${rule['to_port']}`;
   const targets = ['cidr', 'cidrs', 'security_group_id', 'predefined'].flatMap((key) => rule[key] ?? []);

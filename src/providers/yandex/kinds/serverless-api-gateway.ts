@@ -21,6 +21,7 @@ import {
   type Reading,
   scalar,
 } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { UpdatedStep } from '../inputs/changes.ts';
 import { listItemRule, wordRule } from '../inputs/formats.ts';
 import {
@@ -49,7 +50,7 @@ const SPEC: Field = {
   change: 'in place',
   mayHoldSecrets: true,
   isSentAsFile: true,
-  flag: () => ['--spec', '<spec>'],
+  flag: () => ['--spec', PLACEHOLDERS.inputFile('spec')],
 };
 
 const VARIABLES: Field = {

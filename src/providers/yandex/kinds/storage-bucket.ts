@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { creationMark } from '../../../core/steps/creation-mark.ts';
 import { opensWith, protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { BUCKET_SETTINGS, liveSettings, SETTING_DANGERS } from '../inputs/bucket-settings.ts';
 import { switchField } from '../inputs/fields.ts';
 import { matches } from '../inputs/formats.ts';
@@ -89,7 +90,10 @@ export const storageBucket = defineKind({
     {
       input: numberField('max_size_gib', { min: 0, max: 1_048_576 }),
       change: 'in place',
-      flag: (gib) => ['--max-size', Number.isNaN(Number(gib)) ? `<bytes of ${gib} GiB>` : String(Number(gib) * GIB)],
+      flag: (gib) => [
+        '--max-size',
+        Number.isNaN(Number(gib)) ? PLACEHOLDERS.bytes(String(gib)) : String(Number(gib) * GIB),
+      ],
     },
     switchField('public_read', '--public-read'),
     switchField('public_list', '--public-list'),

@@ -1,7 +1,9 @@
 // Some commands take a value, or give their answer, only as a file. That file lasts as long as the command.
+
 import { readFile } from 'node:fs/promises';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { canonicalJson, type ValueObject } from '../../../core/values/value.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { ANSWER_FILE } from '../inputs/fields.ts';
 import { fieldKey } from '../kind.ts';
 import type { KindDefinition, Words } from '../model.ts';
@@ -20,7 +22,7 @@ interface Sending {
 export async function runWithPrivateFile(words: Words, sending: Sending): Promise<string> {
   const { definition, desired, place, run, warn } = sending;
   const key = definition.fields.filter(({ isSentAsFile }) => isSentAsFile).map(fieldKey)[0];
-  const [flag, placeholder] = key === undefined ? ANSWER_FILE : [`--${key}`, `<${key}>`];
+  const [flag, placeholder] = key === undefined ? ANSWER_FILE : [`--${key}`, PLACEHOLDERS.inputFile(key)];
   const at = words.findIndex((word, index) => word === placeholder && words[index - 1] === flag);
   if (at < 0) return await run(words);
   const noun = key ?? definition.noun;

@@ -11,6 +11,7 @@ import {
   omit,
   type ValueObject,
 } from '../../../core/values/value.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { kindOf } from '../actions.ts';
 import type { ChildKind } from '../children/child.ts';
 import { isChild } from '../children/child.ts';
@@ -33,7 +34,7 @@ export function suffix(profile: string, folderId: string): Words {
 }
 
 /** Stands for the id of the folder's cloud, which takes a read. */
-export const CLOUD = '<cloud of the folder>';
+export const CLOUD = PLACEHOLDERS.cloud;
 
 function command(definition: KindDefinition, verb: string, ...rest: Words): Words {
   return [...definition.command, verb, ...rest];

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnostic } from '../../../../src/core/diagnostics.ts';
 import { hasChanges } from '../../../../src/core/documents/plan.ts';
+import { phrase } from '../../../../src/core/steps/phrases.ts';
 import { at, boxFact, changesOf, codesOf, House } from '../../../support/in-memory/house.ts';
 import {
   box,
@@ -168,7 +169,7 @@ test('the summary counts a held step under held alone', async () => {
     box('one'),
     box('two', {}, { dryRun: true }),
     box('same'),
-    box('off', {}, { skip: { kind: 'not_provider', detail: 'a shell step is never run' } }),
+    box('off', {}, { skip: { kind: 'not_provider', why: phrase('other_tool', 'shell') } }),
   ];
   const { plan } = await house.plan(playbookOf(steps));
   expect(plan.summary).toEqual({

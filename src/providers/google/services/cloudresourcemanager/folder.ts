@@ -32,6 +32,7 @@ import {
   textField,
 } from '../../../kit/inputs.ts';
 import { about } from '../../../kit/linking.ts';
+import { PLACEHOLDERS } from '../../../kit/placeholders.ts';
 import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import { type Foreign, type Refusal, type ResourceDefinition, resultShape } from '../../definition/define-resource.ts';
 import {
@@ -283,7 +284,7 @@ async function contentsOf(id: string, { declaration }: Target, reads: Reads): Pr
 function requests(context: ChangeContext): readonly ApiRequest[] {
   const { change, desired, observation } = context;
   const service = 'crm';
-  const path = nameSegments(observation?.id ?? 'folders/<resolved>');
+  const path = nameSegments(observation?.id ?? PLACEHOLDERS.folder);
   const { parent = null, display_name: displayName = null } = displayObject(desired);
   if (change === 'create') return [{ service, method: 'POST', path: 'folders', body: { parent, displayName } }];
   if (change === 'delete') return [{ service, method: 'DELETE', path }];

@@ -1,0 +1,19 @@
+/**
+ * The texts that stand in a planned request for values that only the apply has. A plan's digest covers its requests,
+ * so rewording any of these texts makes stored plans stale. This is the providers' part of plan/digest/words.ts.
+ */
+export const PLACEHOLDERS = Object.freeze({
+  nonce: '<nonce>',
+  id: '<resolved id>',
+  folder: 'folders/<resolved>',
+  cloud: '<cloud of the folder>',
+  specDigest: '<digest of the spec>',
+  userData: '<private copy of the user data>',
+  answerFile: '<private file>',
+  entryKey: '<its key>',
+  leftoverVersions: '<any that a removal has left with this entry>',
+  inputFile: (input: string) => `<${input}>`,
+  publicAddress: (id: string) => `<public address of ${id}>`,
+  ruleId: (rule: string) => `<id of ${rule}>`,
+  bytes: (gib: string) => `<bytes of ${gib} GiB>`,
+});
