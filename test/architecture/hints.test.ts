@@ -12,7 +12,7 @@ const EXCEPTIONS = [
   'library/flag-values.ts',
   'library/methods/orphans/plan-destroy.ts',
   'library/playbooks/overruled-flags.ts',
-  'providers/google/terraform/attributes.ts',
+  'providers/google/definition/terraform-attributes.ts',
 ];
 
 const SOURCES = readdirSync(SRC, { recursive: true, encoding: 'utf8' })

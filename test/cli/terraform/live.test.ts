@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { fixture, project, resource, translate } from '../../support/terraform.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { FOLDER, fixture, plan, project, resource, run, state, translate } from '../../support/terraform.ts';
 

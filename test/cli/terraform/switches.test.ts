@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { project, resource, state, translate } from '../../support/terraform.ts';
 
 const PROJECT = { project_id: project, org_id: '123456789012' };

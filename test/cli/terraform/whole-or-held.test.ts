@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WHY } from '../../../src/providers/google/terraform/attributes.ts';
+import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { infraInside } from '../../support/cli-host.ts';
 import { expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import { plan, project, resource, state, translate } from '../../support/terraform.ts';

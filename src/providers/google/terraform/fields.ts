@@ -21,7 +21,7 @@ import {
   Untranslatable,
   WHY,
   Withheld,
-} from './attributes.ts';
+} from '../definition/terraform-attributes.ts';
 import { folded, type Located, locate } from './locate.ts';
 import { respelled } from './spellings.ts';
 import { hasTrait, traitAt } from './traits.ts';

@@ -12,9 +12,9 @@ import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import type { Reads } from '../reads/reads.ts';
-import { grantedResource, IAM_TYPE } from '../services/iam/terraform-grants.ts';
+import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { relativeName } from '../tables/names.ts';
-import { answered, gone } from './answers.ts';
+import { answered, gone } from '../definition/terraform-answers.ts';
 import {
   type Attributes,
   type Block,
@@ -23,10 +23,10 @@ import {
   type TranslatedStep,
   Untranslatable,
   WHY,
-} from './attributes.ts';
+} from '../definition/terraform-attributes.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { freshGrants } from './refresh-grants.ts';
-import { isGeneric } from './steps.ts';
+import { isGeneric, grantedResource } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 import { declaredOfLive, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';

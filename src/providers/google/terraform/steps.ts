@@ -1,7 +1,9 @@
-import { IAM_TYPE, iamSteps } from '../services/iam/terraform-grants.ts';
-import type { Attributes, TranslatedStep } from './attributes.ts';
+import { IAM_TYPE, iamSteps, containerOfGrants } from '../services/iam/terraform-grants.ts';
+import type { Attributes, TranslatedStep } from '../definition/terraform-attributes.ts';
 import { genericStep } from './fields.ts';
 import { WRITTEN_TYPES } from './types.ts';
+import { grantedName, kindsOf } from './locate.ts';
+import { policyResource } from '../iam/requests.ts';
 
 export function isGeneric(type: string): boolean {
   return !WRITTEN_TYPES.has(type) && !IAM_TYPE.test(type);
@@ -9,6 +11,15 @@ export function isGeneric(type: string): boolean {
 
 /** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */
 export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
-  if (IAM_TYPE.test(type)) return iamSteps(type, attributes, grants);
+  const [, holder] = IAM_TYPE.exec(type) ?? [];
+  if (holder !== undefined) return iamSteps(type, grantedResource(holder, attributes), attributes, grants);
   return WRITTEN_TYPES.get(type)?.steps(attributes) ?? [genericStep(type, attributes)];
+}
+
+/** The name of the resource whose policy the type `<holder>_iam_*` writes. */
+export function grantedResource(holder: string, attributes: Attributes): string {
+  const container = containerOfGrants(holder);
+  if (container !== undefined) return attributes.fill(container.name);
+  const name = grantedName(holder, attributes);
+  return policyResource(`//${kindsOf(holder)[0]?.service}.googleapis.com/${name}`);
 }

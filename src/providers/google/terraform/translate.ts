@@ -15,7 +15,7 @@ import {
   type TranslatedStep,
   Untranslatable,
   WHY,
-} from './attributes.ts';
+} from '../definition/terraform-attributes.ts';
 import { plannedValue, References, type Translated } from './references.ts';
 import { stepsOf } from './steps.ts';
 import { withSwitches } from './switches.ts';

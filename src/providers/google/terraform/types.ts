@@ -1,6 +1,6 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
-import type { TerraformRules, TypeRule, WrittenType } from './type-rule.ts';
+import type { TerraformRules, TypeRule, WrittenType } from '../definition/terraform-rules.ts';
 
 // The indexes over each service's `terraform.ts`.
 

@@ -13,7 +13,7 @@ import {
   LATE,
   WHY,
   Withheld,
-} from './attributes.ts';
+} from '../definition/terraform-attributes.ts';
 
 export interface ValueSources {
   readonly configuration: Configuration;

@@ -1,4 +1,4 @@
-import { named, type TerraformRules, within } from '../../terraform/type-rule.ts';
+import { named, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
 

@@ -1,5 +1,5 @@
-import { type Attribute, type Block, isEmpty, parsed } from '../../terraform/attributes.ts';
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { type Attribute, type Block, isEmpty, parsed } from '../../definition/terraform-attributes.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

@@ -1,5 +1,5 @@
-import { type Block, isBlock, isEmpty, itemsOf } from '../../terraform/attributes.ts';
-import type { TerraformRules } from '../../terraform/type-rule.ts';
+import { type Block, isBlock, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
+import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   prefixes: ['bigtable'],

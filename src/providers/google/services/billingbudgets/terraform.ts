@@ -1,4 +1,4 @@
-import { CONTAINERS, type TerraformRules, within } from '../../terraform/type-rule.ts';
+import { CONTAINERS, type TerraformRules, within } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

@@ -1,4 +1,4 @@
-import { DEFAULT_ACCOUNT, type TerraformRules } from '../../terraform/type-rule.ts';
+import { DEFAULT_ACCOUNT, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   prefixes: ['cloudfunctions2'],

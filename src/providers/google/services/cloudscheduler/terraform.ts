@@ -1,4 +1,4 @@
-import type { TerraformRules } from '../../terraform/type-rule.ts';
+import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

@@ -1,4 +1,4 @@
-import { type TerraformRules, withoutUsual } from '../../terraform/type-rule.ts';
+import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

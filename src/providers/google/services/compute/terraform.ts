@@ -1,6 +1,6 @@
 import { omit } from '../../../../core/values/value.ts';
-import { type Block, blocksOf, isEmpty, itemsOf } from '../../terraform/attributes.ts';
-import { named, type TerraformRules, type TypeRule, within } from '../../terraform/type-rule.ts';
+import { type Block, blocksOf, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
+import { named, type TerraformRules, type TypeRule, within } from '../../definition/terraform-rules.ts';
 import { withDisksAsCreated } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
 

@@ -1,6 +1,6 @@
 import { type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { type LiveRead, named, type TerraformRules, withoutUsual } from '../../terraform/type-rule.ts';
+import { type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 const CLUSTERS = 'projects/{project}/locations/{location}/clusters';
 

@@ -3,7 +3,6 @@ import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
 import { canonicalJson } from '../../../../core/values/value.ts';
 import { grantProblems } from '../../definition/grant-inputs.ts';
 import { normalizeMember } from '../../iam/members.ts';
-import { policyResource } from '../../iam/requests.ts';
 import {
   type Attribute,
   Attributes,
@@ -18,19 +17,25 @@ import {
   WHY,
   Withheld,
   whole,
-} from '../../terraform/attributes.ts';
-import { grantedName, kindsOf } from '../../terraform/locate.ts';
-import { CONTAINERS } from '../../terraform/type-rule.ts';
+} from '../../definition/terraform-attributes.ts';
+import { CONTAINERS } from '../../definition/terraform-rules.ts';
 import { memberOn } from '../bigquery/dataset-access.ts';
 import { limitsOf } from '../cloudresourcemanager/binding.ts';
 
 export const IAM_TYPE = /^(\w+)_iam_(member|binding|policy|audit_config)$/;
 
+const AUDIT_ACTION = 'iam.auditConfigs.ensure';
+
+/** Whether an IAM type may become the action. */
+export function takesGrantTypes(action: string): boolean {
+  return /^google\.iam\.(bindings|auditConfigs)\.|_binding$/.test(action);
+}
+
 export function isGrantAction(action: string): boolean {
   return /^iam\.bindings\.|ensure_binding$/.test(action);
 }
 
-export const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: string; name: string }>> = {
+const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: string; name: string }>> = {
   organization: { action: 'cloudresourcemanager.organizations', key: 'organization', name: CONTAINERS.organization },
   folder: { action: 'cloudresourcemanager.folders', key: 'folder', name: CONTAINERS.folder },
   project: { action: 'cloudresourcemanager.projects', key: 'project_id', name: CONTAINERS.project },
@@ -41,11 +46,24 @@ export const CONTAINER_GRANTS: Readonly<Record<string, { action: string; key: st
   },
 };
 
-/** Translates the four IAM types of any resource. `declared` collects grants, because each may have only one step. */
-export function iamSteps(type: string, attributes: Attributes, declared: Set<string>): TranslatedStep[] {
-  const [, holder = '', form] = IAM_TYPE.exec(type) ?? [];
-  const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
-  const resource = grantedResource(holder, attributes);
+/** `holder` is the part of a type before `_iam_`. Undefined unless its grants have an action of their own. */
+export function containerOfGrants(holder: string) {
+  return Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
+}
+
+/** The action, without `google.`, that the type `<holder>_iam_<form>` becomes. */
+export function grantActionOf(holder: string, form: string): string {
+  if (form === 'audit_config') return AUDIT_ACTION;
+  const container = containerOfGrants(holder);
+  return container === undefined ? 'iam.bindings.ensure' : `${container.action}.iam.ensure_binding`;
+}
+
+/**
+ * Translates the four IAM types of any resource. `resource` has the policy.
+ * `declared` collects grants, because each may have only one step.
+ */
+export function iamSteps(type: string, resource: string, attributes: Attributes, declared: Set<string>): TranslatedStep[] {
+  const [, holder = '', form = ''] = IAM_TYPE.exec(type) ?? [];
   if (form === 'audit_config') return [auditStep(resource, attributes)];
   const policy = form === 'policy' ? policyOf(attributes.take('policy_data')) : { bindings: [bindingOf(attributes)] };
   const audits = blocksOf(whole(policy['auditConfigs'] ?? policy['audit_config'] ?? null, 'policy_data')).map(
@@ -65,8 +83,8 @@ export function iamSteps(type: string, attributes: Attributes, declared: Set<str
       accepted.push({ role, member, extra });
     }
   }
-  const place = { [container?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
-  const action = container === undefined ? 'iam.bindings.ensure' : `${container.action}.iam.ensure_binding`;
+  const place = { [containerOfGrants(holder)?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
+  const action = grantActionOf(holder, form);
   const authority = form === 'member' ? {} : { [AUTHORITATIVE]: form === 'policy' ? 'policy' : 'roles' };
   const steps = [...groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {
     const roles = new Map<string, string[]>();
@@ -81,13 +99,6 @@ export function iamSteps(type: string, attributes: Attributes, declared: Set<str
   // Without members of its own, a binding or a policy still keeps everybody else out.
   const nobody = form === 'policy' ? { members: {} } : { role: attributes.need('role'), members: [] };
   return [{ action, input: { ...place, ...authority, ...nobody } }, ...audits];
-}
-
-export function grantedResource(holder: string, attributes: Attributes): string {
-  const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
-  if (container !== undefined) return attributes.fill(container.name);
-  const name = grantedName(holder, attributes);
-  return policyResource(`//${kindsOf(holder)[0]?.service}.googleapis.com/${name}`);
 }
 
 function bindingOf(attributes: Attributes): Block {
@@ -122,5 +133,5 @@ function auditStep(resource: string, audit: Attributes): TranslatedStep {
     const logType = String(log['log_type'] ?? log['logType']);
     return exemptedMembers.length === 0 ? { logType } : { logType, exemptedMembers };
   });
-  return { action: 'iam.auditConfigs.ensure', input: { resource, service: audit.need('service'), auditLogConfigs } };
+  return { action: AUDIT_ACTION, input: { resource, service: audit.need('service'), auditLogConfigs } };
 }

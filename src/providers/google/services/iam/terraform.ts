@@ -1,4 +1,4 @@
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const POOL = 'projects/{project}/locations/global/workloadIdentityPools/{workload_identity_pool_id}';
 

@@ -1,4 +1,4 @@
-import { inEachContainer, named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const WRITER = { attribute: 'writer_identity', field: 'writerIdentity' };
 

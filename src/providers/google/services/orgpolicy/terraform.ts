@@ -1,5 +1,5 @@
-import { type Attribute, type Block, blocksOf, isEmpty, whole } from '../../terraform/attributes.ts';
-import { inEachContainer, named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { type Attribute, type Block, blocksOf, isEmpty, whole } from '../../definition/terraform-attributes.ts';
+import { inEachContainer, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

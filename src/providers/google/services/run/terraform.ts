@@ -1,4 +1,4 @@
-import { DEFAULT_ACCOUNT, named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { DEFAULT_ACCOUNT, named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const CONTAINER = 'template.spec.containers';
 

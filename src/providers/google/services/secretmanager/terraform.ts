@@ -1,6 +1,6 @@
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
-import { type Attributes, type TranslatedStep, Untranslatable, WHY } from '../../terraform/attributes.ts';
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { type Attributes, type TranslatedStep, Untranslatable, WHY } from '../../definition/terraform-attributes.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

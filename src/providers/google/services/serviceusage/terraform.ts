@@ -1,5 +1,5 @@
-import { answered, gone } from '../../terraform/answers.ts';
-import { plainSteps, type TerraformRules } from '../../terraform/type-rule.ts';
+import { answered, gone } from '../../definition/terraform-answers.ts';
+import { plainSteps, type TerraformRules } from '../../definition/terraform-rules.ts';
 import { enabledServices } from './service.ts';
 
 export const terraform: TerraformRules = {

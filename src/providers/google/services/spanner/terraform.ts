@@ -1,4 +1,4 @@
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

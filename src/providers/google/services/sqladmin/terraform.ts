@@ -1,5 +1,5 @@
-import { blocksOf } from '../../terraform/attributes.ts';
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { blocksOf } from '../../definition/terraform-attributes.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const SQL_INSTANCE = 'projects/{project}/instances/{instance}';
 

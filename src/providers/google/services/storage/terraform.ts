@@ -1,5 +1,5 @@
-import { type Block, isEmpty } from '../../terraform/attributes.ts';
-import { named, type TerraformRules } from '../../terraform/type-rule.ts';
+import { type Block, isEmpty } from '../../definition/terraform-attributes.ts';
+import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {

@@ -1,3 +1,3 @@
-import type { TerraformRules } from '../../terraform/type-rule.ts';
+import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = { nameResult: { field: 'name' } };

@@ -1,8 +1,8 @@
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 import type { Reads } from '../reads/reads.ts';
-import { type Attributes, type Block, mapValues, type TranslatedStep } from './attributes.ts';
+import { type Attributes, type Block, mapValues, type TranslatedStep } from './terraform-attributes.ts';
 
-/** The exceptions of a Terraform type to the general rules in locate.ts and fields.ts. */
+/** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */
 export interface TypeRule {
   /** The action without `google.` and the verb. */
   readonly kind?: string;

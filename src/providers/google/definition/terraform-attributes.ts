@@ -69,7 +69,7 @@ const COMPUTED =
 
 /** Attributes that tell Terraform how to create, update or delete, and are no values of the resource. */
 const SWITCHES = {
-  /** These change what Terraform makes or deletes: see switches.ts. */
+  /** These change what Terraform makes or deletes: see `terraform/switches.ts`. */
   effect: [
     /^(deletion_(policy|protection)|force_(destroy|delete)|skip_delete|\w+_(on|before)_destroy\w*|disable_dependent_services)$/,
     /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity)$/,

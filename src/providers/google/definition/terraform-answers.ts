@@ -1,6 +1,6 @@
-import { given } from '../definition/listing.ts';
+import { given } from './listing.ts';
 import type { Answer } from '../reads/reads.ts';
-import { Untranslatable, WHY } from './attributes.ts';
+import { Untranslatable, WHY } from './terraform-attributes.ts';
 
 /** A missing or forbidden resource is left out. Any other failure ends the import. */
 export function answered<T>(answer: Answer<T>): T {

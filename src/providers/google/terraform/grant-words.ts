@@ -1,12 +1,12 @@
 // The IAM types of any resource, for `infra explain`.
-import { type Argument, argumentAt, asTemplate, markOf, sampleOf } from '../../../kit/terraform/arguments.ts';
-import type { Counterpart } from '../../../kit/terraform/words.ts';
-import { policyResource, takesGrants } from '../../iam/requests.ts';
-import { showPattern } from '../../tables/names.ts';
-import { Attributes, unlessUntranslatable } from '../../terraform/attributes.ts';
-import { candidatesOf, grantedName, kindsOf } from '../../terraform/locate.ts';
-import { ARGUMENTS, argumentsOf, collectionsOf } from '../../terraform/provider-types.ts';
-import { CONTAINER_GRANTS, IAM_TYPE } from './terraform-grants.ts';
+import { type Argument, argumentAt, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
+import type { Counterpart } from '../../kit/terraform/words.ts';
+import { policyResource, takesGrants } from '../iam/requests.ts';
+import { showPattern } from '../tables/names.ts';
+import { Attributes, unlessUntranslatable } from '../definition/terraform-attributes.ts';
+import { candidatesOf, grantedName, kindsOf } from './locate.ts';
+import { ARGUMENTS, argumentsOf, collectionsOf } from './provider-types.ts';
+import { IAM_TYPE, containerOfGrants, grantActionOf } from '../services/iam/terraform-grants.ts';
 
 interface GrantForm {
   readonly authoritative?: string;
@@ -36,24 +36,18 @@ const GRANT_KEYS: ReadonlyMap<string, string> = new Map([
   ['audit_log_config.exempted_members', 'auditLogConfigs.exemptedMembers'],
 ]);
 
-/** Whether an IAM type may become the action. */
-export function takesGrantTypes(action: string): boolean {
-  return /^google\.iam\.(bindings|auditConfigs)\.|_binding$/.test(action);
-}
-
 export function counterpartOfGrants(type: string): Counterpart | null {
   const [, holder = '', form = ''] = IAM_TYPE.exec(type) ?? [];
   const { authoritative, note = '' } = GRANT_FORMS[form] ?? {};
   const shared = argumentsOf(`project_iam_${form}`).filter(({ name }) => GRANT_KEYS.has(name));
   const all = ARGUMENTS.has(type) ? argumentsOf(type) : shared;
-  const container = Object.hasOwn(CONTAINER_GRANTS, holder) ? CONTAINER_GRANTS[holder] : undefined;
+  const container = containerOfGrants(holder);
   const resource = container?.name ?? resourceOfGrants(holder, all);
   if (resource === null) return null;
   const own = form === 'audit_config' ? undefined : container;
   const place = own?.key ?? 'resource';
-  const onAnyResource = form === 'audit_config' ? 'iam.auditConfigs.ensure' : 'iam.bindings.ensure';
   return {
-    actions: [`google.${own === undefined ? onAnyResource : `${own.action}.iam.ensure_binding`}`],
+    actions: [`google.${grantActionOf(holder, form)}`],
     input: { ...(own === undefined && { resource }), ...(authoritative !== undefined && { authoritative }) },
     arguments: all,
     notes: [note, ...(container === undefined ? [TAKES_RESULT] : form === 'policy' ? [AUDITS_STAY] : [])],
