@@ -1,4 +1,4 @@
-// npm run new:kind -- google.<service>.<kind>: writes the kind's file, test and fixture, and updates docs/reference/actions.md.
+// npm run new:kind -- google.<service>.<kind>: writes the kind's rules, test and fixture, and updates docs/reference/actions.md.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -20,17 +20,20 @@ const IDS = {
 const [, name, service] = /^google\.((\w+)(?:\.\w+)+)$/.exec(process.argv[2] ?? '') ?? [];
 if (name === undefined) fail('Usage: npm run new:kind -- google.<service>.<kind>, such as google.pubsub.schemas');
 
-const { ACTIONS, GENERIC_KINDS, RULE_BOOK, kindNames, showPattern, didYouMean } = await loadSource(`
+const { ACTIONS, GENERIC_KINDS, RULE_BOOK, SMALL_SERVICES, kindNames, showPattern, didYouMean } = await loadSource(`
 export { didYouMean } from './src/core/text/nearest.ts';
 export { ACTIONS, GENERIC_KINDS, RULE_BOOK } from './src/providers/google/actions.ts';
 export { kindNames } from './src/providers/google/generic/model/collections.ts';
+export { SMALL_SERVICES } from './src/providers/google/services/small-services.ts';
 export { showPattern } from './src/providers/google/tables/names.ts';
 `);
 
 const folder = `src/providers/google/services/${service}`;
+const TABLE = 'src/providers/google/services/small-services.ts';
+const entry = Object.hasOwn(SMALL_SERVICES, service) ? SMALL_SERVICES[service] : undefined;
 const known = GENERIC_KINDS.refinements.find(({ kind }) => kind === name);
 if (ACTIONS.has(`google.${name}.ensure`) || known?.example !== undefined)
-  fail(`google.${name} is already written out in ${folder}.`);
+  fail(`google.${name} is already written out in ${entry === undefined ? folder : TABLE}.`);
 const kind = GENERIC_KINDS.named(name);
 const collections = kind?.api.collections().filter(({ type }) => type !== undefined) ?? [];
 if (collections.length === 0)
@@ -43,13 +46,14 @@ const stem = `${service}-${kind.noun.replaceAll(' ', '-')}`;
 const rules = firstRules(collection);
 const testPath = `test/providers/google/services/${service}/${stem}.test.ts`;
 const created = {
-  ...(known === undefined && { [`${folder}/${stem}.ts`]: kindText() }),
+  ...(known === undefined && entry === undefined && { [`${folder}/${stem}.ts`]: kindText() }),
   ...(!RULE_BOOK.services.some((one) => one.name === service) && { [`${folder}/${service}.ts`]: serviceText() }),
   [testPath]: testText(),
   [`fixtures/kinds/${stem}.yaml`]: fixtureText(),
 };
 for (const path of Object.keys(created)) if (existsSync(join(root, path))) fail(`${path} already exists.`);
-const files = { ...(known !== undefined && withRulesAdded()), ...created };
+const edited = entry === undefined ? known !== undefined && withRulesAdded() : withEntryExtended();
+const files = { ...edited, ...created };
 for (const [path, text] of Object.entries(files)) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), text);
@@ -96,6 +100,19 @@ function withRulesAdded() {
     if (text.includes(start)) return { [`${folder}/${file}`]: text.replace(start, () => start + ruleLines()) };
   }
   return fail(`google.${name} has computed rules in ${folder}. Add an example to them by hand.`);
+}
+
+/** The table of small services, with the new rules in the service's entry. */
+function withEntryExtended() {
+  const text = readFileSync(join(root, TABLE), 'utf8');
+  const key = name.slice(service.length + 1);
+  const opening = `\\n  ${service}: \\{`;
+  const kinds = `${opening}[^]*?\\bkinds: \\{`;
+  const after = (pattern, added) => ({ [TABLE]: text.replace(new RegExp(pattern), (found) => found + added) });
+  if (known !== undefined) return after(`${kinds}[^]*?[ ']${key}'?: \\{`, ruleLines());
+  const newKind = `\n'${key}': {${ruleLines()}\n},`;
+  if (entry.kinds !== undefined) return after(kinds, newKind);
+  return after(`${opening}(\\s*product: '[^']*',)?`, `\nkinds: {${newKind}\n},`);
 }
 
 function kindText() {

@@ -1,11 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { closureOf } from '../../src/core/graph.ts';
+import { SMALL_SERVICES } from '../../src/providers/google/services/small-services.ts';
 import { type SourceFile, sourceFiles } from './source-files.ts';
 
 const GOOGLE = 'src/providers/google/';
 const list = (folder: string) => readdirSync(new URL(`../../${GOOGLE}${folder}`, import.meta.url));
 const SERVICES = new Set(list('tables/api-tables').map((file) => file.replace(/\..*/, '')));
+const FOLDERS = list('services').filter((name) => !name.endsWith('.ts'));
 
 /** These have other meanings too, so they count only before a kind or in a host. */
 const EVERYDAY_WORDS = /^(admin|config|container|content|file|health|iam|jobs|places|run|script|translate)$/;
@@ -55,17 +57,24 @@ test.each([
 });
 
 test("each service's folder has the name of an API, and a main file of that name", () => {
-  // `cloudapis` is a bundle of other APIs, and has no kinds.
-  const folders = list('services').filter((name) => name !== 'cloudapis');
-  expect(folders.filter((name) => !SERVICES.has(name) || !list(`services/${name}`).includes(`${name}.ts`))).toEqual([]);
+  expect(FOLDERS.filter((name) => !SERVICES.has(name) || !list(`services/${name}`).includes(`${name}.ts`))).toEqual([]);
+});
+
+test('the table of small services names APIs in alphabetical order, and none that has a folder', () => {
+  const names = Object.keys(SMALL_SERVICES);
+  expect(names).toEqual(names.toSorted());
+  // `cloudapis` is a bundle of other APIs, and has no API table.
+  expect(names.filter((name) => !SERVICES.has(name))).toEqual(['cloudapis']);
+  expect(names.filter((name) => FOLDERS.includes(name))).toEqual([]);
 });
 
 // The test for cycles does not see the files that a glob finds.
 test.each([
   ['conventions.ts', 'tables/conventions.ts'],
+  ['small-services.ts', 'tables/conventions.ts'],
   ['failures.ts', 'transport/service-failures.ts'],
   ['late-effects.ts', 'writes/late-effects.ts'],
-])("a service's %s does not load its own index", (name, index) => {
+])("the services' %s does not load its own index", (name, index) => {
   const files = sourceFiles();
   const loads = new Map(
     files.map(({ path, imports }) => [path, imports.flatMap((one) => (one.isTypeOnly ? [] : one.target))]),

@@ -6,9 +6,10 @@ import { inputKeysOf } from '../kit/inputs.ts';
 import type { ActionDefinition, ReadDefinition, ResourceDefinition } from './definition/define-resource.ts';
 import type { Successors } from './definition/successors.ts';
 import { GenericKinds } from './generic/definition.ts';
-import type { Refinement } from './generic/model/refine.ts';
+import { type Refinement, refine } from './generic/model/refine.ts';
 import { RuleBook } from './generic/model/rule-book.ts';
-import type { Service } from './generic/model/service-rules.ts';
+import { describeService, type Service } from './generic/model/service-rules.ts';
+import { SMALL_SERVICES, type SmallService } from './services/small-services.ts';
 import { planWordsFor } from './words.ts';
 
 type Kind = ReadDefinition | ResourceDefinition;
@@ -23,7 +24,7 @@ interface ServiceFile {
 
 // The bundler finds the files. The excluded ones load only when they are needed.
 // With a type argument, vitest would not see the call, and would cache a stale list.
-const FILES = Object.values(
+const FOLDER_FILES = Object.values(
   import.meta.glob(
     [
       './services/*/*.ts',
@@ -41,6 +42,18 @@ const FILES = Object.values(
     },
   ),
 ) as ServiceFile[];
+
+/** An entry of the table, as the files of a folder would export it. Other indexes take the keys that are left out. */
+function asServiceFile(name: string, entry: SmallService): ServiceFile {
+  const { kinds = {}, successors = {}, regionalHost, preflight, terraform, ...rules } = entry;
+  return {
+    service: describeService(name, rules),
+    refinement: Object.entries(kinds).map(([kind, kindRules]) => refine(`${name}.${kind}`, kindRules)),
+    successors: Object.fromEntries(Object.entries(successors).map(([kind, rule]) => [`${name}.${kind}`, rule])),
+  };
+}
+
+const FILES = [...FOLDER_FILES, ...Object.entries(SMALL_SERVICES).map(([name, entry]) => asServiceFile(name, entry))];
 const KINDS = FILES.flatMap(({ kind }) => kind ?? []);
 export const RULE_BOOK = new RuleBook(
   FILES.flatMap(({ refinement }) => refinement ?? []),

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '../../../src/core/values/value.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
+import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { Resource } from '../../../src/providers/google/generic/model/resource.ts';
 import { importedFields } from '../../../src/providers/google/inventory/generic-steps.ts';
-import { WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
 import { meansFalse } from '../../../src/providers/google/terraform/unasked.ts';
 import { FOLDER, IMAGE } from '../../support/e2e/yandex.ts';
 import { project, resource, run, state, translate } from '../../support/terraform.ts';

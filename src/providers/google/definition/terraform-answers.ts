@@ -1,5 +1,5 @@
-import { given } from './listing.ts';
 import type { Answer } from '../reads/reads.ts';
+import { given } from './listing.ts';
 import { Untranslatable, WHY } from './terraform-attributes.ts';
 
 /** A missing or forbidden resource is left out. Any other failure ends the import. */

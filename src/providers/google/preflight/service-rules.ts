@@ -1,13 +1,9 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { PreflightRules } from '../definition/preflight-rules.ts';
+import { rulesByService } from '../services/rules-by-service.ts';
 
-const FILES = import.meta.glob('../services/*/preflight.ts', { eager: true }) as Record<
-  string,
-  { readonly preflight: PreflightRules }
->;
-
-const BY_SERVICE = new Map(Object.entries(FILES).map(([path, { preflight }]) => [path.split('/').at(-2), preflight]));
+const BY_SERVICE = rulesByService('preflight', import.meta.glob('../services/*/preflight.ts', { eager: true }));
 
 export const ALL_PREFLIGHT_RULES: readonly PreflightRules[] = [...BY_SERVICE.values()];
 

@@ -77,7 +77,17 @@ export const CONVENTIONS: readonly (Conventions & { readonly service: string })[
   ([path, { conventions }]) => ({ ...conventions, service: path.split('/').at(-2) ?? '' }),
 );
 
-const REGIONAL_HOSTS = new Map(CONVENTIONS.map(({ service, regionalHost }) => [service, regionalHost]));
+// A glob like the one above, because an import of the table's types would lead back to this file.
+const TABLES = Object.values(import.meta.glob('../services/small-services.ts', { eager: true })) as {
+  readonly SMALL_SERVICES: Readonly<Record<string, Pick<Conventions, 'regionalHost'>>>;
+}[];
+
+const REGIONAL_HOSTS = new Map(
+  [
+    ...CONVENTIONS.map((conventions) => [conventions.service, conventions] as const),
+    ...TABLES.flatMap(({ SMALL_SERVICES }) => Object.entries(SMALL_SERVICES)),
+  ].map(([service, { regionalHost }]) => [service, regionalHost]),
+);
 
 export function hostOf(service: string, usualHost: string, name: string): string {
   const regional = REGIONAL_HOSTS.get(service);

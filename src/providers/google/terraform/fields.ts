@@ -1,10 +1,5 @@
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
-import { Validator } from '../generic/input/validate.ts';
-import { Field } from '../generic/model/field.ts';
-import { keepsFalse } from '../inventory/generic-steps.ts';
-import { singular } from '../tables/names.ts';
-import { mergePatch } from '../tables/tables.ts';
 import {
   type Attribute,
   type Attributes,
@@ -22,6 +17,11 @@ import {
   WHY,
   Withheld,
 } from '../definition/terraform-attributes.ts';
+import { Validator } from '../generic/input/validate.ts';
+import { Field } from '../generic/model/field.ts';
+import { keepsFalse } from '../inventory/generic-steps.ts';
+import { singular } from '../tables/names.ts';
+import { mergePatch } from '../tables/tables.ts';
 import { folded, type Located, locate } from './locate.ts';
 import { respelled } from './spellings.ts';
 import { hasTrait, traitAt } from './traits.ts';

@@ -1,12 +1,12 @@
 // The IAM types of any resource, for `infra explain`.
 import { type Argument, argumentAt, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart } from '../../kit/terraform/words.ts';
-import { policyResource, takesGrants } from '../iam/requests.ts';
-import { showPattern } from '../tables/names.ts';
 import { Attributes, unlessUntranslatable } from '../definition/terraform-attributes.ts';
+import { policyResource, takesGrants } from '../iam/requests.ts';
+import { containerOfGrants, grantActionOf, IAM_TYPE } from '../services/iam/terraform-grants.ts';
+import { showPattern } from '../tables/names.ts';
 import { candidatesOf, grantedName, kindsOf } from './locate.ts';
 import { ARGUMENTS, argumentsOf, collectionsOf } from './provider-types.ts';
-import { IAM_TYPE, containerOfGrants, grantActionOf } from '../services/iam/terraform-grants.ts';
 
 interface GrantForm {
   readonly authoritative?: string;

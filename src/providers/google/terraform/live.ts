@@ -7,13 +7,6 @@ import type { Instance, LiveImport } from '../../kit/terraform/document.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
 import { markedIn } from '../../kit/terraform/sensitive.ts';
 import { mapSome } from '../definition/listing.ts';
-import { writtenAs } from '../generic/input/parse.ts';
-import { Resource } from '../generic/model/resource.ts';
-import { lookUp } from '../generic/read/observe.ts';
-import { importedFields, withoutName } from '../inventory/generic-steps.ts';
-import type { Reads } from '../reads/reads.ts';
-import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
-import { relativeName } from '../tables/names.ts';
 import { answered, gone } from '../definition/terraform-answers.ts';
 import {
   type Attributes,
@@ -24,9 +17,16 @@ import {
   Untranslatable,
   WHY,
 } from '../definition/terraform-attributes.ts';
+import { writtenAs } from '../generic/input/parse.ts';
+import { Resource } from '../generic/model/resource.ts';
+import { lookUp } from '../generic/read/observe.ts';
+import { importedFields, withoutName } from '../inventory/generic-steps.ts';
+import type { Reads } from '../reads/reads.ts';
+import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
+import { relativeName } from '../tables/names.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { freshGrants } from './refresh-grants.ts';
-import { isGeneric, grantedResource } from './steps.ts';
+import { grantedResource, isGeneric } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 import { declaredOfLive, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';

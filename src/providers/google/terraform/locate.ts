@@ -1,9 +1,9 @@
 import { once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import { type Attributes, LATE, mapValues, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
-import { type Attributes, LATE, mapValues, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.

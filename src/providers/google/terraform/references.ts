@@ -9,8 +9,8 @@ import {
   type ValueObject,
 } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
-import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { type Attributes, LATE, late, mapValues, type TranslatedStep } from '../definition/terraform-attributes.ts';
+import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
 // A step spells out its own name. Other resources' names, and the values that Google gave them, become references.

@@ -1,10 +1,17 @@
 import { objectsIn } from '../../kit/terraform/json.ts';
+import { answered, gone } from '../definition/terraform-answers.ts';
+import {
+  type Attributes,
+  type Block,
+  blocksOf,
+  Untranslatable,
+  WHY,
+  whole,
+} from '../definition/terraform-attributes.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { grantsInField, readPolicy, takesGrants } from '../iam/requests.ts';
 import type { Reads } from '../reads/reads.ts';
 import { grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import { answered, gone } from '../definition/terraform-answers.ts';
-import { type Attributes, type Block, blocksOf, Untranslatable, WHY, whole } from '../definition/terraform-attributes.ts';
 
 /** The attributes of an IAM resource as the live policy has them. Throws Untranslatable. */
 export async function freshGrants(resource: string, form: string, stored: Attributes, reads: Reads): Promise<Block> {

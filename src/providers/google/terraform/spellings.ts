@@ -1,6 +1,6 @@
+import { LATE } from '../definition/terraform-attributes.ts';
 import type { Field } from '../generic/model/field.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
-import { LATE } from '../definition/terraform-attributes.ts';
 import { folded, type Located } from './locate.ts';
 import { LINKS, SHORT_NAMES } from './types.ts';
 

@@ -1,9 +1,9 @@
-import { IAM_TYPE, iamSteps, containerOfGrants } from '../services/iam/terraform-grants.ts';
 import type { Attributes, TranslatedStep } from '../definition/terraform-attributes.ts';
-import { genericStep } from './fields.ts';
-import { WRITTEN_TYPES } from './types.ts';
-import { grantedName, kindsOf } from './locate.ts';
 import { policyResource } from '../iam/requests.ts';
+import { containerOfGrants, IAM_TYPE, iamSteps } from '../services/iam/terraform-grants.ts';
+import { genericStep } from './fields.ts';
+import { grantedName, kindsOf } from './locate.ts';
+import { WRITTEN_TYPES } from './types.ts';
 
 export function isGeneric(type: string): boolean {
   return !WRITTEN_TYPES.has(type) && !IAM_TYPE.test(type);

@@ -1,6 +1,13 @@
 import { objectOf, omit } from '../../../core/values/value.ts';
 import { actionNamed } from '../actions.ts';
-import { type Attribute, type Attributes, isEmpty, switchRole, type TranslatedStep, WHY } from '../definition/terraform-attributes.ts';
+import {
+  type Attribute,
+  type Attributes,
+  isEmpty,
+  switchRole,
+  type TranslatedStep,
+  WHY,
+} from '../definition/terraform-attributes.ts';
 import { hasTrait } from './traits.ts';
 
 // Terraform's own switches have no field in Google's API. Each is at its default, is carried over, or is a loss.

@@ -1,17 +1,11 @@
 /// <reference types="vite/types/importMeta.d.ts" />
 
 import type { TerraformRules, TypeRule, WrittenType } from '../definition/terraform-rules.ts';
+import { rulesByService } from '../services/rules-by-service.ts';
 
 // The indexes over each service's `terraform.ts`.
 
-const FILES = import.meta.glob('../services/*/terraform.ts', { eager: true }) as Record<
-  string,
-  { readonly terraform: TerraformRules }
->;
-
-const BY_SERVICE = new Map(
-  Object.entries(FILES).map(([path, { terraform }]) => [path.split('/').at(-2) ?? '', terraform]),
-);
+const BY_SERVICE = rulesByService('terraform', import.meta.glob('../services/*/terraform.ts', { eager: true }));
 const ALL = [...BY_SERVICE.values()];
 
 /** Takes a service's name, or one of its kinds or actions. */

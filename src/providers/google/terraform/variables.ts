@@ -4,9 +4,9 @@ import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isNamedLikeSecret } from '../../../core/secrets/secret-places.ts';
 import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
+import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { leaveOutSecrets } from '../inventory/without-secrets.ts';
 import { isGrantAction } from '../services/iam/terraform-grants.ts';
-import { type Attributes, LATE, type TranslatedStep, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { snakeCase } from './locate.ts';
 import { WRITTEN_TYPES } from './types.ts';
 

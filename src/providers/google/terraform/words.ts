@@ -3,19 +3,25 @@ import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { omit } from '../../../core/values/value.ts';
 import { type Argument, asTemplate, markOf, sampleOf } from '../../kit/terraform/arguments.ts';
 import type { Counterpart, Dictionary } from '../../kit/terraform/words.ts';
+import {
+  Attributes,
+  type Block,
+  switchRole,
+  type TranslatedStep,
+  unlessUntranslatable,
+} from '../definition/terraform-attributes.ts';
+import type { WrittenType } from '../definition/terraform-rules.ts';
 import { Field } from '../generic/model/field.ts';
-import { counterpartOfGrants } from './grant-words.ts';
+import { takesGrantTypes } from '../services/iam/terraform-grants.ts';
 import { serviceNames } from '../tables/tables.ts';
-import { Attributes, type Block, switchRole, type TranslatedStep, unlessUntranslatable } from '../definition/terraform-attributes.ts';
 import { fieldOf, ruleAt } from './fields.ts';
+import { counterpartOfGrants } from './grant-words.ts';
 import { folded, nameTemplate } from './locate.ts';
 import { ARGUMENTS, argumentsOf, collectionsOf, definitionOf, fieldOfBlock } from './provider-types.ts';
 import { isGeneric } from './steps.ts';
 import { keysOfSwitch } from './switches.ts';
 import { hasTrait } from './traits.ts';
-import type { WrittenType } from '../definition/terraform-rules.ts';
 import { INSTEAD, TYPES, WRITTEN_TYPES } from './types.ts';
-import { takesGrantTypes } from '../services/iam/terraform-grants.ts';
 
 const PREFIX = 'google_';
 

@@ -360,8 +360,11 @@ export interface Refinement extends Rules {
   readonly kind: string;
 }
 
+/** A kind's rules as a person writes them: only the groups that it needs. */
+export type KindRules = Partial<Omit<Rules, 'service'>>;
+
 /** A file in `services/` exports the result as `refinement`. */
-export function refine(kind: string, rules: Partial<Omit<Rules, 'service'>>): Refinement {
+export function refine(kind: string, rules: KindRules): Refinement {
   return { kind, ...NO_RULES, ...rules };
 }
 

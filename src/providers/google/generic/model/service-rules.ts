@@ -77,7 +77,7 @@ export interface ServiceRules {
 }
 
 export interface Service extends ServiceRules {
-  /** The API's host without `.googleapis.com`, and the name of its folder. */
+  /** The API's host without `.googleapis.com`, and the name of its folder or its entry in `services/small-services.ts`. */
   readonly name: string;
 }
 

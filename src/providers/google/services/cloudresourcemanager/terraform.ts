@@ -1,10 +1,10 @@
 import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
 import { isGeneratedLabel } from '../../definition/generated-labels.ts';
-import { idOf } from '../../names.ts';
-import { encodeName } from '../../tables/names.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, isBlock, type TranslatedStep, Withheld } from '../../definition/terraform-attributes.ts';
 import { plainSteps, type TerraformRules, within } from '../../definition/terraform-rules.ts';
+import { idOf } from '../../names.ts';
+import { encodeName } from '../../tables/names.ts';
 import { billingAccount } from '../cloudbilling/terraform.ts';
 
 const TAG_BINDING = within('cloudresourcemanager.tagBindings', '{parent}', {

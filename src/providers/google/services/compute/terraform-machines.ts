@@ -1,8 +1,8 @@
 import { type JsonObject, omit, textAt } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { encodeName, relativeName } from '../../tables/names.ts';
 import { answered } from '../../definition/terraform-answers.ts';
 import type { LiveRead } from '../../definition/terraform-rules.ts';
+import { encodeName, relativeName } from '../../tables/names.ts';
 
 /** The field of a disk that each of a machine's `initializeParams` sets. */
 const INITIAL_PARAMS = {

@@ -1,10 +1,10 @@
 import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { segment } from '../../names.ts';
-import type { Reads } from '../../reads/reads.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { Attributes, isBlock, type TranslatedStep, Withheld, whole } from '../../definition/terraform-attributes.ts';
 import { plainSteps, type WrittenType } from '../../definition/terraform-rules.ts';
+import { segment } from '../../names.ts';
+import type { Reads } from '../../reads/reads.ts';
 
 /** The types that are settings of a project. */
 export const PROJECT_TYPES: Readonly<Record<string, WrittenType>> = {

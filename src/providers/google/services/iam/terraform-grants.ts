@@ -2,7 +2,6 @@ import { append, groupBy } from '../../../../core/graph.ts';
 import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
 import { canonicalJson } from '../../../../core/values/value.ts';
 import { grantProblems } from '../../definition/grant-inputs.ts';
-import { normalizeMember } from '../../iam/members.ts';
 import {
   type Attribute,
   Attributes,
@@ -19,6 +18,7 @@ import {
   whole,
 } from '../../definition/terraform-attributes.ts';
 import { CONTAINERS } from '../../definition/terraform-rules.ts';
+import { normalizeMember } from '../../iam/members.ts';
 import { memberOn } from '../bigquery/dataset-access.ts';
 import { limitsOf } from '../cloudresourcemanager/binding.ts';
 
@@ -62,7 +62,12 @@ export function grantActionOf(holder: string, form: string): string {
  * Translates the four IAM types of any resource. `resource` has the policy.
  * `declared` collects grants, because each may have only one step.
  */
-export function iamSteps(type: string, resource: string, attributes: Attributes, declared: Set<string>): TranslatedStep[] {
+export function iamSteps(
+  type: string,
+  resource: string,
+  attributes: Attributes,
+  declared: Set<string>,
+): TranslatedStep[] {
   const [, holder = '', form = ''] = IAM_TYPE.exec(type) ?? [];
   if (form === 'audit_config') return [auditStep(resource, attributes)];
   const policy = form === 'policy' ? policyOf(attributes.take('policy_data')) : { bindings: [bindingOf(attributes)] };
@@ -83,7 +88,9 @@ export function iamSteps(type: string, resource: string, attributes: Attributes,
       accepted.push({ role, member, extra });
     }
   }
-  const place = { [containerOfGrants(holder)?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, '') };
+  const place = {
+    [containerOfGrants(holder)?.key ?? 'resource']: resource.replace(/^(projects|billingAccounts)\//, ''),
+  };
   const action = grantActionOf(holder, form);
   const authority = form === 'member' ? {} : { [AUTHORITATIVE]: form === 'policy' ? 'policy' : 'roles' };
   const steps = [...groupBy(accepted, ({ extra }) => canonicalJson(extra)).values()].map((group, index) => {

@@ -1,9 +1,9 @@
 import { listOf, textAt } from '../../../../core/values/value.ts';
-import { segment } from '../../names.ts';
-import { projectOf, relativeName } from '../../tables/names.ts';
 import { answered, gone } from '../../definition/terraform-answers.ts';
 import { type Attributes, itemsOf, type TranslatedStep, whole } from '../../definition/terraform-attributes.ts';
 import type { TerraformRules } from '../../definition/terraform-rules.ts';
+import { segment } from '../../names.ts';
+import { projectOf, relativeName } from '../../tables/names.ts';
 
 export const terraform: TerraformRules = {
   writtenTypes: {

@@ -1,3 +1,0 @@
-import type { PreflightRules } from '../../definition/preflight-rules.ts';
-
-export const preflight: PreflightRules = { isOn: 'in new projects' };

@@ -1,6 +1,0 @@
-import type { PreflightRules } from '../../definition/preflight-rules.ts';
-
-export const preflight: PreflightRules = {
-  alsoEnables: ['bigquery', 'compute', 'monitoring', 'pubsub'],
-  needsBilling: true,
-};

@@ -1,3 +1,0 @@
-import type { Conventions } from '../../tables/conventions.ts';
-
-export const conventions: Conventions = { regionalHost: '*-pubsublite' };

@@ -1,0 +1,479 @@
+// The services of which we know only a few facts, in alphabetical order. A service has an entry here or a folder, never
+// both. It gets a folder once its rules need a function of their own. The keys are the same in both places.
+
+import { opensToInternet } from '../../kit/dangers.ts';
+import { allowsEach, runsAs } from '../../kit/widening.ts';
+import type { PreflightRules } from '../definition/preflight-rules.ts';
+import { clashing, type Successors } from '../definition/successors.ts';
+import type { TerraformRules } from '../definition/terraform-rules.ts';
+import type { KindRules } from '../generic/model/refine.ts';
+import type { RefusedDelete } from '../generic/model/refused-delete.ts';
+import { hostLabel, lettersAnd, PAGE_SIZE, type ServiceRules } from '../generic/model/service-rules.ts';
+
+/** `kinds` and `successors` name a kind without its service: `instances.backups` for `looker.instances.backups`. */
+export interface SmallService extends ServiceRules {
+  /** As in `Conventions`: `*` is the location. */
+  readonly regionalHost?: string;
+  readonly kinds?: Readonly<Record<string, KindRules>>;
+  readonly successors?: Successors;
+  readonly preflight?: PreflightRules;
+  readonly terraform?: TerraformRules;
+}
+
+/** Google refuses the delete while these collections have items, unless the request has the option `force`. */
+const unlessForced = (...contents: readonly string[]): RefusedDelete => ({ contents, option: 'force' });
+
+export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
+  agentregistry: { product: 'Agent Registry', kinds: { skills: { deletion: { refused: unlessForced('revisions') } } } },
+  analyticshub: { product: 'BigQuery Sharing', preflight: { isOn: 'in new projects' } },
+  apigee: {
+    product: 'Apigee',
+    reported: ['metaData'],
+    projectCollection: 'organizations',
+    kinds: {
+      instances: { deletion: { holdsData: true }, lock: { per: 'organizations' } },
+      organizations: { deletion: { holdsData: true } },
+      'instances.attachments': { lock: { per: 'organizations', with: 'instances' } },
+    },
+  },
+  apigeeregistry: {
+    product: 'Apigee Registry',
+    kinds: {
+      apis: { deletion: { refused: unlessForced('artifacts', 'deployments', 'versions') } },
+      'apis.deployments': { deletion: { refused: unlessForced('artifacts') } },
+      'apis.versions': { deletion: { refused: unlessForced('artifacts', 'specs') } },
+      'apis.versions.specs': { deletion: { refused: unlessForced('artifacts') } },
+    },
+    successors: {
+      instances: clashing({ reason: 'A project has one registry instance.', within: 'owner', losesData: true }),
+    },
+  },
+  apihub: {
+    product: 'API hub',
+    kinds: {
+      apis: { deletion: { refused: unlessForced('versions') } },
+      'apis.versions': { deletion: { refused: unlessForced('specs') } },
+    },
+    successors: {
+      apiHubInstances: clashing({ reason: 'A project has one API hub instance.', within: 'owner', losesData: true }),
+      apis: clashing({
+        reason: "An API's fingerprint is unique.",
+        within: 'parent',
+        same: ['fingerprint'],
+        losesData: true,
+      }),
+    },
+  },
+  assuredworkloads: { regionalHost: '*-assuredworkloads' },
+  backupdr: {
+    product: 'Backup and DR',
+    kinds: {
+      backupVaults: { deletion: { holdsData: true, refused: unlessForced('dataSources') } },
+      'backupVaults.dataSources.backups': { deletion: { holdsData: true } },
+      managementServers: { deletion: { holdsData: true } },
+      restoreTemplates: { deletion: { refused: unlessForced('executions') } },
+    },
+    successors: {
+      managementServers: clashing({ reason: 'A project has one management server.', within: 'owner', losesData: true }),
+    },
+  },
+  baremetalsolution: {
+    product: 'Bare Metal Solution',
+    kinds: { nfsShares: { deletion: { holdsData: true } }, 'volumes.snapshots': { deletion: { holdsData: true } } },
+  },
+  biglake: {
+    product: 'BigLake',
+    kinds: {
+      catalogs: { deletion: { holdsData: true } },
+      'catalogs.databases': { deletion: { holdsData: true } },
+      'catalogs.databases.tables': { deletion: { holdsData: true } },
+    },
+  },
+  bigqueryconnection: { product: 'BigQuery', preflight: { permissionPrefix: 'bigquery', isOn: 'in new projects' } },
+  bigquerydatapolicy: {
+    product: 'BigQuery',
+    kinds: { dataPolicies: { dangers: { grantees: allowsEach() } } },
+    preflight: { permissionPrefix: 'bigquery' },
+  },
+  chronicle: {
+    product: 'Google SecOps',
+    regionalHost: '*-chronicle',
+    kinds: {
+      'instances.dataTables': { deletion: { holdsData: true, refused: unlessForced('dataTableRows') } },
+      'instances.rules': { deletion: { refused: unlessForced('retrohunts') } },
+    },
+  },
+  // A bundle of other APIs, without kinds of its own.
+  cloudapis: { preflight: { alsoEnables: ['bigquery', 'monitoring'] } },
+  clouddeploy: {
+    product: 'Cloud Deploy',
+    kinds: { deliveryPipelines: { deletion: { refused: unlessForced('automations', 'releases') } } },
+  },
+  config: {
+    product: 'Infrastructure Manager',
+    kinds: {
+      deploymentGroups: { deletion: { refused: unlessForced('revisions') } },
+      deployments: { deletion: { refused: unlessForced('revisions') } },
+    },
+  },
+  connectors: {
+    product: 'Integration Connectors',
+    kinds: {
+      connections: { deletion: { refused: unlessForced('endUserAuthentications', 'eventSubscriptions') } },
+      customConnectors: { deletion: { refused: unlessForced('customConnectorVersions') } },
+    },
+  },
+  contactcenterinsights: { product: 'Contact Center Insights', kinds: { datasets: { deletion: { holdsData: true } } } },
+  containeranalysis: {
+    product: 'Artifact Analysis',
+    kinds: { notes: { lock: { per: 'projects' } }, occurrences: { lock: { per: 'projects', with: 'notes' } } },
+  },
+  dataflow: {
+    product: 'Dataflow',
+    reported: [
+      '.currentState',
+      '.currentStateTime',
+      '.stageStates',
+      '.startTime',
+      '.replacedByJobId',
+      '.executionInfo',
+      '.jobMetadata',
+    ],
+    preflight: { alsoEnables: ['bigquery', 'compute', 'monitoring', 'pubsub'], needsBilling: true },
+  },
+  dataform: {
+    product: 'Dataform',
+    kinds: {
+      repositories: {
+        deletion: {
+          holdsData: true,
+          refused: unlessForced(
+            'compilationResults',
+            'releaseConfigs',
+            'workflowConfigs',
+            'workflowInvocations',
+            'workspaces',
+          ),
+        },
+      },
+    },
+    preflight: { isOn: 'in new projects' },
+  },
+  datafusion: {
+    product: 'Data Fusion',
+    kinds: { instances: { deletion: { holdsData: true, refused: unlessForced('dnsPeerings') } } },
+    successors: {
+      instances: clashing({
+        reason: "An instance's range can't overlap another range of its network.",
+        within: 'owner',
+        sameLink: ['networkConfig.network'],
+        overlapping: 'networkConfig.ipAllocation',
+        losesData: true,
+      }),
+    },
+  },
+  datalabeling: {
+    product: 'Data Labeling',
+    kinds: { datasets: { deletion: { holdsData: true } } },
+    successors: {
+      evaluationJobs: clashing({ reason: 'A model version has one evaluation job.', same: ['modelVersion'] }),
+    },
+  },
+  datamigration: {
+    product: 'Database Migration',
+    reported: ['.state'],
+    kinds: {
+      connectionProfiles: { dangers: { 'cloudsql.settings.ipConfig.authorizedNetworks.value': opensToInternet() } },
+    },
+  },
+  dataplex: {
+    product: 'Dataplex',
+    kinds: {
+      dataScans: { deletion: { refused: unlessForced('jobs') } },
+      dataProducts: { deletion: { refused: { contents: ['dataAssets'] } } },
+      glossaries: { deletion: { refused: { contents: ['categories', 'terms'] } } },
+    },
+    preflight: { isOn: 'in new projects' },
+  },
+  dialogflow: {
+    product: 'Dialogflow',
+    regionalHost: '*-dialogflow',
+    kinds: { conversationDatasets: { deletion: { holdsData: true } } },
+  },
+  discoveryengine: {
+    product: 'Discovery Engine',
+    regionalHost: '*-discoveryengine',
+    kinds: {
+      'collections.dataStores': { deletion: { holdsData: true } },
+      dataStores: { deletion: { holdsData: true } },
+    },
+  },
+  documentai: {
+    product: 'Document AI',
+    regionalHost: '*-documentai',
+    kinds: { schemas: { deletion: { refused: unlessForced('schemaVersions') } } },
+  },
+  drive: { product: 'Google Drive', kinds: { 'files.permissions': { grants: { member: ['domain'] } } } },
+  edgecontainer: { product: 'Distributed Cloud Edge', kinds: { clusters: { deletion: { holdsData: true } } } },
+  firebasedatabase: { product: 'Firebase Realtime Database', kinds: { instances: { deletion: { holdsData: true } } } },
+  firebasedataconnect: {
+    product: 'Firebase Data Connect',
+    kinds: { services: { deletion: { refused: unlessForced('connectors', 'schemas') } } },
+  },
+  gkebackup: {
+    product: 'Backup for GKE',
+    kinds: {
+      'backupPlans.backups': { deletion: { holdsData: true, refused: unlessForced('volumeBackups') } },
+      backupChannels: { deletion: { refused: unlessForced('backupPlanBindings') } },
+      restorePlans: { deletion: { refused: unlessForced('restores') } },
+      'restorePlans.restores': { deletion: { refused: unlessForced('volumeRestores') } },
+      backupPlans: { deletion: { refused: { contents: ['backups'] } } },
+    },
+  },
+  gkehub: {
+    product: 'GKE Hub',
+    kinds: { memberships: { deletion: { refused: unlessForced('bindings', 'rbacrolebindings') } } },
+  },
+  gkemulticloud: {
+    product: 'GKE Multi-Cloud',
+    regionalHost: '*-gkemulticloud',
+    kinds: {
+      awsClusters: { deletion: { holdsData: true, refused: { contents: ['awsNodePools'] } } },
+      azureClusters: { deletion: { holdsData: true, refused: { contents: ['azureNodePools'] } } },
+    },
+  },
+  gkeonprem: {
+    product: 'GKE On-Prem',
+    kinds: {
+      bareMetalClusters: { deletion: { holdsData: true, refused: unlessForced('bareMetalNodePools') } },
+      vmwareClusters: { deletion: { holdsData: true, refused: unlessForced('vmwareNodePools') } },
+    },
+  },
+  healthcare: {
+    product: 'Cloud Healthcare',
+    kinds: {
+      datasets: { deletion: { holdsData: true } },
+      'datasets.consentStores': { deletion: { holdsData: true } },
+      'datasets.dicomStores': { deletion: { holdsData: true } },
+      'datasets.fhirStores': { deletion: { holdsData: true } },
+      'datasets.hl7V2Stores': { deletion: { holdsData: true } },
+    },
+  },
+  hypercomputecluster: { product: 'Cluster Director', kinds: { clusters: { deletion: { holdsData: true } } } },
+  looker: {
+    product: 'Looker',
+    kinds: {
+      instances: { deletion: { holdsData: true, refused: unlessForced('backups') } },
+      'instances.backups': { deletion: { holdsData: true } },
+    },
+  },
+  lustre: {
+    product: 'Managed Lustre',
+    kinds: { instances: { deletion: { holdsData: true } } },
+    preflight: { needsBilling: true },
+  },
+  managedidentities: {
+    product: 'Managed Microsoft AD',
+    kinds: { domains: { deletion: { holdsData: true } }, 'domains.backups': { deletion: { holdsData: true } } },
+    successors: {
+      domains: clashing({
+        reason: "A domain's range can't overlap another range of its networks.",
+        sameLink: ['authorizedNetworks'],
+        overlapping: 'reservedIpRange',
+        losesData: true,
+      }),
+    },
+  },
+  managedkafka: {
+    product: 'Managed Kafka',
+    kinds: {
+      clusters: { deletion: { holdsData: true } },
+      'clusters.topics': { deletion: { holdsData: true } },
+      schemaRegistries: { deletion: { holdsData: true } },
+    },
+  },
+  memcache: {
+    product: 'Memorystore for Memcached',
+    idForms: { instances: hostLabel(40) },
+    kinds: { instances: { deletion: { holdsData: true } } },
+  },
+  metastore: {
+    product: 'Dataproc Metastore',
+    kinds: {
+      services: { deletion: { holdsData: true, guard: 'deletionProtection' } },
+      'services.backups': { deletion: { holdsData: true } },
+    },
+  },
+  migrationcenter: {
+    product: 'Migration Center',
+    kinds: {
+      importJobs: { deletion: { refused: unlessForced('importDataFiles') } },
+      reportConfigs: { deletion: { refused: unlessForced('reports') } },
+    },
+  },
+  modelarmor: { product: 'Model Armor', regionalHost: 'modelarmor.*.rep' },
+  netapp: {
+    product: 'NetApp',
+    kinds: {
+      backupVaults: { deletion: { holdsData: true, refused: { contents: ['backups'] } } },
+      'backupVaults.backups': { deletion: { holdsData: true } },
+      storagePools: { deletion: { holdsData: true } },
+      volumes: { deletion: { holdsData: true, refused: unlessForced('snapshots') } },
+      'volumes.snapshots': { deletion: { holdsData: true } },
+    },
+    successors: {
+      backupVaults: clashing({ reason: 'A region has one backup vault.', within: 'location', losesData: true }),
+      kmsConfigs: clashing({ reason: 'A region has one CMEK policy.', within: 'location' }),
+    },
+  },
+  networkconnectivity: {
+    product: 'Network Connectivity',
+    successors: {
+      internalRanges: clashing({
+        reason: "The internal ranges of a network can't overlap.",
+        within: 'owner',
+        sameLink: ['network'],
+        overlapping: 'ipCidrRange',
+      }),
+      serviceConnectionPolicies: clashing({
+        reason: 'A network has one service connection policy for each region and service class.',
+        within: 'location',
+        same: ['serviceClass'],
+        sameLink: ['network'],
+      }),
+      spokes: clashing({ reason: 'A network is the VPC spoke of one hub.', sameLink: ['linkedVpcNetwork.uri'] }),
+    },
+  },
+  networkmanagement: {
+    product: 'Network Management',
+    kinds: {
+      networkMonitoringProviders: {
+        deletion: { refused: unlessForced('monitoringPoints', 'networkPaths', 'webPaths') },
+      },
+    },
+  },
+  networksecurity: {
+    product: 'Network Security',
+    successors: {
+      dnsThreatDetectors: clashing({ reason: 'A project has one DNS threat detector.', within: 'owner' }),
+      firewallEndpointAssociations: clashing({
+        reason: 'A network has one firewall endpoint in each zone.',
+        within: 'location',
+        sameLink: ['network'],
+      }),
+    },
+  },
+  oracledatabase: {
+    product: 'Oracle Database',
+    kinds: {
+      autonomousDatabases: { deletion: { holdsData: true } },
+      cloudExadataInfrastructures: { deletion: { holdsData: true } },
+      cloudVmClusters: { deletion: { holdsData: true } },
+      dbSystems: { deletion: { holdsData: true } },
+      exadbVmClusters: { deletion: { holdsData: true } },
+      exascaleDbStorageVaults: { deletion: { holdsData: true } },
+    },
+    successors: {
+      autonomousDatabases: clashing({
+        reason: "A database's name is unique in its project.",
+        within: 'owner',
+        same: ['database'],
+        losesData: true,
+      }),
+    },
+  },
+  parallelstore: { product: 'Parallelstore', kinds: { instances: { deletion: { holdsData: true } } } },
+  parametermanager: { regionalHost: 'parametermanager.*.rep' },
+  pubsublite: {
+    product: 'Pub/Sub Lite',
+    regionalHost: '*-pubsublite',
+    terraform: {
+      shortNames: [
+        [/^pubsublite.*:topic$/, '{scope}/topics'],
+        [/^pubsublite.*throughputReservation$/, '{region}/reservations'],
+      ],
+    },
+  },
+  securesourcemanager: {
+    product: 'Secure Source Manager',
+    kinds: { instances: { deletion: { holdsData: true } }, repositories: { deletion: { holdsData: true } } },
+  },
+  securitycenter: {
+    product: 'Security Command Center',
+    kinds: {
+      'eventThreatDetectionSettings.customModules': { lock: { per: 'parent' } },
+      'securityHealthAnalyticsSettings.customModules': { lock: { per: 'parent' } },
+    },
+  },
+  securityposture: {
+    product: 'Security Posture',
+    successors: {
+      postureDeployments: clashing({
+        reason: 'An organisation, folder or project takes one posture.',
+        same: ['targetResource'],
+      }),
+    },
+  },
+  servicedirectory: {
+    product: 'Service Directory',
+    wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['namespaces'] },
+  },
+  sourcerepo: {
+    product: 'Cloud Source',
+    kinds: { repos: { deletion: { holdsData: true }, import: { reported: ['.url', '.size'] } } },
+    preflight: { permissionPrefix: 'source', methods: [[/^source\.repos\.update$/, 'source.repos.updateRepoConfig']] },
+  },
+  storagebatchoperations: {
+    product: 'Storage Batch Operations',
+    kinds: { jobs: { deletion: { refused: unlessForced('bucketOperations') } } },
+  },
+  storagetransfer: {
+    product: 'Storage Transfer',
+    preflight: { collections: { 'storagetransfer.transferJobs': 'storagetransfer.jobs' } },
+  },
+  translate: {
+    product: 'Cloud Translation',
+    kinds: { adaptiveMtDatasets: { deletion: { holdsData: true } }, datasets: { deletion: { holdsData: true } } },
+  },
+  vectorsearch: {
+    product: 'Vector Search',
+    kinds: { collections: { deletion: { holdsData: true, refused: unlessForced('indexes') } } },
+  },
+  vmwareengine: {
+    product: 'VMware Engine',
+    kinds: {
+      datastores: { deletion: { holdsData: true } },
+      privateClouds: { deletion: { holdsData: true } },
+      'privateClouds.clusters': { deletion: { holdsData: true } },
+    },
+    successors: {
+      networkPolicies: clashing({
+        reason: 'A VMware Engine network has one network policy in each region.',
+        within: 'location',
+        sameLink: ['vmwareEngineNetwork'],
+      }),
+    },
+  },
+  workflows: {
+    product: 'Workflows',
+    idForms: { workflows: lettersAnd('-_', 64) },
+    kinds: { workflows: { dangers: { serviceAccount: runsAs({ hasDefault: true }) } } },
+    preflight: { runsAsAccount: true },
+    terraform: { nameResult: { field: 'name' } },
+  },
+  workloadmanager: {
+    product: 'Workload Manager',
+    kinds: {
+      deployments: { deletion: { refused: unlessForced('actuations') } },
+      evaluations: { deletion: { refused: unlessForced('executions') } },
+    },
+  },
+  workstations: {
+    product: 'Cloud Workstations',
+    kinds: {
+      'workstationClusters.workstationConfigs.workstations': { deletion: { holdsData: true } },
+      workstationClusters: { deletion: { refused: unlessForced('workstationConfigs') } },
+      'workstationClusters.workstationConfigs': { deletion: { refused: unlessForced('workstations') } },
+    },
+  },
+};

@@ -1,3 +1,0 @@
-import type { PreflightRules } from '../../definition/preflight-rules.ts';
-
-export const preflight: PreflightRules = { collections: { 'storagetransfer.transferJobs': 'storagetransfer.jobs' } };
