@@ -9,7 +9,7 @@ export function amountOf(limit: Json): number {
   return /^\d{4}-/.test(text) ? Date.parse(text) : Number.NaN;
 }
 
-export function containsRange(outer: Json, inner: Json): boolean {
+export function containsRange(outer: Json, inner: Json | undefined): boolean {
   const [wide, narrow] = [parseCidr(String(outer)), parseCidr(String(inner))];
   return wide !== null && narrow !== null && contains(wide, narrow);
 }

@@ -38,7 +38,8 @@ import { complete, defer, validateResolved } from './link/late-inputs.ts';
 import { link } from './link/link.ts';
 import type { KindDefinition, Words } from './model.ts';
 import { NONCE_LABEL, ownerOf, ownerOfUrn, ownerOptions, ownershipLabels, SPEC_LABEL } from './ownership.ts';
-import { resultShape, specLabel, withSpec } from './spec.ts';
+import { resultShape } from './results.ts';
+import { specLabel, withSpec } from './spec.ts';
 import {
   asSent,
   completionWords,

@@ -9,8 +9,8 @@ import { findKind, kindOf } from './actions.ts';
 import { isIssued } from './children/child.ts';
 import { findLostOperation, findRunning } from './children/lost-operation.ts';
 import { ENTRIES_TO_REMOVE } from './children/observe.ts';
+import { spelledAsDeclared } from './compare.ts';
 import type { KindDefinition } from './model.ts';
-import { spelledAsDeclared } from './spec.ts';
 import { completionWords, setAfterCreate } from './yc/commands.ts';
 import { readWhole, type Yc } from './yc/reads.ts';
 

@@ -18,7 +18,8 @@ import {
   standingOf,
   urnOfLive,
 } from './ownership.ts';
-import { resourceOf, specOf } from './spec.ts';
+import { resourceOf } from './results.ts';
+import { specOf } from './spec.ts';
 import { listWithName, nullIfGone, type Reads } from './yc/reads.ts';
 
 type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf'>;

@@ -11,6 +11,7 @@ import { actionNamed, BASIC_KINDS, kindOf } from './actions.ts';
 import { yandexCatalogue } from './catalogue.ts';
 import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
+import { compare } from './compare.ts';
 import { addressIdOf, deletionBlockers, heldWarnings, logWriterWarnings } from './deletion.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
@@ -18,8 +19,8 @@ import type { Live } from './live.ts';
 import { unlessUndecided } from './lost-writes.ts';
 import { withMetadata } from './metadata.ts';
 import { lacksLabels, NONCE_LABEL, ownerOf, urnOfLive } from './ownership.ts';
+import { resourceOf } from './results.ts';
 import { NameTaken, Search } from './search.ts';
-import { compare, resourceOf } from './spec.ts';
 import { withStatus } from './statuses.ts';
 import { listAll, nullIfGone, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 

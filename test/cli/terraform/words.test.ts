@@ -4,8 +4,9 @@ import type { TerraformWords } from '../../../src/core/documents/terraform-words
 import { findAction } from '../../../src/providers/google/actions.ts';
 import { TYPES, WRITTEN_TYPES } from '../../../src/providers/google/terraform/types.ts';
 import { googleDictionary } from '../../../src/providers/google/terraform/words.ts';
+import { CHILD_TYPES } from '../../../src/providers/yandex/import/terraform-children.ts';
 import { BASIC_TYPES } from '../../../src/providers/yandex/import/terraform-rows.ts';
-import { CHILD_TYPES, SERVICE_TYPES } from '../../../src/providers/yandex/import/terraform-services.ts';
+import { SERVICE_TYPES } from '../../../src/providers/yandex/import/terraform-services.ts';
 import { yandexDictionary } from '../../../src/providers/yandex/import/terraform-words.ts';
 import { infraInside } from '../../support/cli-host.ts';
 import { expectExit, openCloudInside } from '../../support/e2e/cloud.ts';

@@ -12,7 +12,7 @@ import { Reads } from '../../../src/providers/google/reads/reads.ts';
 import { type DangerRule, type DangerRules, fieldDangers } from '../../../src/providers/kit/dangers.ts';
 import { ALL_KINDS } from '../../../src/providers/yandex/actions.ts';
 import { yandexCatalogue } from '../../../src/providers/yandex/catalogue.ts';
-import { undeclaredOf } from '../../../src/providers/yandex/spec.ts';
+import { undeclaredOf } from '../../../src/providers/yandex/compare.ts';
 
 /** The kinds without a dangerous field, by reason. */
 const HARMLESS: Readonly<Record<string, string>> = {

@@ -192,10 +192,6 @@ export class Attributes {
   }
 }
 
-export function mapValues<T, R>(values: Readonly<Record<string, T>>, map: (value: T, key: string) => R) {
-  return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, map(value, key)]));
-}
-
 export function isZero(value: Attribute): boolean {
   return value === 0 || value === false;
 }

@@ -1,6 +1,6 @@
-import type { Json, JsonObject } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Reads } from '../reads/reads.ts';
-import { type Attributes, type Block, mapValues, type TranslatedStep } from './terraform-attributes.ts';
+import type { Attributes, Block, TranslatedStep } from './terraform-attributes.ts';
 
 /** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */
 export interface TypeRule {
@@ -168,6 +168,6 @@ interface PlainType {
 export function plainSteps({ action, input, computed = [] }: PlainType): WrittenType['steps'] {
   return (attributes) => {
     attributes.ignore(...computed);
-    return [{ action, input: mapValues(input, (template) => attributes.fill(template).replace(/^projects\//, '')) }];
+    return [{ action, input: mapMembers(input, (template) => attributes.fill(template).replace(/^projects\//, '')) }];
   };
 }

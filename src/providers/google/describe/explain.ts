@@ -84,12 +84,12 @@ function explainGeneric(
     throw unknown(`google.${api.name} has the versions ${api.versions.join(', ')}.`, version, api.versions);
   let field = new Field(collection);
   for (const key of path) {
-    const holder = innermost(field);
+    const holder = field.innermost;
     if (!holder.keys.includes(key))
       throw unknown(`google.${api.name} has no field "${path.join('.')}".`, key, holder.keys);
     field = holder.at(key);
   }
-  const object = innermost(field);
+  const object = field.innermost;
   const members = object.keys.filter((key) => path.length > 0 || key !== 'name').map((key) => object.at(key));
   const fields = [...(path.length > 0 ? [field] : []), ...members].map((one) => ({
     name: one.path,
@@ -120,11 +120,6 @@ function explainGeneric(
   return { name, facts: Object.fromEntries(distinct), fields, example: api.rules.example ?? null };
 }
 
-function innermost(field: Field): Field {
-  if (field.type === 'list') return innermost(field.item);
-  return field.type === 'map' ? innermost(field.at('*')) : field;
-}
-
 function typeOf(field: Field): string {
   if (field.type === 'list') return `list of ${typeOf(field.item)}`;
   if (field.type === 'map') return `map of ${typeOf(field.at('*'))}`;
@@ -134,7 +129,7 @@ function typeOf(field: Field): string {
 function traitsOf(field: Field, { update, customUpdate, rules }: Collection): string[] {
   if (!field.isDeclarable) return ['output only', ...(field.isSecret ? ['secret'] : [])];
   const hasUpdate = update !== undefined || customUpdate !== undefined;
-  const { type, values } = innermost(field);
+  const { type, values } = field.innermost;
   const isFixed = field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate));
   const traits = {
     required: field.isRequired,

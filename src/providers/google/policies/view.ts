@@ -12,13 +12,13 @@ import {
 import { displayObject, isKnown, type JsonObject, objectOf, omit, once, textAt } from '../../../core/values/value.ts';
 import { GENERIC_KINDS, kindOf, RULE_BOOK } from '../actions.ts';
 import type { ResourceDefinition } from '../definition/define-resource.ts';
-import { findResource } from '../generic/definition.ts';
 import { mergeBehind } from '../generic/merge/comparison.ts';
 import { ofKind } from '../generic/merge/field-node.ts';
 import { merge } from '../generic/merge/merge.ts';
 import { ApiKind, type Collection } from '../generic/model/collections.ts';
 import { carriedName } from '../generic/model/requests.ts';
 import type { Resource } from '../generic/model/resource.ts';
+import { findResource } from '../generic/model/step-resource.ts';
 import { projectOf, relativeName } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { SERVICE_POLICIES } from './service-policies.ts';

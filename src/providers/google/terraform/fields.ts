@@ -1,5 +1,5 @@
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf } from '../../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
 import {
   type Attribute,
   type Attributes,
@@ -10,7 +10,6 @@ import {
   isSensitive,
   isZero,
   itemsOf,
-  mapValues,
   parsed,
   type TranslatedStep,
   Untranslatable,
@@ -51,7 +50,7 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   if (rule.needsLive) throw new Untranslatable(WHY.needsLive, '');
   const located = locate(type, attributes);
   const { api, collection, input } = located;
-  const tool = rule.options ? { options: mapValues(rule.options, (template) => attributes.fill(template)) } : {};
+  const tool = rule.options ? { options: mapMembers(rule.options, (template) => attributes.fill(template)) } : {};
   attributes.ignore('name', 'project', ...(rule.computed ?? []));
   const own = (rule.ownInputs ?? [])
     .filter((key) => attributes.has(key))

@@ -1,7 +1,7 @@
 import type { Translator } from '../../../core/documents/translation.ts';
 import { mapLeaves } from '../../../core/paths.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
-import { type Json, type JsonObject, objectOf, omit } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers, objectOf, omit } from '../../../core/values/value.ts';
 import { Configuration } from '../../kit/terraform/configuration.ts';
 import type { Instance, LiveImport } from '../../kit/terraform/document.ts';
 import { objectsIn } from '../../kit/terraform/json.ts';
@@ -12,7 +12,6 @@ import {
   type Attributes,
   type Block,
   isSensitive,
-  mapValues,
   type TranslatedStep,
   Untranslatable,
   WHY,
@@ -126,7 +125,7 @@ class LiveReader {
 /** The resource as a read needs it: its name, or else the fields that find it in a list. */
 function askedFor(type: string, { collection, input }: Located, stored: Attributes): Resource {
   const rule = TYPES.get(type) ?? {};
-  const options = mapValues(rule.options ?? {}, (template) => stored.fill(template));
+  const options = mapMembers(rule.options ?? {}, (template) => stored.fill(template));
   // MySQL has one user for each name and host.
   if (collection.get?.options?.['host'] !== undefined && stored.has('host')) options['host'] = stored.need('host');
   if ('name' in input) return new Resource(collection, { ...input, '@options': options });

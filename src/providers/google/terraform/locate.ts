@@ -1,6 +1,6 @@
-import { once } from '../../../core/values/value.ts';
+import { mapMembers, once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { type Attributes, LATE, mapValues, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
+import { type Attributes, LATE, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
@@ -69,7 +69,7 @@ export function locate(type: string, attributes: Attributes): Located {
   const [api] = kindsOf(type);
   if (api === undefined) throw new Untranslatable(WHY.noKind, "no kind of Google's APIs matches this type");
   if (templates === undefined) return byAttributes(type, attributes);
-  const input = mapValues(templates, (template) => attributes.fill(template));
+  const input = mapMembers(templates, (template) => attributes.fill(template));
   if (input['name']) input['name'] = relativeName(input['name']).replace('/policies/constraints/', '/policies/');
   const collection = api.byName(input['name'] ?? '') ?? api.collections()[0];
   if (collection === undefined) throw new TypeError(`${api.name} has no collection`);

@@ -3,13 +3,14 @@ import { append, closureOf } from '../../../core/graph.ts';
 import {
   isJsonObject,
   type Json,
+  mapMembers,
   textAt,
   unknownOf,
   type Value,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
-import { type Attributes, LATE, late, mapValues, type TranslatedStep } from '../definition/terraform-attributes.ts';
+import { type Attributes, LATE, late, type TranslatedStep } from '../definition/terraform-attributes.ts';
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { GIVEN_IDS, NAME_PREFIXES, NAMED_WITH_HOST, TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 
@@ -154,7 +155,7 @@ export class References {
     const isGrant = /binding$|\.bindings\./.test(action);
     const link = (value: Json, path: readonly string[]): Value => {
       if (Array.isArray(value)) return value.map((item) => link(item, path));
-      if (isJsonObject(value)) return mapValues(value, (item, key) => link(item, [...path, key]));
+      if (isJsonObject(value)) return mapMembers(value, (item, key) => link(item, [...path, key]));
       if (typeof value !== 'string') return value;
       const isLiteral = path.some((key) => LITERAL.test(key) || (isGrant && key === 'condition'));
       const marked = isLiteral
@@ -162,7 +163,7 @@ export class References {
         : (this.#byName(value, path, step, position) ?? this.#marked(value, path[0] ?? ''));
       return this.#valueOf(isOwn(marked) ? value : marked);
     };
-    return { action: `google.${action}`, ...mapValues({ ...tool, input }, (value) => link(value, [])) };
+    return { action: `google.${action}`, ...mapMembers({ ...tool, input }, (value) => link(value, [])) };
   }
 
   #marked(value: string, key: string): string {

@@ -96,7 +96,7 @@ function explainedKeys(type: string, root: Field, path: readonly string[]): stri
     if (key === undefined) continue;
     if (depth === path.length) return [key];
     const [, ...names] = key.split('.');
-    const field = names.reduce((outer, name) => membersOf(outer).at(name), root);
+    const field = names.reduce((outer, name) => outer.innermost.at(name), root);
     return fieldKeys(type, field, [], path.slice(depth));
   }
   return null;
@@ -120,7 +120,7 @@ function fieldKeys(type: string, root: Field, all: readonly Argument[], path: re
   for (const [depth, name] of path.entries()) {
     const blocks = path.slice(0, depth);
     const fieldsNamed = (key: string) =>
-      fields.map(membersOf).flatMap((parent) => {
+      fields.flatMap(({ innermost: parent }) => {
         const keys = fieldOf(type, parent, [...blocks, key]) ?? (depth === 0 ? fieldOfBlock(type, parent, key) : null);
         const field = keys?.reduce((outer, one) => outer.at(one), parent);
         return field?.isDeclarable ? field : [];
@@ -130,12 +130,6 @@ function fieldKeys(type: string, root: Field, all: readonly Argument[], path: re
     siblings = siblings.find((one) => one.name === name)?.members ?? [];
   }
   return fields.map((field) => `input.${field.path}`);
-}
-
-/** The object that has the members of a block. */
-function membersOf(field: Field): Field {
-  if (field.type === 'list') return membersOf(field.item);
-  return field.type === 'map' ? membersOf(field.at('*')) : field;
 }
 
 /** The attributes that the type's `reshape` makes of an argument. */

@@ -16,12 +16,12 @@ import {
 import { grantsLost } from '../../kit/lost-grants.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
+import { undeclaredOf } from '../compare.ts';
 import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
 import type { Item, Live, Removal } from '../live.ts';
 import type { Inspected, KindDefinition, Parent, PlannedChildChange } from '../model.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
-import { undeclaredOf } from '../spec.ts';
 import type { Reads } from '../yc/reads.ts';
 import { type ChildKind, isIssued } from './child.ts';
 import { entryClaims } from './entry-claims.ts';

@@ -8,8 +8,9 @@ import { parentsOf } from '../children/identity.ts';
 import type { Live } from '../live.ts';
 import type { Parent } from '../model.ts';
 import { asLive } from './lives.ts';
+import { CHILD_TYPES, type ChildType } from './terraform-children.ts';
 import { BASIC_TYPES, blockOf, DISK_TYPE, RULE_TYPE, rowOf, USUAL, withoutUnset } from './terraform-rows.ts';
-import { CHILD_TYPES, type ChildType, SECRET_TYPES, SERVICE_TYPES } from './terraform-services.ts';
+import { SECRET_TYPES, SERVICE_TYPES } from './terraform-services.ts';
 
 export const BOOT_DISK = 'boot disk';
 const TYPES = new Map(Object.entries({ ...BASIC_TYPES, ...SERVICE_TYPES }));

@@ -1,13 +1,15 @@
 import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
+import { undeclaredOf } from '../compare.ts';
 import { sendsUserData } from '../kind.ts';
 import type { Live } from '../live.ts';
 import { sentMetadata } from '../metadata.ts';
 import type { KindDefinition, Words } from '../model.ts';
 import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from '../ownership.ts';
+import { resourceOf } from '../results.ts';
 import { isInOtherZone, Search } from '../search.ts';
-import { resourceOf, specOf, undeclaredOf } from '../spec.ts';
+import { specOf } from '../spec.ts';
 import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
 import { createWords } from '../yc/commands.ts';
 import { openReads, readOne } from '../yc/reads.ts';

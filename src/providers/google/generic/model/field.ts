@@ -262,6 +262,12 @@ export class Field {
     return member;
   }
 
+  /** The field of the values inside any lists and maps. Any other field is its own innermost one. */
+  get innermost(): Field {
+    if (this.type === 'list') return this.item.innermost;
+    return this.type === 'map' ? this.at('*').innermost : this;
+  }
+
   /** `at` for a dotted path. */
   atPath(path: string): Field {
     return path.split('.').reduce<Field>((field, key) => field.at(key), this);

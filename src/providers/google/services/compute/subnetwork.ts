@@ -1,6 +1,5 @@
-import { contains, parseCidr } from '../../../../core/values/cidr.ts';
-import type { Json } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
+import { containsRange } from '../../../kit/narrowing.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { warnIfLogsStayOff, withNetworkPath } from './network.ts';
 import { usersAmong } from './users.ts';
@@ -45,8 +44,3 @@ export const refinement = refine('compute.subnetworks', {
   },
   replacement: { needs: ['network', 'ipCidrRange'] },
 });
-
-function containsRange(outer: Json, inner: Json | undefined): boolean {
-  const [wide, narrow] = [parseCidr(String(outer)), parseCidr(String(inner))];
-  return wide !== null && narrow !== null && contains(wide, narrow);
-}

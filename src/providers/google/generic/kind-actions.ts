@@ -1,0 +1,149 @@
+// The actions of a kind from the API tables: `ensure`, `delete`, `describe` and `list`, with their inputs and results.
+
+import { diagnostic } from '../../../core/diagnostics.ts';
+import { SOURCES } from '../../../core/secrets/secret-sources.ts';
+import type { FieldRule } from '../../../core/steps/resource.ts';
+import type { DeclaredResult, ResultShape } from '../../../core/steps/result-shape.ts';
+import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
+import { type InputField, uncheckedField } from '../../kit/inputs.ts';
+import type { ActionDefinition } from '../definition/define-resource.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import { CONVENTIONS } from '../tables/conventions.ts';
+import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
+import { type ApiKind, type Collection, isFoundByFact, mayOmitName } from './model/collections.ts';
+import { Field } from './model/field.ts';
+import { getRequest, listMember, listRequest } from './model/requests.ts';
+import { REVISION, type Resource } from './model/resource.ts';
+import { resourceOf } from './model/step-resource.ts';
+import { listResources, lookUp } from './read/observe.ts';
+import { fieldsAlong, withoutSecrets } from './secrets/live-secrets.ts';
+
+interface VerbRule extends Required<Pick<ActionDefinition, 'kind' | 'converge'>> {
+  readonly fits: (collection: Collection) => unknown;
+}
+
+const VERBS: Readonly<Record<Verb, VerbRule>> = {
+  ensure: { kind: 'ensure', converge: 'ensure_resource', fits: ({ type }) => type },
+  // `destroy` needs a delete step for everything that can be owned. Its plan says so where Google has no delete.
+  delete: { kind: 'delete', converge: 'destroy', fits: (collection) => collection.type ?? collection.delete },
+  describe: { kind: 'read', converge: 'single', fits: () => true },
+  list: { kind: 'read', converge: 'single', fits: ({ list }) => list },
+};
+
+export function actionsOf(api: ApiKind): ActionDefinition[] {
+  const { issued } = api.rules.secrets;
+  const hasPayload = CONVENTIONS.some(({ service, payloads }) => api.name === `${service}.${payloads?.kind}`);
+  const verbs = (Object.keys(VERBS) as Verb[]).filter((verb) => api.collections().some(VERBS[verb].fits));
+  return verbs.map((verb) => ({
+    name: `${api.name}.${verb}`,
+    kind: VERBS[verb].kind,
+    converge: VERBS[verb].converge,
+    get result() {
+      return verb === 'list' ? 'any' : resultShape(api);
+    },
+    input: inputsOf(api, verb),
+    declaredResults: verb === 'ensure' ? declaredResults(api) : [],
+    generic: marksOf(api),
+    ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
+    ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
+    parse: (step) => {
+      const { desired, problems } = parseStep(api, verb, step);
+      const isValid = problems.every(({ isFormat }) => isFormat);
+      const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
+      return { desired, problems, fields, options: {} };
+    },
+    reparse: (desired) => parseStep(api, verb, writtenAs(desired)),
+    request: (desired) => {
+      const resource = resourceOf(api, desired);
+      return resource.name === '' ? listRequest(resource) : getRequest(resource, resource.name);
+    },
+    read: (desired, reads) => (verb === 'list' ? list : describe)(resourceOf(api, desired), reads),
+  }));
+}
+
+/** Of every version, because the action alone does not tell which one a step uses. */
+function schemasOf(api: ApiKind): Field[] {
+  return api.versions.flatMap((version) => api.collections(version)).map((collection) => new Field(collection));
+}
+
+/** A field's mark holds for all that is inside it. */
+function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
+  const fieldsAt = once((path) => schemasOf(api).flatMap((schema) => fieldsAlong(schema, path.split('\n'))));
+  const has = (isMarked: (field: Field) => boolean) => (keys: readonly string[]) =>
+    fieldsAt(keys.join('\n')).some(isMarked);
+  return {
+    isWriteOnly: has((field) => field.isWriteOnly),
+    isSecret: has((field) => field.isSecret),
+    refusesLiteral: has((field) => field.refusesLiteral),
+    // The cloud may change an output-only member of a fixed object.
+    isFixed: (keys) => has((field) => field.isFixed)(keys) && !has((field) => field.isOutputOnly)(keys),
+  };
+}
+
+function declaredResults(api: ApiKind): DeclaredResult[] {
+  const inputs = ['name', ...shortInputs(api.rules).flatMap(({ keys }) => keys)];
+  return Object.entries(api.rules.naming.fromName ?? {}).map(([field, derive]) => ({
+    path: `resource.${field}`,
+    inputs,
+    read: (input) => {
+      const { name } = parseStep(api, 'describe', { input }).desired;
+      return typeof name === 'string' ? derive(name) : undefined;
+    },
+  }));
+}
+
+function resultShape(api: ApiKind): ResultShape {
+  const keys = schemasOf(api).flatMap((schema) => schema.keys);
+  return keys.length === 0 ? 'any' : { keys: Object.fromEntries(keys.map((key) => [key, 'any'])) };
+}
+
+/** The keys that a playbook's `defaults.input` may fill in. */
+function inputsOf(api: ApiKind, verb: Verb): InputField[] {
+  const collections = api.collections();
+  const keys = [
+    'name',
+    ...(collections.some((one) => mayOmitName(one) && one.create?.carries === undefined) ? ['parent'] : []),
+    ...shortInputs(api.rules).flatMap((short) => short.keys),
+    ...(api.rules.naming.context === undefined ? [] : ['project']),
+    // A default that is meant for other kinds must not reach a field that Google calls output only.
+    ...collections
+      .slice(0, 1)
+      .map(Field.of)
+      .flatMap((schema) => schema.writableKeys.filter((key) => !schema.at(key).isOutputOnly)),
+  ];
+  return [...new Set(verb === 'list' ? ['parent'] : keys)].map(uncheckedField);
+}
+
+async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
+  if (resource.name === '' && isFoundByFact(resource.collection))
+    return {
+      kind: 'failed',
+      status: null,
+      why: diagnostic('UNSUPPORTED', 'Google has no list of this kind.', { hint: 'Give the step a "name".' }),
+    };
+  const lookup = await lookUp(resource, reads);
+  if (lookup.kind === 'failed') return lookup;
+  if (lookup.kind !== 'missing')
+    return { kind: 'ok', value: objectOf(withoutSecrets(lookup.live.body, resource.schema)) };
+  const detail =
+    resource.name === ''
+      ? `Nothing in ${resource.collectionName} has the declared ${resource.searchKey.join(', ')}.`
+      : `${resource.name} does not exist.`;
+  return { kind: 'failed', status: 404, why: diagnostic('NOT_FOUND', detail) };
+}
+
+async function list(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
+  const answer = await listResources(resource, reads);
+  if (answer.kind === 'failed') return answer;
+  const items = answer.value.map((item) => withoutSecrets(item, resource.schema));
+  return { kind: 'ok', value: { [listMember(resource)]: items } };
+}
+
+/** No field is `fixed` here: the observation reports fixed fields, at any depth, as blockers. */
+export function fieldRules({ desired, fields, schema }: Resource): Record<string, FieldRule> {
+  const rules = Object.keys(desired).map((key) => [
+    key,
+    key in fields || key === REVISION || key === SOURCES ? 'mutable' : 'identity',
+  ]);
+  return { ...Object.fromEntries(rules), ...(schema.at('labels').type === 'map' ? { labels: 'merged' } : {}) };
+}

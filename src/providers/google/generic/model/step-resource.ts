@@ -1,0 +1,20 @@
+// The `Resource` of a step's desired value, which is parsed once.
+
+import type { ValueObject } from '../../../../core/values/value.ts';
+import type { ApiKind } from './collections.ts';
+import { Resource } from './resource.ts';
+
+const resources = new WeakMap<ValueObject, Resource>();
+
+/** Like `Resource.find`, but takes the resource that a step's requests were made from. */
+export function findResource(api: ApiKind, desired: ValueObject): Resource | null {
+  return resources.get(desired) ?? Resource.find(api, desired);
+}
+
+/** For a desired value that parsing or `fromForeign` has accepted. */
+export function resourceOf(api: ApiKind, desired: ValueObject): Resource {
+  const resource = findResource(api, desired);
+  if (resource === null) throw new TypeError(`the name fits no collection of ${api.name}`);
+  resources.set(desired, resource);
+  return resource;
+}

@@ -1,0 +1,47 @@
+// The requests of a change, as a plan shows and digests them.
+
+import type { ChangeContext } from '../../../../core/steps/resource.ts';
+import { objectOf } from '../../../../core/values/value.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { mergeBehind } from '../merge/comparison.ts';
+import { createWrite, deleteWrite, setAfterCreate, type Write } from '../model/requests.ts';
+import { Resource } from '../model/resource.ts';
+import { editOfFields, editToShow, logicalEdit } from './edit.ts';
+import { restartWrites } from './restart.ts';
+import { updateWrites } from './update-requests.ts';
+
+function plannedWrites(resource: Resource, { change, observation }: ChangeContext, editOf: typeof editToShow): Write[] {
+  if (change === 'delete') return [deleteWrite(resource)];
+  if (observation !== null) {
+    const { stop, start } = restartWrites(resource, observation);
+    const updates = updateWrites(resource, editOf(resource, mergeBehind(observation)));
+    return [stop, ...updates, start].filter((write) => write !== null);
+  }
+  const { fields, isSingleton } = resource;
+  const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
+  if (isSingleton) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
+  return [createWrite(resource), ...setting(setAfterCreate(resource).filter((key) => fields[key]))];
+}
+
+/** The digest gets each request as it would be for an empty resource: without guards and unmanaged values. */
+export function plannedRequests(resource: Resource, context: ChangeContext): ApiRequest[] {
+  const name = context.observation?.id ?? (resource.name || `${resource.collectionName}/(known after apply: id)`);
+  const body = objectOf(context.observation?.resource);
+  const shown = plannedWrites(resource, context, editToShow);
+  const unencoded = withoutEncoding(resource);
+  const isAsShown = context.observation === null && unencoded === resource;
+  const logical = isAsShown ? shown : plannedWrites(unencoded, context, logicalEdit);
+  return shown.map((write, index) => ({
+    ...write.build({ name, body }),
+    logical: { ...(logical[index] ?? write).build({ name, body: {} }) },
+  }));
+}
+
+function withoutEncoding(resource: Resource): Resource {
+  const { collection, rules, desired } = resource;
+  if (rules.requests.encode === undefined) return resource;
+  return new Resource(
+    { ...collection, rules: { ...rules, requests: { ...rules.requests, encode: undefined } } },
+    desired,
+  );
+}

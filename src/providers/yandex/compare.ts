@@ -1,0 +1,276 @@
+// Compares a live resource with its step.
+
+import type { FindUndeclared } from '../../core/changes/baseline.ts';
+import type { Diff } from '../../core/changes/change.ts';
+import { droppedKeys } from '../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
+import { type Keys, mapLeaves, memberAt } from '../../core/paths.ts';
+import { OTHER_SECRET, REDACTED } from '../../core/secrets/redaction.ts';
+import type { Rendered } from '../../core/secrets/secret.ts';
+import { hideLike } from '../../core/secrets/secret-places.ts';
+import type { ComparedResource } from '../../core/steps/resource.ts';
+import {
+  displayObject,
+  isUnknown,
+  type JsonObject,
+  jsonEquals,
+  mapAt,
+  objectOf,
+  omit,
+  type ValueObject,
+} from '../../core/values/value.ts';
+import { changeOfFields, undeclaredAmong } from '../kit/change.ts';
+import type { Target } from '../lifecycle-provider.ts';
+import { kindOf } from './actions.ts';
+import { isReservedLabel } from './inputs/labels.ts';
+import { fieldKey, isUsual } from './kind.ts';
+import type { Live } from './live.ts';
+import type { Field } from './model.ts';
+import { managedLabels, NONCE_LABEL, SPEC_LABEL } from './ownership.ts';
+import { specDigest, specOf } from './spec.ts';
+
+/** The number of loop positions to try for a digest that was made before the elements had keys. */
+const POSITIONS = 100;
+
+type Compared = Pick<Target, 'declaration' | 'desired' | 'recorded' | 'wasRestarting' | 'history'> & {
+  /** The plan knew the digest, so `recorded` has the live label only if the hidden inputs are unchanged. */
+  readonly isPlanned?: boolean;
+};
+
+/** The fields of a live resource and its change, with warnings about what no diff can show. */
+export function compare(
+  live: Live,
+  target: Compared,
+): Pick<ComparedResource, 'actual' | 'change' | 'warnings' | 'restart' | 'undeclared' | 'asRecorded'> {
+  const { declaration, desired } = target;
+  const { fields, noun, hidden, hiddenNoun } = kindOf(live.kind);
+  const unset = fields.filter((field) => field.onlyIfSet && !(fieldKey(field) in desired)).map(fieldKey);
+  const state = hiddenState(live, target);
+  // The live label stays, so that later plans can still warn.
+  const keepsLabel = (state === 'changed' || state === 'undeclared') && specOf(desired) !== '';
+  const actual = {
+    ...omit(spelledAsDeclared(live, desired), unset),
+    ...concealed(live, target),
+    ...narrowed(live, desired),
+    labels: comparedLabels(live, target),
+  };
+  const normalized = keepsLabel ? { ...actual, labels: { ...actual.labels, [SPEC_LABEL]: specOf(desired) } } : actual;
+  const adopted = asAdopted(target, actual);
+  const change = adopted?.change ?? changeOfFields({ declaration, desired }, actual, normalized);
+  const hiddenFields = state === 'changed' ? hidden.filter((key) => key in desired) : [];
+  const restart = restartOf(live, target, Object.keys(change.diff));
+  const notes = updateNotesOf(live, desired, Object.keys(change.diff));
+  const warnings: string[] = [];
+  if (state === 'changed')
+    warnings.push(
+      `This ${noun} was created with another ${hiddenNoun}. The declared one takes effect on a new ${noun} only.`,
+    );
+  if (state === 'assumed')
+    warnings.push(`yc does not show the ${hiddenNoun} of this ${noun}; it is taken to be as declared.`);
+  const staysStopped = restart === 'interrupted' ? '' : ' infra does not start a resource that somebody has stopped.';
+  if (['STOPPED', 'STOPPING'].includes(live.status)) warnings.push(`Its status is ${live.status}.${staysStopped}`);
+  return {
+    actual,
+    undeclared: undeclaredOf(live),
+    change: {
+      ...change,
+      fixed: [...hiddenFields, ...change.fixed],
+      refusal: change.refusal ?? refusalOf(fields, change.diff) ?? notes.find(isError) ?? null,
+    },
+    warnings: [
+      ...warnings.map((detail) => diagnostic('UNSUPPORTED', detail, { severity: 'warning' })),
+      ...live.warnings,
+      ...notes.filter((note) => !isError(note)),
+      ...(restart === 'needed' ? [restartWarning(live, desired)] : []),
+    ],
+    ...(restart === null ? {} : { restart }),
+    ...(adopted && { asRecorded: adopted.recorded }),
+  };
+}
+
+function updateNotesOf(live: Live, desired: ValueObject, changed: readonly string[]): readonly Diagnostic[] {
+  const { fields, updateNotes } = kindOf(live.kind);
+  const changes = (change: Field['change']) =>
+    fields.some((field) => field.change === change && changed.includes(fieldKey(field)));
+  return updateNotes?.({ live, desired, changed, changes }) ?? [];
+}
+
+/**
+ * An adoption writes nothing to the cloud, so `infra-spec` keeps the digest of the former inputs. That is no change
+ * while the step, the log and the resource agree on everything else.
+ */
+function asAdopted(target: Compared, actual: JsonObject) {
+  const { declaration, desired } = target;
+  const recorded = objectOf(target.recorded);
+  const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
+  if (!isOutdated || !hasBaseline(target)) return null;
+  const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
+  if (!jsonEquals(relabelled, recorded)) return null;
+  const change = changeOfFields({ declaration, desired: relabelled }, actual);
+  return change.kind === 'none' ? { change, recorded } : null;
+}
+
+/** An older fact has none. A plan that was stored beside it goes by the label alone, and must still apply. */
+function hasBaseline({ history }: Compared): boolean {
+  return history?.memory?.baseline !== undefined;
+}
+
+/** For the baseline: the fields that a step can set, the other settings, other people's labels, and a machine's metadata. */
+export function undeclaredOf(
+  live: Pick<Live, 'kind' | 'fields' | 'labels' | 'otherSettings' | 'metadata' | 'isMetadataPresumed'>,
+  watched?: (desired: JsonObject) => JsonObject,
+): FindUndeclared {
+  const { kind, fields, labels, metadata } = live;
+  return (desired) => {
+    const all = kindOf(kind).fields;
+    // A list of ids shows the same as the field of one id, so only one of them is watched.
+    const listed = all.filter(({ input }) => input.key in objectOf(desired)).map(({ isListOf }) => isListOf);
+    const settable = all.filter(
+      (field) =>
+        field.change !== null &&
+        field.isListOf === undefined &&
+        fieldKey(field) in fields &&
+        !listed.includes(fieldKey(field)),
+    );
+    const values = settable.map((field) => {
+      const value = isUsual(field, fields) ? null : (fields[fieldKey(field)] ?? null);
+      return [fieldKey(field), field.mayHoldSecrets || field.secret ? mapLeaves(value, () => REDACTED) : value];
+    });
+    const foreign = omit(labels, Object.keys(labels).filter(isReservedLabel));
+    const choices = settable.filter(({ input }) => input.isChoice).map(fieldKey);
+    const keyed = settable.filter(({ comparesDeclaredKeys }) => comparesDeclaredKeys).map(fieldKey);
+    const others = {
+      ...live.otherSettings,
+      labels: foreign,
+      ...(metadata && { metadata }),
+      ...watched?.(objectOf(desired)),
+    };
+    const found = undeclaredAmong({ ...Object.fromEntries(values), ...others }, choices, keyed)(desired);
+    if (live.isMetadataPresumed) return { ...found, presumed: ['metadata'] };
+    // The outline has only the number of the keys, so an exchanged one is not seen.
+    return metadata?.['ssh-keys']
+      ? { ...found, omitted: [{ reason: 'undeclared_values', path: 'metadata.ssh-keys' }] }
+      : found;
+  };
+}
+
+/** These fields are not `fixed`, so that no plan suggests a replacement where another value will do. */
+function refusalOf(fields: readonly Field[], diff: Diff): Diagnostic | null {
+  const reasons = fields.flatMap((field) => {
+    const sides = diff[fieldKey(field)];
+    const why = sides && field.refusal?.(sides.desired, sides.actual);
+    return why ? `${fieldKey(field)} ${why}.` : [];
+  });
+  return reasons.length === 0 ? null : diagnostic('UNSUPPORTED', reasons.join(' '));
+}
+
+/** The live fields, with the step's spelling for values that the cloud shows alike. */
+export function spelledAsDeclared({ kind, fields, folderId }: Live, desired: ValueObject): JsonObject {
+  const respelled = kindOf(kind).fields.flatMap((field) => {
+    const [key, { asDeclared }] = [fieldKey(field), field];
+    const live = fields[key];
+    if (asDeclared === undefined || live === undefined) return [];
+    return [[key, asDeclared(live, displayObject(mapAt(desired, key)), folderId)] as const];
+  });
+  return { ...fields, ...Object.fromEntries(respelled) };
+}
+
+/** The declared maps of which only some keys count. */
+function narrowed({ kind, fields }: Live, desired: ValueObject): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter((field) => field.comparesDeclaredKeys && fieldKey(field) in desired)
+    .map(fieldKey);
+  const declaredPart = (key: string) =>
+    Object.fromEntries(Object.entries(objectOf(fields[key])).filter(([name]) => name in mapAt(desired, key)));
+  return Object.fromEntries(keys.map((key) => [key, declaredPart(key)]));
+}
+
+/** infra's own labels without the nonce, and those that the step declares or has just dropped. */
+function comparedLabels({ labels }: Live, { declaration, desired }: Compared): JsonObject {
+  // A late map may turn out to have any key, and the read before the write must show the same keys as the plan's.
+  const wanted = isUnknown(declaration.desired['labels']) ? omit(labels, [NONCE_LABEL]) : mapAt(desired, 'labels');
+  const keys = [...Object.keys(wanted), ...droppedKeys(declaration.fields, 'labels')];
+  return {
+    ...managedLabels(labels),
+    ...Object.fromEntries(Object.entries(labels).filter(([key]) => keys.includes(key))),
+  };
+}
+
+/** The fields that may hold secrets, with every value hidden that the step neither declares nor has last applied. */
+function concealed({ kind, fields }: Live, { desired, recorded }: Compared): JsonObject {
+  const keys = kindOf(kind)
+    .fields.filter(({ mayHoldSecrets }) => mayHoldSecrets)
+    .map(fieldKey);
+  const isDeclared = (leaf: Rendered, path: Keys) =>
+    [desired, objectOf(recorded)].some((values) => memberAt(values, path) === leaf);
+  const suspects = Object.fromEntries(Object.entries(fields).filter(([key]) => keys.includes(key)));
+  // A fact lacks the value of a variable such as TOKEN_URL, or of a route such as /token, so drift can't compare it.
+  const shown = (leaf: Rendered, path: Keys) => (isDeclared(leaf, path) ? leaf : OTHER_SECRET);
+  return objectOf(
+    mapLeaves(hideLike(suspects, [displayObject(desired)]), (leaf, path) =>
+      memberAt(desired, path) === REDACTED ? REDACTED : shown(leaf, path),
+    ),
+  );
+}
+
+function restartOf({ kind, status }: Live, { declaration, wasRestarting }: Compared, changed: readonly string[]) {
+  if (wasRestarting && ['STOPPED', 'STOPPING'].includes(status)) return 'interrupted';
+  const needsStop = kindOf(kind).fields.some(
+    (field) => field.change === 'restart' && changed.includes(fieldKey(field)),
+  );
+  return needsStop && declaration.options['allow_restart'] === true && status === 'RUNNING' ? 'needed' : null;
+}
+
+function restartWarning({ publicAddresses }: Live, desired: ValueObject): Diagnostic {
+  const losesAddress = publicAddresses.length > 0 && !('address_id' in desired);
+  return diagnostic(
+    'RESTARTS',
+    `The update stops the machine and starts it again.${losesAddress ? ' It gets another public address.' : ''}`,
+  );
+}
+
+type HiddenState = 'same' | 'changed' | 'assumed' | 'undeclared';
+
+/** Checks the `create only` inputs: hashed with the live fields, they must give the digest in the label. */
+function hiddenState(live: Live, target: Compared): HiddenState {
+  const {
+    declaration: { options },
+    desired,
+    recorded,
+  } = target;
+  const definition = kindOf(live.kind);
+  const label = live.labels[SPEC_LABEL];
+  if (!definition.hidden.some((key) => key in desired)) {
+    // An imported step, and its fact, can't know the digest: they accept any while the fields agree.
+    const mayOmit = definition.hidden.length > 0 && ('resource_id' in options || !('dependencies' in options));
+    const agrees = (key: string) => key === 'labels' || jsonEquals(desired[key], live.fields[key]);
+    return mayOmit && label !== undefined && Object.keys(desired).every(agrees) ? 'undeclared' : 'same';
+  }
+  if (label === undefined) return 'assumed';
+  if (specOf(desired) === '' || specOf(desired) === label) return 'same';
+  const shown = Object.fromEntries(Object.entries(desired).map(([key, value]) => [key, live.fields[key] ?? value]));
+  const moved = Object.keys(desired).filter((key) => !jsonEquals(desired[key], shown[key]));
+  const matches = (spec: ValueObject) =>
+    logicalIdHistory(options).some((ids) => specDigest(definition, spec, omit(ids, moved)) === label);
+  // An interrupted update or an adoption has changed the fields, but not the label yet.
+  const applied = objectOf(recorded);
+  const isAsApplied =
+    specOf(applied) === label && definition.hidden.every((key) => jsonEquals(applied[key], desired[key]));
+  const trustsLog = options['allow_restart'] === true || target.isPlanned || hasBaseline(target);
+  if (matches(shown) || (isAsApplied && trustsLog)) return 'same';
+  return matches(omit(shown, definition.hidden)) ? 'assumed' : 'changed';
+}
+
+/** The logical ids of the dependencies, followed by their possible former ids as loop positions. */
+function logicalIdHistory(options: ValueObject): readonly ValueObject[] {
+  const current = mapAt(options, 'dependencies');
+  const looped = Object.entries(mapAt(options, 'positional_dependencies'));
+  const history = [current];
+  for (let position = 0; position < POSITIONS; position += 1) {
+    const variants = [current];
+    for (const [field, form] of looped)
+      variants.push(...variants.map((ids) => ({ ...ids, [field]: String(form).replace('#', String(position)) })));
+    history.push(...variants.slice(1));
+  }
+  return history;
+}

@@ -1,0 +1,95 @@
+// Terraform's resources that are items of another resource, as `yc` would list them.
+
+import { type JsonObject, listOf, textAt } from '../../../core/values/value.ts';
+
+/** A resource that is one or more items of another one. */
+export interface ChildType {
+  readonly kind: string;
+  /** The child's field and Terraform's attribute that have the parent's id. */
+  readonly parent: readonly [field: string, attribute: string];
+  /** Its rows in the parent's list. `parent` is empty unless the state has it. */
+  readonly rows: (values: JsonObject, parent: JsonObject) => readonly JsonObject[];
+  readonly undeclarable?: readonly string[];
+}
+
+/** Terraform's types that have `_iam_member` and `_iam_binding`. */
+const GRANTED: Readonly<Record<string, ChildType['parent']>> = {
+  resourcemanager_folder: ['folder_id', 'folder_id'],
+  lockbox_secret: ['lockbox_id', 'secret_id'],
+  kms_symmetric_key: ['kms_key_id', 'symmetric_key_id'],
+  cloudregistry_registry: ['registry_id', 'registry_id'],
+  serverless_container: ['container_id', 'container_id'],
+  function: ['function_id', 'function_id'],
+  dns_zone: ['dns_zone_id', 'dns_zone_id'],
+  mdb_postgresql_cluster: ['cluster_id', 'cluster_id'],
+  resourcemanager_cloud: ['cloud_id', 'cloud_id'],
+  api_gateway: ['api_gateway_id', 'api_gateway_id'],
+  iam_service_account: ['target_service_account_id', 'service_account_id'],
+};
+
+const OF_ACCOUNT = ['service_account_id', 'service_account_id'] as const;
+
+export const CHILD_TYPES: ReadonlyMap<string, ChildType> = new Map<string, ChildType>([
+  [
+    'yandex_dns_recordset',
+    {
+      kind: 'dns_record_set',
+      parent: ['dns_zone_id', 'zone_id'],
+      rows: (set, zone) => [{ ...set, name: fullName(textAt(set, 'name'), textAt(zone, 'zone')) }],
+    },
+  ],
+  [
+    'yandex_mdb_postgresql_user',
+    {
+      kind: 'postgresql_user',
+      parent: ['cluster_id', 'cluster_id'],
+      rows: (user) => [withProtection(user)],
+      undeclarable: ['settings'],
+    },
+  ],
+  [
+    'yandex_mdb_postgresql_database',
+    {
+      kind: 'postgresql_database',
+      parent: ['cluster_id', 'cluster_id'],
+      rows: (database) => [
+        {
+          ...withProtection(database),
+          lc_ctype: textAt(database, 'lc_type'),
+          extensions: listOf(database['extension']),
+        },
+      ],
+    },
+  ],
+  ['yandex_iam_service_account_key', { kind: 'authorized_key', parent: OF_ACCOUNT, rows: keyRows }],
+  ['yandex_iam_service_account_static_access_key', { kind: 'access_key', parent: OF_ACCOUNT, rows: keyRows }],
+  ...Object.entries(GRANTED).flatMap(([type, parent]) =>
+    ['member', 'binding'].map(
+      (way) => [`yandex_${type}_iam_${way}`, { kind: 'grant', parent, rows: grantRows }] as const,
+    ),
+  ),
+]);
+
+/** Terraform has this switch of a user or a database as a text: `true`, `false` or `unspecified`. */
+function withProtection({ deletion_protection: text, ...values }: JsonObject): JsonObject {
+  return { ...values, deletion_protection: String(text) === 'true' };
+}
+
+/** Without the private part. No step has the time of creation, so a state may lack it. */
+function keyRows({ id = null, description = null, key_algorithm = null }: JsonObject): readonly JsonObject[] {
+  return [{ id, description, key_algorithm, created_at: new Date(0).toISOString() }];
+}
+
+/** Null for a relative name in a zone that the state lacks. */
+function fullName(name: string, zone: string): string | null {
+  if (name.endsWith('.')) return name;
+  if (zone === '') return null;
+  return name === '@' ? zone : `${name}.${zone}`;
+}
+
+function grantRows({ role = null, member, members }: JsonObject): readonly JsonObject[] {
+  return [member ?? listOf(members)].flat().map((subject) => {
+    const [type = '', ...id] = String(subject).split(':');
+    return { role_id: role, subject: { type, id: id.join(':') } };
+  });
+}

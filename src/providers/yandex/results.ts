@@ -1,0 +1,31 @@
+// A step's result, as later steps read it.
+
+import type { ResultShape } from '../../core/steps/result-shape.ts';
+import type { Live } from './live.ts';
+import type { KindDefinition } from './model.ts';
+
+/** The value of `steps.<step>.resource`. */
+export function resourceOf(live: Live) {
+  return { ...summaryOf(live), ...live.outputs };
+}
+
+/** The members that every kind with labels has. */
+export function summaryOf({ id, name, kind, status, zoneId, labels, publicAddresses }: Live) {
+  return { id, name, kind, status, zone_id: zoneId, labels, public_addresses: publicAddresses };
+}
+
+const SUMMARY = {
+  id: 'value',
+  name: 'value',
+  kind: 'value',
+  status: 'value',
+  zone_id: 'value',
+  labels: 'any',
+  public_addresses: { items: 'value' },
+} satisfies Record<keyof ReturnType<typeof summaryOf>, ResultShape>;
+
+/** Null stands for an inventory's kinds. */
+export function resultShape(definition: KindDefinition | null): ResultShape {
+  const own = Object.fromEntries((definition?.outputs ?? []).map((key) => [key, 'any'] as const));
+  return { keys: { ...(definition?.child === undefined ? SUMMARY : { id: 'value', kind: 'value' }), ...own } };
+}
