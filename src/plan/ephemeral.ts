@@ -1,5 +1,5 @@
 // An ephemeral stack disposes of what it made, and leaves other stacks' resources alone.
-import { diagnostic, shortList } from '../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
@@ -50,22 +50,25 @@ function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
   return recordsClaim && !isShareable && ownEntry(run) === null && others.some(isMade);
 }
 
-/** Other stacks get a warning when they overwrite each other. An ephemeral one is refused, also under `--take-over`. */
-export function protectOtherStacks(run: StepRun): void {
-  if (run.kind === 'read' || !isInEphemeralStack(run)) return;
+/**
+ * The error for a step of an ephemeral stack that would change, take or delete another stack's resource. An ordinary
+ * stack only gets a warning for such a change. An ephemeral stack is refused, even under `--take-over`.
+ */
+export function whyTouchesOtherStack(run: StepRun): readonly Diagnostic[] {
+  if (run.kind === 'read' || !isInEphemeralStack(run)) return [];
   const hint =
     'Give it a name of its own, such as "{{ infra.stack }}-web". Or read it with a describe step, or leave it out with enabled: "{{ not infra.ephemeral }}".';
   const claims = otherClaims(run);
   const isTaking = run.change === 'adopt' || run.takenClaims.length > 0 || wouldShare(run, claims);
   if (claims.length > 0 && (hasPendingWrite(run) || isTaking)) {
     const detail = `It is claimed by ${stackWords(claims)}, and an ephemeral stack never changes or takes another stack's resource.`;
-    run.block(diagnostic('NOT_OURS', detail, { hint }));
-  } else if (run.change === 'delete' && run.held === null) {
-    const theirs = contentsOf(run)
-      .flatMap(claimsOn)
-      .filter(({ stack }) => stack !== run.stack);
-    if (theirs.length === 0) return;
-    const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
-    run.block(diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' }));
+    return [diagnostic('NOT_OURS', detail, { hint })];
   }
+  if (run.change !== 'delete' || run.held !== null) return [];
+  const theirs = contentsOf(run)
+    .flatMap(claimsOn)
+    .filter(({ stack }) => stack !== run.stack);
+  if (theirs.length === 0) return [];
+  const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
+  return [diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' })];
 }

@@ -16,19 +16,21 @@ import { digestOf, referencesIn } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { Authorities } from './authority/authority.ts';
 import type { PlanContext, Planning } from './context.ts';
+import { decideReplacement, revise } from './decide/decide.ts';
 import { noteLateWarnings } from './decide/late-results.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
-import { planStep, wayToRead } from './decide/observe.ts';
+import { wayToRead } from './decide/observe.ts';
 import { doneBeforeEdit, settledOwnership } from './decide/open-intents.ts';
+import { planStep } from './decide/plan-step.ts';
 import {
   checkReplaceFlags,
-  planReplacement,
+  checkReplacement,
   pruneGrantsAfterReplacements,
   wantsReplacement,
 } from './decide/replacement.ts';
 import { findCollisions, leavingResources } from './deletion/collisions.ts';
 import { resolveCollisions } from './deletion/delete-first.ts';
-import { awaitFormerUsers, blockNeededDeletes } from './deletion/former-users.ts';
+import { awaitFormerUsers, neededDeletes } from './deletion/former-users.ts';
 import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclared.ts';
 import { warnOfIdleSuccessors } from './deletion/warm-up.ts';
 import { digestInputOf } from './digest/entries.ts';
@@ -92,7 +94,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     const unguarded = withoutCloudGuard(item, ownership);
     let run = await planAs(within, unguarded ?? item);
     if (unguarded !== null && !isDisposableOrNew(run)) run = await planAs(within, item);
-    if (wantsReplacement(within, run)) await planReplacement(within, run);
+    if (wantsReplacement(within, run)) decideReplacement(run, await checkReplacement(within, run), prepared.options);
     noteLateWarnings(run);
     if (!isProvisional(run)) await announce(run);
     return run;
@@ -111,7 +113,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   refuseDoubleRenames(own);
   const authorities =
     underAuthority.size === 0 ? null : await (await import('./authority/authority.ts')).reviewAuthorities(context, own);
-  await blockNeededDeletes(context, own.filter(isOwnDelete), own);
+  revise(authorities?.revisions ?? []);
+  revise(await neededDeletes(context, own.filter(isOwnDelete), own));
   for (const run of own.filter(isProvisional)) await announce(run);
   const { runs, all, entries, excluded, diagnostics } = await planUndeclared(context, own, authorities, planAll);
   const leaving = leavingResources(runs, all);

@@ -98,8 +98,26 @@ export type DecidedStep = ObservedStep &
     | 'issuesKey'
   >;
 
-/** After `planStep`, and after `planReplacement` where one is wanted. Only `apply` fills in the rest. */
+/** After `planStep`, and after `decideReplacement` where one is wanted. Only `apply` fills in the rest. */
 export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion'>;
+
+/** The fields of `StepRun` that make up a step's decision, and the work that follows from it. */
+type DecisionField =
+  | 'change'
+  | 'present'
+  | 'diff'
+  | 'held'
+  | 'diagnostics'
+  | 'takenClaims'
+  | 'acceptance'
+  | 'edited'
+  | 'requests'
+  | 'deletion'
+  | 'facts'
+  | 'record';
+
+/** A step whose decision may be set. Only decide/decide.ts may use this type; test/architecture checks that. */
+export type Deciding = StepRun & { -readonly [Key in DecisionField]: StepRun[Key] };
 
 /** One step's life in one run. Plans, digests, reports and `exec` lines are views of it. */
 export class StepRun {
@@ -126,25 +144,25 @@ export class StepRun {
   ownership: Ownership;
 
   // Decided: set by decide.ts. Applying does not change these.
-  change: ChangeKind = 'unknown';
-  present: boolean | 'unknown' = 'unknown';
-  diff: Diff = {};
-  held: Hold | null;
-  diagnostics: Diagnostic[] = [];
+  readonly change: ChangeKind = 'unknown';
+  readonly present: boolean | 'unknown' = 'unknown';
+  readonly diff: Diff = {};
+  readonly held: Hold | null;
+  readonly diagnostics: Diagnostic[] = [];
   /** The other stack's claims that `--take-over` ends. */
-  takenClaims: readonly Owned[] = [];
+  readonly takenClaims: readonly Owned[] = [];
   /** Null unless it is an adoption that accepts undeclared fields. */
-  acceptance: Acceptance | null = null;
+  readonly acceptance: Acceptance | null = null;
   /** The step's values once `adopt --write` has edited it. Null in any other run, or if it can't be edited whole. */
-  edited: JsonObject | null = null;
+  readonly edited: JsonObject | null = null;
 
   // Planned: derived from the decision.
-  requests: readonly PlannedRequest[] = [];
+  readonly requests: readonly PlannedRequest[] = [];
   /** Of a replacement: the node that deletes the old resource. `requests` create the new one. */
-  deletion: StepRun | null = null;
+  readonly deletion: StepRun | null = null;
   /** Facts to record without a cloud write, and what the plan calls them. */
-  facts: readonly ProviderFact[] = [];
-  record: RecordKind | null = null;
+  readonly facts: readonly ProviderFact[] = [];
+  readonly record: RecordKind | null = null;
 
   // Applied: set by src/apply. A step that changes nothing has its result from the plan.
   result: StepResult = NO_RESULT;
@@ -262,16 +280,6 @@ export class StepRun {
 
   endedAs(...outcomes: readonly Outcome[]): boolean {
     return this.end !== null && outcomes.includes(this.end.outcome);
-  }
-
-  decide(change: ChangeKind, ...diagnostics: readonly Diagnostic[]): void {
-    this.change = change;
-    this.diagnostics = diagnostics.map((found) => this.locate(found));
-    if (change === 'blocked') this.held = null;
-  }
-
-  block(...why: readonly Diagnostic[]): void {
-    this.decide('blocked', ...why);
   }
 
   /** The shown step shares this list, so a note may be added after the step is planned. */

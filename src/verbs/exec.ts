@@ -21,9 +21,10 @@ import { display, isKnown, type Value, type ValueObject } from '../core/values/v
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
+import { planRequests } from '../plan/decide/decide.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
-import { planStep, requestsOf } from '../plan/decide/observe.ts';
 import { awaitsRepeat, isCertain } from '../plan/decide/open-intents.ts';
+import { planStep } from '../plan/decide/plan-step.ts';
 import { ownDigest } from '../plan/digest/entries.ts';
 import { judgeStep } from '../plan/policies.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
@@ -112,7 +113,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
 async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   bindResults(exec, run);
   if (isPreview(run.item)) {
-    run.requests = requestsOf(run, exec.prepared.options);
+    planRequests(run, exec.prepared.options);
     return ended('held');
   }
   const opened = await exec.open(run.item);

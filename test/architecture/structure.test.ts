@@ -15,6 +15,13 @@ test('only the journal appends to the log', () => {
   expect(matching(/log\s*\.append\(/, SOURCE_PATHS)).toEqual(['src/apply/journal.ts']);
 });
 
+test("only decide.ts can set a step's decision", () => {
+  const [record, decider] = ['src/plan/step-run.ts', 'src/plan/decide/decide.ts'];
+  expect(matching(/[:,{] Deciding\b|\btype Deciding\b/, ENGINE)).toEqual([decider, record]);
+  // The compiler lets Object.assign write to a read-only field.
+  expect(matching(/Object\.assign\((?!new )/, ENGINE)).toEqual([]);
+});
+
 test('no file outside the kinds switches on a kind', () => {
   const kind = "'(project|folder|binding|service|billing-link|network|subnet|security.group|address|disk|instance)'";
   const outside = SOURCE_PATHS.filter((path) => !/\/(kinds|services|terraform)\/|^src\/emulator/.test(path));

@@ -1,4 +1,4 @@
-// Why a step is held or skipped. Code asks for the `reason`; only output uses the words.
+// Why a step is held or skipped. Code tests the `reason`; the words for each reason are only for output.
 import { type Phrase, phrase, phraseText } from './phrases.ts';
 
 type PlainHold = { readonly reason: 'dry_run' | 'report' | 'adopt' | 'no_auth' | 'protected' };
@@ -17,10 +17,13 @@ export type ShownHold =
 /** Why a step is not planned at all. */
 export type Skip =
   | { readonly reason: 'unselected' | 'with_container' }
-  /** `namesNobody`: the step is written as an ensure step, but has no member and only makes its role authoritative. */
+  /**
+   * `adopt` and `destroy` take only ensure steps. `namesNobody`: the step is written as an ensure step, but it is
+   * authoritative and lists no member, so it has no grant to adopt or destroy.
+   */
   | { readonly reason: 'not_adoptable' | 'not_destroyable'; readonly namesNobody: boolean }
   | { readonly reason: 'held'; readonly hold: Hold }
-  /** The playbook's own conditions leave the step out. */
+  /** A condition in the playbook, such as `when`, leaves the step out. */
   | { readonly reason: 'condition'; readonly why: Phrase };
 
 export function reasonPhrase(reason: Hold | Skip): Phrase {

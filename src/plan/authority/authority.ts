@@ -1,4 +1,5 @@
 // Decides what the authoritative steps of a plan may do: each is blocked, warned of, or gets its policy's review.
+
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
@@ -8,11 +9,11 @@ import { grantText, type LiveGrant, namesNobody } from '../../core/steps/authori
 import { displayObject, objectOf } from '../../core/values/value.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
+import type { Revision } from '../decide/decide.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
 import { invalidPlaybook } from '../deletion/undeclared.ts';
 import { isInEphemeralStack } from '../facts/creation.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';
-import { NO_RESULT } from '../prepare/references.ts';
 import type { StepRun } from '../step-run.ts';
 import { type DeclaredGrants, declaredGrants } from './declared-grants.ts';
 import { type Covering, keptIn, type PolicyReview, reviewPolicies } from './review.ts';
@@ -23,6 +24,8 @@ export interface Authorities {
   readonly declared: DeclaredGrants;
   /** Those whose steps may remove grants. */
   readonly reviews: readonly PlannedReview[];
+  /** The steps that the review blocks, or finds to be unknown. The caller passes them to `revise`. */
+  readonly revisions: readonly Revision[];
   readonly kept: readonly LeftOut[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -38,7 +41,7 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
   const now = context.ports.clock.now();
   const declared = await declaredGrants({ ...context, openIntents: [...context.openIntents.values()], now, resolve });
   const authoritative = own.filter(({ item }) => item.declaration.authority !== undefined);
-  await noteUnread(context, authoritative.filter(isUnread));
+  const unread = await noteUnread(context, authoritative.filter(isUnread));
   const readable = authoritative.flatMap((run) => {
     if (run.provider === null || run.change === 'blocked' || run.change === 'unknown') return [];
     const pending = run.dependencies.filter(({ change }) => CHANGE_TRAITS[change].makesResource);
@@ -52,12 +55,13 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
     if (why !== null) for (const { run } of review.instances) blocks.set(run, why);
     else for (const remark of remarksOn(review, declared)) shownInstance(review).note(remark);
   }
-  blockWithDependants(own, blocks);
-  const reviews = all.filter(({ lead }) => lead.run.change !== 'blocked');
+  const blocked = withDependants(own, blocks);
+  const reviews = all.filter(({ lead }) => !blocked.some(({ run }) => run === lead.run));
   const diagnostics = declared.unloaded === null ? [] : [invalidPlaybook(declared.unloaded)];
   return {
     declared,
     reviews,
+    revisions: [...unread, ...blocked],
     diagnostics,
     kept: keptIn(all, (grant) => (declared.isToBeRemoved(grant) ? null : grantText(grant.desired))),
   };
@@ -72,16 +76,24 @@ function isUnread({ provider, change }: StepRun): boolean {
   return change !== 'blocked' && (provider === null || change === 'unknown');
 }
 
-async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Promise<void> {
-  for (const run of unread.filter(({ item }) => namesNobody(item.declaration))) {
-    const opened = await context.open(run.item);
-    run.decide('unknown', ...(opened.kind === 'unusable' ? [{ ...opened.why, severity: 'note' as const }] : []));
-    run.held = run.item.held;
-  }
+/**
+ * Notes on the unread authoritative steps that their removals are not known. A step without members has nothing else to
+ * plan, so it gets a revision to `unknown`, which leaves the plan without a digest.
+ */
+async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Promise<readonly Revision[]> {
   const detail = 'The step is authoritative, and its policy was not read. So its removals are not known.';
   const hint = 'A plan that reads the cloud lists each grant that it removes.';
-  for (const [first] of groupBy(unread, ({ item }) => fullStepName(item)).values())
-    first?.note(diagnostic('REMOVALS_UNKNOWN', detail, { hint }));
+  const firsts = new Set([...groupBy(unread, ({ item }) => fullStepName(item)).values()].map(([first]) => first));
+  const revisions: Revision[] = [];
+  for (const run of unread) {
+    const notes = firsts.has(run) ? [diagnostic('REMOVALS_UNKNOWN', detail, { hint })] : [];
+    if (namesNobody(run.item.declaration)) {
+      const opened = await context.open(run.item);
+      const why = opened.kind === 'unusable' ? [{ ...opened.why, severity: 'note' as const }] : [];
+      revisions.push({ run, change: 'unknown', diagnostics: [...why, ...notes] });
+    } else for (const note of notes) run.note(note);
+  }
+  return revisions;
 }
 
 function obstacleTo(review: PlannedReview, declared: DeclaredGrants): Diagnostic | null {
@@ -136,18 +148,19 @@ function remarksOn(review: PlannedReview, declared: DeclaredGrants): readonly Di
   return unlisted === null ? [] : [{ ...unlisted, severity: 'warning' }];
 }
 
-function blockWithDependants(own: readonly StepRun[], blocks: ReadonlyMap<StepRun, Diagnostic>): void {
-  if (blocks.size === 0) return;
+function withDependants(own: readonly StepRun[], blocks: ReadonlyMap<StepRun, Diagnostic>): readonly Revision[] {
+  if (blocks.size === 0) return [];
   const dependants = reversed(new Map(own.map(({ address, item }) => [address, item.dependsOn])));
   const blocked = closureOf(
     [...blocks.keys()].map(({ address }) => address),
     dependants,
   );
-  for (const run of own.filter(({ address, change }) => blocked.has(address) && change !== 'blocked')) {
-    const first = run.item.dependsOn.find((address) => blocked.has(address));
-    const behind = () =>
-      diagnostic('BLOCKED', `it depends on ${first}, which is blocked.`, { hint: `See ${first} first.` });
-    run.block(blocks.get(run) ?? behind());
-    Object.assign(run, { requests: [], facts: [], record: null, deletion: null, result: NO_RESULT });
-  }
+  return own
+    .filter(({ address, change }) => blocked.has(address) && change !== 'blocked')
+    .map((run) => {
+      const first = run.item.dependsOn.find((address) => blocked.has(address));
+      const behind = () =>
+        diagnostic('BLOCKED', `it depends on ${first}, which is blocked.`, { hint: `See ${first} first.` });
+      return { run, change: 'blocked', diagnostics: [blocks.get(run) ?? behind()] };
+    });
 }

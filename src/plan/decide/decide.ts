@@ -1,44 +1,218 @@
+// The only file that sets a step's decision: its change, its hold, its block, and the requests and facts that follow.
+// Other files find the reasons and return them as data. `StepRun` has those fields read-only for them.
 import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
+import type { ChangeKind } from '../../core/documents/plan.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
+import type { OpenedProvider } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
-import { guardDeletion } from '../deletion/deletion-guards.ts';
+import { refusedByLogGap, whyProtected, whyTakesLogAlong } from '../deletion/deletion-guards.ts';
+import { whyOccupied } from '../deletion/occupants.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
+import { whyTouchesOtherStack } from '../ephemeral.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
-import { editedDesired, isAdopted, newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/step-facts.ts';
+import {
+  editedDesired,
+  factsWithoutWrite,
+  isAdopted,
+  newestEntry,
+  otherClaims,
+  ownEntry,
+  owningStacks,
+  recordKind,
+} from '../facts/step-facts.ts';
+import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import { isNamed, type Prepared } from '../prepare/prepare.ts';
-import type { ObservedStep, StepRun } from '../step-run.ts';
-import { stableResults } from './late-results.ts';
-import { namesakeWarning } from './namesakes.ts';
+import { NO_RESULT } from '../prepare/references.ts';
+import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
+import { blockingDependency, whyStopped } from './dependencies.ts';
+import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
+import { stableResults, unreadIdentity } from './late-results.ts';
+import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
+import { type Reading, type Unusable, wayToRead } from './observe.ts';
 import {
-  blockOnOtherOperation,
   type IntentEvidence,
   isMadeAgain,
   noteOpenIntent,
   settleIntent,
   unsettledIntent,
+  whyOtherOperation,
 } from './open-intents.ts';
+import { requestsOf } from './requests.ts';
+import { secretNotes } from './secret-notes.ts';
 
 type Failure = NonNullable<ComparedResource['failure']>;
 
-/** Decides a step's change from the live resource and the log. */
-export function decideStep(context: PlanContext, run: StepRun, evidence: IntentEvidence): void {
+/** The result of checking a replacement: the planned delete of the old resource, or the errors that forbid it. */
+export type Replacement = { readonly deletion: StepRun } | { readonly obstacles: readonly Diagnostic[] };
+
+/** A new decision for a step that is planned already, from a check that needs the plans of all steps. */
+export interface Revision {
+  readonly run: StepRun;
+  readonly change: 'blocked' | 'unknown';
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+/** Decides a step's change from the result of its read and from the log. Throws DiagnosticError. */
+export async function decideStep(context: PlanContext, run: Deciding, reading: Reading): Promise<void> {
+  switch (reading.kind) {
+    case 'observed':
+      decideFromEvidence(context, run, reading.evidence);
+      return run.item.verdict === null ? await guardWrite(context, run) : passBlockOn(run);
+    case 'judged':
+      await followVerdict(context, run, reading.opened);
+      return passBlockOn(run);
+    case 'unusable':
+      return decideWithoutProvider(run, reading);
+    case 'refused':
+      return block(run, ...reading.why);
+    case 'auth_rejected':
+      return decide(run, 'unknown', reading.why);
+    case 'awaits_auth':
+      return holdForAuth(run);
+    case 'awaits_unknown':
+      return;
+    case 'awaits_identity':
+      if (run.item.held === null) return block(run, unreadIdentity(run.item));
+      return run.note({ ...unreadIdentity(run.item), severity: 'note' });
+    case 'names_nobody':
+      run.present = true;
+      decide(run, 'none');
+      return releaseIdleHold(run);
+    case 'answered':
+      run.present = true;
+      decide(run, 'read');
+      return run.publish(reading.resource);
+    case 'deferred':
+      return decide(run, 'read');
+    case 'nothing_to_read':
+      run.present = false;
+      return decide(run, 'none');
+    default:
+      reading satisfies never;
+  }
+}
+
+/** Turns a planned step into a replacement, or blocks the step if its resource can't be replaced. */
+export function decideReplacement(run: Deciding, replacement: Replacement, options: VerbOptions): void {
+  dropWork(run);
+  if ('obstacles' in replacement) block(run, ...replacement.obstacles);
+  else {
+    decide(run, 'replace', ...replacement.deletion.diagnostics, ...secretNotes(run.item.step));
+    run.deletion = replacement.deletion;
+    run.held = run.item.held;
+  }
+  planRequests(run, options);
+}
+
+/** Overrules the decisions of planned steps. A step that becomes blocked loses its requests, facts and result. */
+export function revise(revisions: readonly Revision[]): void {
+  for (const revision of revisions) {
+    const run: Deciding = revision.run;
+    decide(run, revision.change, ...revision.diagnostics);
+    if (revision.change === 'blocked') dropWork(run);
+    else run.held = run.item.held;
+  }
+}
+
+/** Derives from a decided step the requests that the apply will send, and the facts that it records without a request. */
+export function planWork(run: Deciding, options: VerbOptions): void {
+  planRequests(run, options);
+  run.facts = factsWithoutWrite(run);
+  run.record = recordKind(run);
+}
+
+export function planRequests(run: Deciding, options: VerbOptions): void {
+  run.requests = requestsOf(run, options);
+}
+
+/** Forgets the work that an earlier decision led to. Other steps can then no longer use this step's live values. */
+function dropWork(run: Deciding): void {
+  run.requests = [];
+  run.facts = [];
+  run.record = null;
+  run.deletion = null;
+  run.result = NO_RESULT;
+}
+
+/** Sets the step's change. The given diagnostics replace all that the step had before. */
+function decide(run: Deciding, change: ChangeKind, ...diagnostics: readonly Diagnostic[]): void {
+  run.change = change;
+  run.diagnostics = diagnostics.map((found) => run.locate(found));
+  if (change === 'blocked') run.held = null;
+}
+
+function block(run: Deciding, ...why: readonly Diagnostic[]): void {
+  decide(run, 'blocked', ...why);
+}
+
+function blockIfAny(run: Deciding, why: readonly Diagnostic[]): void {
+  if (why.length > 0) block(run, ...why);
+}
+
+/** A step under `reconcile: report` that has nothing to change is not shown as held. A `dry_run` step always is. */
+function releaseIdleHold(run: Deciding): void {
+  if (run.change === 'none' && run.item.step.dryRun !== true) run.held = null;
+}
+
+/** Holds a read step that can't be sent for lack of auth. Any other step is left as it is, with the change `unknown`. */
+function holdForAuth(run: Deciding): void {
+  if (run.kind !== 'read') return;
+  decide(run, 'read');
+  run.held ??= { reason: 'no_auth' };
+}
+
+/** Offline or without auth: reads are held, deletes and adoptions are blocked, and ensure steps stay `unknown`. */
+function decideWithoutProvider(run: Deciding, { why, isStated }: Unusable): void {
+  if (run.kind === 'read') holdForAuth(run);
+  else if (run.kind === 'ensure' && run.item.reconcile !== 'adopt') {
+    run.note({ ...why, severity: why.code === 'UNSAFE_PATH' || isStated === true ? 'error' : 'note' });
+  } else if (run.held === null) {
+    const detail = `${run.kind === 'delete' ? 'a delete' : 'an adoption'} needs the live resource, which could not be read: ${why.detail}`;
+    block(run, diagnostic('BLOCKED', detail, { hint: wayToRead(why), severity: 'warning' }));
+  }
+}
+
+/** Decides a step by the verdict that `destroy` or `--prune` has reached from the log. */
+async function followVerdict(context: PlanContext, run: Deciding, opened: OpenedProvider): Promise<void> {
+  const { verdict } = run.item;
+  if (verdict?.kind === 'blocked') return block(run, verdict.why);
+  if (verdict?.kind === 'kept' && verdict.why !== undefined) return decide(run, 'delete', verdict.why);
+  decide(run, verdict?.kind === 'kept' ? 'delete' : 'none');
+  if (verdict?.kind === 'gone') {
+    run.present = false;
+    const namesake = await namesakeOfGone(context, run);
+    if (namesake !== null) run.note(namesake);
+  }
+  if (verdict?.kind === 'shared')
+    run.note(diagnostic('OTHER_STACK', `It is not deleted: it is ${verdict.text}.`, { severity: 'note' }));
+  noteOpenIntent(run);
+  if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });
+}
+
+/** Blocks a delete step that has nothing to do if its dependency is blocked, so that its container is blocked in turn. */
+function passBlockOn(run: Deciding): void {
+  const blocker = run.change === 'none' ? blockingDependency(run) : null;
+  if (blocker !== null) block(run, blocker, ...run.diagnostics);
+}
+
+/** Settles the step's open intent, if it has one, and then decides the change by comparing the step with the read. */
+function decideFromEvidence(context: PlanContext, run: Deciding, evidence: IntentEvidence): void {
   const { prepared, openIntents, ownershipAfter, logGap } = context;
   const { item } = run;
   const { seen } = evidence;
-  run.observation = seen;
   const open = openIntents.get(run.urn ?? '');
   if (open !== undefined) run.settlement ??= settleIntent(run, open, evidence);
   if (run.settlement !== null) run.ownership = ownershipAfter(run.settlement);
   const unsettled = unsettledIntent(run);
   if (unsettled !== null) {
-    run.block(unsettled);
+    block(run, unsettled);
     return;
   }
 
@@ -51,25 +225,48 @@ export function decideStep(context: PlanContext, run: StepRun, evidence: IntentE
   else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
   else decideEnsure(run, seen);
 
-  blockOnOtherOperation(run);
+  blockIfAny(run, whyOtherOperation(run));
   noteOpenIntent(run);
   if (run.change === 'delete') guardDeletion(run, logGap);
-  // A report with nothing to report is not held. A dry run always is.
-  if (run.change === 'none' && item.step.dryRun !== true) run.held = null;
+  releaseIdleHold(run);
   publishLive(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
     run.result = { ...run.result, stable: stableResults(run) };
 }
 
+/** Holds the delete of a protected resource. Blocks any other delete if `logGap` says that part of the log is unreadable. */
+function guardDeletion(run: Deciding, logGap: Diagnostic | null): void {
+  const protection = whyProtected(run);
+  if (protection !== null) {
+    decide(run, 'delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
+    run.held ??= { reason: 'protected' };
+  }
+  if (run.held === null && logGap !== null) block(run, refusedByLogGap(logGap));
+}
+
+/** Blocks a decided write that would do harm, or that the cloud would refuse. */
+async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
+  trackSettledKey(run);
+  publishKey(run);
+  blockIfAny(run, whyKeyIsUnsafe(context.prepared, run));
+  blockIfAny(run, whyTouchesOtherStack(run));
+  blockIfAny(run, await whyTakesLogAlong(run, context.ports.log));
+  const occupied = await whyOccupied(context, run);
+  if (run.held !== null) for (const found of occupied) run.note({ ...found, severity: 'warning' });
+  else if (hasErrors(occupied)) block(run, ...occupied);
+  blockIfAny(run, await whyStopped(context, run));
+}
+
 /** Compares an ensure or delete step with the live resource, whoever owns it. */
-export function compareWithLive(run: StepRun, seen: ComparedObservation): void {
+export function compareWithLive(run: Deciding, seen: ComparedObservation): void {
   run.present = presence(seen);
-  if (seen.kind === 'unreadable') run.block(seen.why);
+  if (seen.kind === 'unreadable') block(run, seen.why);
   else if (run.kind === 'delete') compareForDelete(run, seen);
   else if (seen.kind === 'present') decideUpdate(run, seen);
-  else if (seen.uncreatable !== undefined) run.block(seen.uncreatable);
-  else if (seen.kind === 'absent') run.decide('create', ...(seen.warnings ?? []));
-  else run.decide('create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
+  else if (seen.uncreatable !== undefined) block(run, seen.uncreatable);
+  else if (seen.kind === 'absent') decide(run, 'create', ...(seen.warnings ?? []));
+  else
+    decide(run, 'create', notVisible(seen.why, 'That is normal before a first apply. The create shows which it is.'));
 }
 
 function presence(seen: ComparedObservation): StepRun['present'] {
@@ -77,21 +274,22 @@ function presence(seen: ComparedObservation): StepRun['present'] {
   return seen.kind === 'absent' ? false : 'unknown';
 }
 
-function decideUpdate(run: StepRun, live: ComparedResource): void {
+function decideUpdate(run: Deciding, live: ComparedResource): void {
   const { options } = run.item.declaration;
   // A soft-deleted resource still holds its name.
   run.present = true;
   if (live.softDeleted && options['undelete'] !== true) {
     const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
-    run.block(why, ...live.warnings);
+    block(run, why, ...live.warnings);
     return;
   }
   const { kind: change, diff, refusal } = live.change;
   run.diff = diff;
-  if (live.softDeleted) run.decide('undelete', ...live.warnings);
-  else if (change !== 'none' && hasErrors(live.blockers)) run.block(...live.blockers.filter(isError), ...live.warnings);
-  else if (refusal !== null) run.block(refusal, ...live.warnings);
-  else run.decide(live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
+  if (live.softDeleted) decide(run, 'undelete', ...live.warnings);
+  else if (change !== 'none' && hasErrors(live.blockers))
+    block(run, ...live.blockers.filter(isError), ...live.warnings);
+  else if (refusal !== null) block(run, refusal, ...live.warnings);
+  else decide(run, live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
   if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
   if (run.change === 'none' && live.failure !== undefined) decideFailed(run, live.failure, live.warnings);
   else if (run.change === 'update' && live.failure?.isRepairable === false)
@@ -106,14 +304,14 @@ function withWayOut(found: Diagnostic): Diagnostic {
 }
 
 /** A resource whose fields are as declared, and that does not work. */
-function decideFailed(run: StepRun, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
+function decideFailed(run: Deciding, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
   const others = warnings.filter(({ code }) => code !== 'FAILED_STATE');
   if (isRepairable) {
     const hint = "If that fails too, look at the resource's logs.";
-    run.decide('update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
+    decide(run, 'update', diagnostic('FAILED_STATE', `${reason} The update deploys it again.`, { hint }), ...others);
   } else if (run.item.reconcile !== 'report') {
     const hint = advice`${wayOutOfFailure(run)} To apply the steps that need it meanwhile, give it reconcile: report.`;
-    run.block(diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
+    block(run, diagnostic('FAILED_STATE', `${reason} No update repairs that.`, { hint, severity: 'error' }), ...others);
   }
 }
 
@@ -128,17 +326,17 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
 }
 
 /** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
-function presumeUnchanged(run: StepRun, seen: ComparedObservation): void {
+function presumeUnchanged(run: Deciding, seen: ComparedObservation): void {
   if (seen.kind !== 'unreadable' || seen.presumed === undefined) return;
   const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
   if (!isAsApplied) return;
   const detail = `It was not checked, and is taken to be as last applied. ${seen.why.detail}`;
-  run.decide('none', { ...seen.why, severity: 'warning', detail, hint: null });
+  decide(run, 'none', { ...seen.why, severity: 'warning', detail, hint: null });
   run.publish(seen.presumed);
 }
 
 /** A change that infra merely has no method for comes with a hint of its own, which stays. */
-function offerReplacement(run: StepRun): void {
+function offerReplacement(run: Deciding): void {
   const offer = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
   const warmUp = warmUpOf(run);
   const replacing = warmUp === null ? offer : `${offer} ${warmUp.reason} ${adviseBoth(warmUp)}`;
@@ -148,14 +346,17 @@ function offerReplacement(run: StepRun): void {
   run.diagnostics = run.diagnostics.map((found) => (isOfFixedField(found) ? { ...found, hint } : found));
 }
 
-function compareForDelete(run: StepRun, seen: ComparedObservation): void {
+function compareForDelete(run: Deciding, seen: ComparedObservation): void {
   if (seen.kind === 'present' && run.present === true) {
     const outside = liveOutsideGuard(run.item, seen);
     const found = outside.length > 0 ? outside : [...seen.blockers, ...seen.warnings];
-    run.decide(hasErrors(found) ? 'blocked' : 'delete', ...found);
+    decide(run, hasErrors(found) ? 'blocked' : 'delete', ...found);
   } else if (seen.kind === 'not_visible' && !run.ownership.model.tombstones.has(run.urn ?? '')) {
-    run.block({ ...seen.why, hint: seen.why.hint ?? "It may be someone else's. infra deletes only what it can read." });
-  } else run.decide('none');
+    block(run, {
+      ...seen.why,
+      hint: seen.why.hint ?? "It may be someone else's. infra deletes only what it can read.",
+    });
+  } else decide(run, 'none');
 }
 
 /** A delete step names only the identity, so the guard checks the live fields. apply/guard.ts checks the ancestry. */
@@ -167,7 +368,7 @@ function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: 
     .map(({ code, detail, hint }) => diagnostic(code, detail, { hint: hint ?? null }));
 }
 
-function decideEnsure(run: StepRun, seen: ComparedObservation): void {
+function decideEnsure(run: Deciding, seen: ComparedObservation): void {
   compareWithLive(run, seen);
   presumeUnchanged(run, seen);
   const namesake = namesakeWarning(run);
@@ -176,20 +377,20 @@ function decideEnsure(run: StepRun, seen: ComparedObservation): void {
   if (other !== undefined) run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
 }
 
-function leaveSuccessor(run: StepRun): void {
+function leaveSuccessor(run: Deciding): void {
   const detail = 'an earlier run has deleted it; its name now belongs to a new resource, which is left alone.';
   run.present = false;
-  run.decide('none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
+  decide(run, 'none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
 }
 
-function decideDelete({ verb, options }: Prepared, run: StepRun, seen: ComparedObservation): void {
+function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
   // Under exec, the step's own digest names the live id, so whoever confirms it has seen a namesake with another id.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${infra('forget', run.urn ?? SOME_URN)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
-    if (run.present) run.block({ ...namesake, severity: 'error', ...hinted(hint) });
-    else run.decide('none', namesake);
+    if (run.present) block(run, { ...namesake, severity: 'error', ...hinted(hint) });
+    else decide(run, 'none', namesake);
     return;
   }
   compareWithLive(run, seen);
@@ -201,7 +402,7 @@ function decideDelete({ verb, options }: Prepared, run: StepRun, seen: ComparedO
   if (run.change !== 'delete' || other === undefined) return;
   const hint = advice`Delete it in that stack, or give it up there (${infra('forget')}). --take-over ${quoteArgument(other)} deletes it from here.`;
   const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
-  run.block(diagnostic('NOT_OURS', detail, { hint }));
+  block(run, diagnostic('NOT_OURS', detail, { hint }));
 }
 
 /** Clouds answer a read of a deleted resource with one of these. */
@@ -209,39 +410,39 @@ const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', '
 
 /** `destroy` meets a declared resource that the stack does not own: fine if it is absent, blocked if it exists. */
 function decideUnowned(
-  run: StepRun,
+  run: Deciding,
   seen: ComparedObservation,
   { why, wasOurs }: IntendedVerdict & { kind: 'unowned' },
 ): void {
   run.present = presence(seen);
-  if (run.present === true) run.block(why);
-  else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) run.block(seen.why);
+  if (run.present === true) block(run, why);
+  else if (seen.kind === 'unreadable' && !(wasOurs && DENIED.has(seen.why.code))) block(run, seen.why);
   else if (seen.kind === 'not_visible' && !wasOurs)
-    run.decide('none', notVisible(seen.why, 'The log does not show that this stack made it, so it is left alone.'));
-  else run.decide('none');
+    decide(run, 'none', notVisible(seen.why, 'The log does not show that this stack made it, so it is left alone.'));
+  else decide(run, 'none');
 }
 
-function decideAdopt(prepared: Prepared, run: StepRun, seen: ComparedObservation): void {
+function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservation): void {
   const { item } = run;
   const other = owningStacks(run).find((stack) => stack !== run.stack && stack !== prepared.options.takeOver);
   run.present = presence(seen);
-  if (seen.kind === 'unreadable' || seen.kind === 'not_visible') run.block(seen.why);
+  if (seen.kind === 'unreadable' || seen.kind === 'not_visible') block(run, seen.why);
   else if (seen.kind === 'absent' || run.present === false) {
     const absent =
       seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', seen, "It can't be adopted.");
     // When `infra adopt` offers many resources, an absent one does not stop the others.
     if (prepared.verb === 'adopt' && !isOnlyTarget(prepared, item))
-      run.decide('none', { ...absent, severity: 'warning' });
-    else run.block(absent);
+      decide(run, 'none', { ...absent, severity: 'warning' });
+    else block(run, absent);
   } else if (other !== undefined) {
     const detail = `stack ${JSON.stringify(other)} owns it. Pass --take-over ${quoteArgument(other)} to take it over.`;
-    run.block(diagnostic('NOT_OURS', detail));
+    block(run, diagnostic('NOT_OURS', detail));
   } else if (prepared.options.baseline === true) decideBaseline(run);
   else decideAcceptance(prepared, run, seen);
 }
 
 /** Adopts the live values, unless the log has them already. */
-function decideAcceptance(prepared: Prepared, run: StepRun, seen: ComparedResource): void {
+function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResource): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
   const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
@@ -249,15 +450,15 @@ function decideAcceptance(prepared: Prepared, run: StepRun, seen: ComparedResour
   if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
   // An exec step keeps its change, so that its `confirm` still matches when it runs again.
   const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
-  run.decide(isDone ? 'none' : 'adopt', ...seen.warnings);
+  decide(run, isDone ? 'none' : 'adopt', ...seen.warnings);
 }
 
 /** `adopt --baseline` touches only the stack's own resources that have none, and accepts no declared field. */
-function decideBaseline(run: StepRun): void {
+function decideBaseline(run: Deciding): void {
   const ours = ownEntry(run);
   const fields = ours && valuesToAccept(run, ours);
   run.acceptance = fields && { of: 'baseline', fields };
-  run.decide(fields === null ? 'none' : 'adopt');
+  decide(run, fields === null ? 'none' : 'adopt');
 }
 
 /** The declared fields in which the live resource differs. `known_desired` stands in for the declaration. */
@@ -273,7 +474,7 @@ function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedS
 }
 
 /** Other steps see all of a resource that stays as it is, and only the identifiers of one that will change. */
-function publishLive(run: StepRun): void {
+function publishLive(run: Deciding): void {
   const { live, change } = run;
   if (live === null || change === 'blocked' || change === 'delete') return;
   if (change === 'none' || change === 'adopt') run.publish(live.resource);

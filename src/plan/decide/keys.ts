@@ -10,27 +10,36 @@ import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** For any step, once it is decided. */
-export function checkKeys(prepared: Prepared, run: StepRun): void {
+/** Copies the step's keys from the log into its history again, because settling an open intent may have added a key. */
+export function trackSettledKey(run: StepRun): void {
   const { owned, history } = run;
-  // A settled intent may have added a key to those of the step.
   if (owned?.memory?.keys !== undefined)
     run.history = { isOurs: true, prunes: false, ...history, memory: owned.memory };
-  if (run.kind !== 'ensure' || !hasPendingWrite(run)) return;
-  const [key] = keysUsedBy(run.item.step);
-  if (key !== undefined && !run.storesNewKey) run.block(secretIsGone(key));
-  else if (run.item.spec.secrets?.issued !== undefined) checkKey(prepared, run);
 }
 
-function checkKey(prepared: Prepared, run: StepRun): void {
-  if (!run.issuesKey) {
-    // The key stays, and its version steps must see that.
-    run.publish(omit(objectOf(run.live?.resource), [...Object.keys(run.diff), 'etag']), false);
-    return;
-  }
-  run.result = NO_RESULT;
-  const obstacles = [...whyNotStored(prepared, run), ...whyOldKeyStays(run)];
-  if (obstacles.length > 0) run.block(...obstacles);
+function writesKey(run: StepRun): boolean {
+  return run.kind === 'ensure' && hasPendingWrite(run) && run.item.spec.secrets?.issued !== undefined;
+}
+
+/**
+ * Sets the result of a step that writes to a key. If the write makes a new key, nothing of it is known yet. If the key
+ * stays, the steps that store its secret see the fields that the write leaves alone.
+ */
+export function publishKey(run: StepRun): void {
+  if (!writesKey(run)) return;
+  if (run.issuesKey) run.result = NO_RESULT;
+  else run.publish(omit(objectOf(run.live?.resource), [...Object.keys(run.diff), 'etag']), false);
+}
+
+/**
+ * The errors for a write that would lose a new key's secret, delete a key that is not the stack's own, or store a secret
+ * that the cloud no longer gives out. Empty for a step that has nothing to do with keys.
+ */
+export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagnostic[] {
+  if (run.kind !== 'ensure' || !hasPendingWrite(run)) return [];
+  const [key] = keysUsedBy(run.item.step);
+  if (key !== undefined && !run.storesNewKey) return [secretIsGone(key)];
+  return run.issuesKey ? [...whyNotStored(prepared, run), ...whyOldKeyStays(run)] : [];
 }
 
 /** Why the secret of a new key would be lost. Empty for any other resource. */

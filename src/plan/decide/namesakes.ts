@@ -38,12 +38,11 @@ function wayToAdopt(run: DecidedStep): Hint {
   return advice`To make the new one yours${isPruned ? ', have a step for it and' : ','} adopt it: ${command}`;
 }
 
-/** For a resource that the verb has found to be gone. The session has the read already. */
-export async function noteNamesake({ open, sessionOf }: PlanContext, run: StepRun): Promise<void> {
+/** The warning for a namesake of a resource that `destroy` or `--prune` has found to be gone. It reuses their cached read. */
+export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: StepRun): Promise<Diagnostic | null> {
   const { owned, ownership, item } = run;
-  if (owned?.creationMark === undefined) return;
-  const warning = namesakeWarning(run, await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
-  if (warning !== null) run.note(warning);
+  if (owned?.creationMark === undefined) return null;
+  return namesakeWarning(run, await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
 }
 
 /** A delete compares the mark, and an adoption records it. Contents that have none get their live container's. */

@@ -1,214 +1,129 @@
+// Reads the resource of a step, and reports the result as a `Reading`. decide.ts turns that into the step's change.
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
-import { type Diagnostic, diagnostic, diagnosticsOf, faultOf } from '../../core/diagnostics.ts';
+import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
-import { reasonText } from '../../core/steps/hold.ts';
-import type { WriteChange } from '../../core/steps/resource.ts';
-import { displayObject, isKnown, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
+import {
+  displayObject,
+  isKnown,
+  type Json,
+  type JsonObject,
+  type Reference,
+  referencesIn,
+} from '../../core/values/value.ts';
 import { ownedGrants } from '../../ownership/grants.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
-import { guardLog } from '../deletion/deletion-guards.ts';
 import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
-import { blockIfOccupied } from '../deletion/occupants.ts';
 import { isPruning } from '../deletion/undeclared.ts';
-import { markDisposable, protectOtherStacks } from '../ephemeral.ts';
-import { factsWithoutWrite, newestEntry, recordKind } from '../facts/step-facts.ts';
-import type { VerbOptions } from '../ports.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
-import { decideStep } from './decide.ts';
-import { checkKeys } from './keys.ts';
-import { dropLateLabels, refuseLateIdentity, unreadIdentity } from './late-results.ts';
+import { blockingDependency, lacksAuth, plannedSteps } from './dependencies.ts';
+import { dropLateLabels, refuseLateIdentity } from './late-results.ts';
 import { readAsDeclared } from './live-steps.ts';
-import { noteNamesake, withContainersMark } from './namesakes.ts';
-import { findByNonce, noteOpenIntent, traceOperation } from './open-intents.ts';
-import { secretNotes } from './secret-notes.ts';
-import { unsentEdits } from './unsent-edits.ts';
+import { withContainersMark } from './namesakes.ts';
+import { findByNonce, type IntentEvidence, traceOperation } from './open-intents.ts';
 
-/** Plans one step, once the steps that it depends on are planned. A problem blocks the step and is not thrown. */
-export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
-  markDisposable(run);
+/** A provider that can't be used, because the plan is offline or the step's auth does not work. */
+export type Unusable = Extract<OpenedProvider, { kind: 'unusable' }>;
+
+/** The result of trying to read a step's resource, or the reason why no read was sent. */
+export type Reading =
+  /** The cloud was asked about the resource of an ensure or delete step. */
+  | { readonly kind: 'observed'; readonly evidence: IntentEvidence }
+  /** `destroy` or `--prune` has judged the step from the log, so no read was needed: see `PreparedStep.verdict`. */
+  | { readonly kind: 'judged'; readonly opened: OpenedProvider }
+  | Unusable
+  /** An error stops the step, such as a blocked dependency or a name that the cloud can't resolve. */
+  | { readonly kind: 'refused'; readonly why: readonly Diagnostic[] }
+  /** The cloud rejected the credential of an ensure step. */
+  | { readonly kind: 'auth_rejected'; readonly why: Diagnostic }
+  /** The step needs the result of a read step that lacks auth. */
+  | { readonly kind: 'awaits_auth' }
+  /** The step needs the result of an ensure step whose own resource could not be read. */
+  | { readonly kind: 'awaits_unknown' }
+  /** The step's resource is identified by a read step that has no answer yet. */
+  | { readonly kind: 'awaits_identity' }
+  /** The step is authoritative and lists no member, so it has no grant of its own to read. */
+  | { readonly kind: 'names_nobody' }
+  /** A read step got this answer. */
+  | { readonly kind: 'answered'; readonly resource: Json }
+  /** A read step was not sent, because it is held or because it must wait for a write of the apply. */
+  | { readonly kind: 'deferred' }
+  /** A read step was not sent, because it depends on a resource that is absent and that this plan does not create. */
+  | { readonly kind: 'nothing_to_read' };
+
+/** Fills in the step's references and display names, and then reads its resource. Throws DiagnosticError. */
+export async function observeStep(context: PlanContext, run: StepRun, opened: OpenedProvider): Promise<Reading> {
   const { item } = run;
-  const dependencies = await plannedSteps(context, item.dependsOn);
-  run.dependencies = [...dependencies.values()];
-  const opened = await context.open(item);
-  if (opened.kind === 'open') run.provider = opened.provider;
-  try {
-    if (item.verdict === null) await observe(context, run, { opened, dependencies });
-    else await followVerdict(context, run, { opened, dependencies });
-  } catch (error) {
-    run.desired = item.declaration.desired;
-    run.block(...diagnosticsOf(error));
-  }
-  if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
-  run.observedAt = context.ports.clock.now();
-  run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
-  run.requests = requestsOf(run, context.prepared.options);
-  run.facts = factsWithoutWrite(run);
-  run.record = recordKind(run);
-  for (const found of unsentEdits(run)) run.note(found);
-}
-
-type Dependencies = ReadonlyMap<string, StepRun>;
-type Inputs = { readonly opened: OpenedProvider; readonly dependencies: Dependencies };
-
-async function plannedSteps(context: PlanContext, addresses: readonly string[]): Promise<Dependencies> {
-  const found = new Map<string, StepRun>();
-  for (const address of addresses) {
-    const run = await context.planned(address);
-    if (run !== undefined) found.set(address, run);
-  }
-  return found;
-}
-
-/** Resolves references and names, reads the resource, and decides. A step that can't be read stays `unknown`. */
-async function observe(context: PlanContext, run: StepRun, { opened, dependencies }: Inputs): Promise<void> {
-  const { item } = run;
+  if (item.verdict !== null) return await observeJudged(context, run, opened);
+  const dependencies = new Map(run.dependencies.map((other) => [other.address, other]));
   run.desired = run.desiredWith((address) => dependencies.get(address)?.result);
-  const blocker = blockingDependency(run, dependencies);
-  if (blocker !== null) return run.block(blocker);
-  if (item.awaitedReads !== undefined) return planStandIn(run, { opened, dependencies });
+  const blocker = blockingDependency(run);
+  if (blocker !== null) return { kind: 'refused', why: [blocker] };
+  if (item.awaitedReads !== undefined) {
+    if (opened.kind === 'unusable') return opened;
+    const isUntried = item.awaitedReads.some((address) => lacksAuth(dependencies.get(address)));
+    return { kind: isUntried ? 'awaits_auth' : 'awaits_identity' };
+  }
   dropLateLabels(run, run.desired);
   const awaited = referencesIn(run.desired).flatMap(({ address }) => dependencies.get(address) ?? []);
-  // A plan with credentials would know the result of a read.
+  // The result of a read step that only lacks auth does not count as late: a plan with credentials would know it.
   const isLate = ({ address }: Reference) => !lacksAuth(dependencies.get(address));
   if (item.held === null) context.olderLateValues?.refuseExpressions(run, isLate);
   if (item.held === null) refuseLateIdentity(run, isLate);
-  if (opened.kind === 'unusable') return planUnread(run, opened);
-  if (awaited.some(lacksAuth) && run.kind !== 'delete') return leaveUnread(run);
-  if (run.kind === 'ensure' && awaited.some(({ change }) => change === 'unknown')) return;
+  if (opened.kind === 'unusable') return opened;
+  if (awaited.some(lacksAuth) && run.kind !== 'delete') return { kind: 'awaits_auth' };
+  if (run.kind === 'ensure' && awaited.some(({ change }) => change === 'unknown')) return { kind: 'awaits_unknown' };
   run.isNamedByLateRead = run.urn === null && awaited.some((one) => one.kind === 'read' || one.isNamedByLateRead);
 
   const session = context.sessionOf(opened.provider);
-  const named = targetOf(context, run, dependencies);
+  const named = targetOf(context, run);
   run.history = named.history;
   run.grants = named.grants;
   const resolved = await session.resolve(named);
-  if (resolved.kind === 'failed')
-    return run.decide(isRejectedAuth(run, resolved.why) ? 'unknown' : 'blocked', resolved.why);
+  if (resolved.kind === 'failed' && isRejectedAuth(run, resolved.why))
+    return { kind: 'auth_rejected', why: resolved.why };
+  if (resolved.kind === 'failed') return { kind: 'refused', why: [resolved.why] };
   run.desired = resolved.desired;
   const outside = run.desired === item.declaration.desired ? [] : checkGuardOffline(item, run.desired);
-  if (outside.length > 0) return run.block(...outside);
-  if (namesNobody(item.declaration)) return decideForNobody(run);
-  if (run.kind === 'read') return await planRead(run, session, dependencies);
+  if (outside.length > 0) return { kind: 'refused', why: outside };
+  if (namesNobody(item.declaration)) return { kind: 'names_nobody' };
+  if (run.kind === 'read') return await sendRead(run, session);
 
   const open = run.settlement === null ? context.openIntents.get(run.urn ?? '') : undefined;
   const trace = await traceOperation(open, opened.provider);
   const target = { ...named, desired: run.desired, ...trace };
   const seen = await withContainersMark(context, run, await session.observe(target));
-  if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return run.decide('unknown', seen.why);
+  if (seen.kind === 'unreadable' && isRejectedAuth(run, seen.why)) return { kind: 'auth_rejected', why: seen.why };
   const finding = await findByNonce(open, opened.provider, target);
   run.observation = seen;
-  clearObstacles(run, [...dependencies.values(), ...(await plannedSteps(context, item.after)).values()]);
+  clearObstacles(run, [...run.dependencies, ...(await plannedSteps(context, item.after))]);
   addDeletionRisks(context, run);
-  decideStep(context, run, { seen: run.observation, finding, ...trace });
-  checkKeys(context.prepared, run);
-  protectOtherStacks(run);
-  await guardLog(run, context.ports.log);
-  await blockIfOccupied(context, run);
-  await blockIfStopped(context, run);
+  return { kind: 'observed', evidence: { seen: run.observation, finding, ...trace } };
 }
 
-/** The step itself has nothing to change. Its removals are steps of their own: see plan/authority. */
-function decideForNobody(run: StepRun): void {
-  run.decide('none');
-  run.present = true;
-  if (run.item.step.dryRun !== true) run.held = null;
+/** For a step that has a verdict. Reads only a resource that the stack does not own, to learn whether it exists. */
+async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedProvider): Promise<Reading> {
+  if (run.item.verdict?.kind !== 'unowned') return { kind: 'judged', opened };
+  if (opened.kind === 'unusable') return opened;
+  const { desired, seen } = await readAsDeclared(context, run.address);
+  run.desired = desired;
+  run.observation = seen;
+  return { kind: 'observed', evidence: { seen, finding: null } };
 }
 
-/** Like any step without auth, a stand-in stays `unknown` if its read was not tried. */
-function planStandIn(run: StepRun, { opened, dependencies }: Inputs): void {
-  const { item } = run;
-  if (opened.kind === 'unusable') planUnread(run, opened);
-  else if (item.awaitedReads?.some((address) => lacksAuth(dependencies.get(address)))) leaveUnread(run);
-  else if (item.held === null) run.block(unreadIdentity(item));
-  else run.note({ ...unreadIdentity(item), severity: 'note' });
-}
-
-/** Blocks a write into a container that an earlier step of this plan stops. */
-async function blockIfStopped(context: PlanContext, run: StepRun): Promise<void> {
-  const { catalogue, spec, dependsOn, isPruned } = run.item;
-  const stoppedBy = catalogue.stoppedBy?.(spec.resourceType);
-  if (stoppedBy === undefined || !hasPendingWrite(run)) return;
-  // A prune runs after the playbook's own steps. A destroy from the log has only pruned ones, this one among them.
-  const { order, steps } = context.prepared;
-  const ensures = (isPruned ? order : dependsOn).filter((address) => steps.get(address)?.spec.kind === 'ensure');
-  const writes = [...(await plannedSteps(context, ensures)).values()].filter(hasPendingWrite);
-  const [why] = writes.flatMap((other) => stoppedBy(displayObject(run.desired), displayObject(other.desired)) ?? []);
-  if (why !== undefined) run.block(why);
-}
-
-/** The verb has decided this step from the log. Only a resource that is not owned is read, to say whether it exists. */
-async function followVerdict(context: PlanContext, run: StepRun, { opened, dependencies }: Inputs): Promise<void> {
-  const { verdict } = run.item;
-  if (verdict?.kind === 'blocked') return run.block(verdict.why);
-  if (verdict?.kind === 'kept' && verdict.why !== undefined) return run.decide('delete', verdict.why);
-  if (verdict?.kind === 'unowned') {
-    if (opened.kind === 'unusable') return planUnread(run, opened);
-    const { desired, seen } = await readAsDeclared(context, run.address);
-    run.desired = desired;
-    decideStep(context, run, { seen, finding: null });
-  } else {
-    run.decide(verdict?.kind === 'kept' ? 'delete' : 'none');
-    if (verdict?.kind === 'gone') {
-      run.present = false;
-      await noteNamesake(context, run);
-    }
-    if (verdict?.kind === 'shared') run.note(staysForOthers(verdict.text));
-    noteOpenIntent(run);
-    if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });
-  }
-  // A step with nothing to do still passes a block on, so that its container is not deleted either.
-  const blocker = run.change === 'none' ? blockingDependency(run, dependencies) : null;
-  if (blocker !== null) run.block(blocker, ...run.diagnostics);
-}
-
-function staysForOthers(text: string): Diagnostic {
-  return diagnostic('OTHER_STACK', `It is not deleted: it is ${text}.`, { severity: 'note' });
-}
-
-/** A dependency that is blocked, or that is held although this step needs its resource or its result. */
-function blockingDependency({ item, kind, desired }: DeclaredStep, dependencies: Dependencies): Diagnostic | null {
-  // A delete or an adoption can't be left undecided.
-  const mayStayUnread = kind !== 'delete' && item.reconcile !== 'adopt';
-  for (const [address, other] of dependencies) {
-    const { change, held } = other;
-    if (change === 'blocked')
-      return diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` });
-    if (held === null || item.held !== null || change === 'none' || (mayStayUnread && lacksAuth(other))) continue;
-    const needsResource = CHANGE_TRAITS[change].makesResource && item.declaration.needs.includes(address);
-    if (!needsResource && !referencesIn(desired).some((ref) => ref.address === address)) continue;
-    const hint = `Release ${address}, or hold this step as well.`;
-    return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${reasonText(held)}).`, { hint });
-  }
-  return null;
-}
-
-/** A read step that was not read: offline, or without a usable auth. */
-function lacksAuth(run: DecidedStep | undefined): boolean {
-  return run?.held?.reason === 'no_auth';
-}
-
-/** An ensure step stays `unknown`. */
-function leaveUnread(run: StepRun): void {
-  if (run.kind !== 'read') return;
-  run.decide('read');
-  run.held ??= { reason: 'no_auth' };
-}
-
-/** Offline or without auth: reads are held, deletes and adoptions are blocked, and ensure steps stay `unknown`. */
-function planUnread(run: StepRun, { why, isStated }: Extract<OpenedProvider, { kind: 'unusable' }>): void {
-  if (run.kind === 'read') leaveUnread(run);
-  else if (run.kind === 'ensure' && run.item.reconcile !== 'adopt') {
-    run.note({ ...why, severity: why.code === 'UNSAFE_PATH' || isStated === true ? 'error' : 'note' });
-  } else if (run.held === null) {
-    const detail = `${run.kind === 'delete' ? 'a delete' : 'an adoption'} needs the live resource, which could not be read: ${why.detail}`;
-    run.block(diagnostic('BLOCKED', detail, { hint: wayToRead(why), severity: 'warning' }));
-  }
+/** Sends a read step now, so that other steps can use its result. If a dependency will change, the apply sends it. */
+async function sendRead(run: StepRun, session: ReadSession): Promise<Reading> {
+  if (run.dependencies.some(staysAbsent)) return { kind: 'nothing_to_read' };
+  const waits = run.dependencies.some((other) => hasPendingWrite(other) || other.change === 'unknown');
+  if (run.held !== null || waits || !isKnown(run.desired)) return { kind: 'deferred' };
+  const answer = await session.read(run.item.declaration, run.desired);
+  if (answer.kind === 'failed') return { kind: 'refused', why: [answer.why] };
+  return { kind: 'answered', resource: answer.resource };
 }
 
 /** A sentence that says how to make an unread step readable. */
@@ -224,7 +139,7 @@ function isRejectedAuth({ kind, item }: DeclaredStep, why: Diagnostic): boolean 
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
 
-function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies): Target {
+function targetOf(context: PlanContext, run: StepRun): Target {
   const { prepared, ownership, openIntents, readsAlone, peers } = context;
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
   const resources = hasFormerName ? new StepResources(ownership, prepared.declared) : null;
@@ -233,7 +148,7 @@ function targetOf(context: PlanContext, run: StepRun, dependencies: Dependencies
   const { intent, operationName } = openIntents.get(run.urn ?? '') ?? {};
   const updated = intent?.operation === 'create' || intent?.operation === 'delete' ? undefined : intent?.provider_fact;
   const isLateRead = (other: StepRun) => run.isNamedByLateRead && other.kind === 'read' && !other.result.complete;
-  const pending = [...dependencies.values()].filter((other) => isNotThereYet(other) || isLateRead(other));
+  const pending = run.dependencies.filter((other) => isNotThereYet(other) || isLateRead(other));
   return {
     declaration: run.item.declaration,
     desired: run.desired,
@@ -277,31 +192,4 @@ function isNotThereYet(run: DecidedStep): boolean {
 /** `adopt` found nothing, and creates nothing. The same holds for a read that waits for such a step. */
 function staysAbsent({ present, item, kind }: DecidedStep): boolean {
   return present === false && (item.reconcile === 'adopt' || kind === 'read');
-}
-
-/** Reads now, so that other steps can use the result. If a dependency will change, the apply reads instead. */
-async function planRead(run: StepRun, session: ReadSession, dependencies: Dependencies): Promise<void> {
-  if ([...dependencies.values()].some(staysAbsent)) {
-    run.present = false;
-    return run.decide('none');
-  }
-  run.decide('read');
-  const waits = [...dependencies.values()].some((other) => hasPendingWrite(other) || other.change === 'unknown');
-  if (run.held !== null || waits || !isKnown(run.desired)) return;
-  const answer = await session.read(run.item.declaration, run.desired);
-  if (answer.kind === 'failed') return run.block(answer.why);
-  run.present = true;
-  run.publish(answer.resource);
-}
-
-/** The requests for a change. For `unknown`, those that a create or a delete would send. */
-export function requestsOf(run: DecidedStep, { allowUsedServices }: VerbOptions, planned = run.change) {
-  const { catalogue, declaration, step } = run.item;
-  const { desired, kind } = run;
-  if (kind === 'read') return catalogue.readRequests(declaration, desired, step);
-  const requests = (change: WriteChange, observation: StepRun['live']) =>
-    catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
-  if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
-  const { write } = CHANGE_TRAITS[planned];
-  return write === null ? [] : requests(write, write === 'create' ? null : run.live);
 }

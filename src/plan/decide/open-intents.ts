@@ -324,18 +324,18 @@ function abandonHint(
   return advice`To look: ${lookup}. If it appears, plan again. When you know that it was never made: ${infra('recover', '--abandon', urn)}`;
 }
 
-/** A pending operation is resumed only if the step still asks for the same thing. */
-export function blockOnOtherOperation(run: StepRun): void {
+/** The error for a step that was edited while an earlier run's operation on its resource may still be running. */
+export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   const { settlement, change } = run;
-  if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return;
+  if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return [];
   const { intent, operationName: operation } = settlement.open;
   // An interrupted restart is pending without an operation, and any update finishes it.
-  if (operation === null) return;
+  if (operation === null) return [];
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
-  if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return;
+  if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return [];
   const hint = advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
   const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
-  run.block(diagnostic('BLOCKED', detail, { hint, operation }));
+  return [diagnostic('BLOCKED', detail, { hint, operation })];
 }
 
 export function noteOpenIntent(run: StepRun): void {

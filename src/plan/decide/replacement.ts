@@ -12,12 +12,11 @@ import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { linkSteps, type PreparedStep } from '../prepare/link.ts';
 import { isConverging, isNamed, type Prepared, unknownTargets } from '../prepare/prepare.ts';
-import { NO_RESULT } from '../prepare/references.ts';
 import { StepRun } from '../step-run.ts';
+import type { Replacement } from './decide.ts';
 import { whyNotStored } from './keys.ts';
 import { readAsDeclared } from './live-steps.ts';
-import { planStep, requestsOf } from './observe.ts';
-import { secretNotes } from './secret-notes.ts';
+import { planStep } from './plan-step.ts';
 
 // A replacement is two nodes under one address: `run.deletion`, an ordinary delete step, and then the step's own create.
 
@@ -61,21 +60,13 @@ function isEdited(run: StepRun, path: string): boolean {
   return Object.keys(run.diff).some((field) => !jsonEquals(recorded[field], desired[field] ?? null));
 }
 
-/** Turns a planned step into a replacement, or blocks it. */
-export async function planReplacement(context: PlanContext, run: StepRun): Promise<void> {
-  // Other steps wait for the values of the new resource.
-  run.result = NO_RESULT;
-  run.facts = [];
-  run.record = null;
+/** Plans the delete of the step's old resource, and collects the reasons against replacing that resource. */
+export async function checkReplacement(context: PlanContext, run: StepRun): Promise<Replacement> {
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
-  if (owned?.stack === run.stack && namesakeOf(owned, run.live) === null) await replaceOwned(context, run, owned);
-  else run.block(notOurs(run, owned));
-  run.requests = requestsOf(run, context.prepared.options);
-}
-
-async function replaceOwned(context: PlanContext, run: StepRun, owned: Owned): Promise<void> {
+  if (owned?.stack !== run.stack || namesakeOf(owned, run.live) !== null) return { obstacles: [notOurs(run, owned)] };
   const item = deleteStep(context, run, owned);
-  if (item === null) return run.block(diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.'));
+  if (item === null)
+    return { obstacles: [diagnostic('NOT_REPLACEABLE', 'infra has no step that deletes this resource.')] };
   const deletion = new StepRun(item, run.ownership);
   deletion.settlement = run.settlement;
   await planStep(context, deletion);
@@ -86,12 +77,9 @@ async function replaceOwned(context: PlanContext, run: StepRun, owned: Owned): P
     ...whyNotStored(context.prepared, run),
     ...deletion.diagnostics.filter(isError),
   ];
-  if (obstacles.length > 0) return run.block(...obstacles);
-  if (deletion.change !== 'delete' || deletion.held !== null)
-    return run.block(diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics);
-  run.decide('replace', ...deletion.diagnostics, ...secretNotes(run.item.step));
-  run.deletion = deletion;
-  run.held = run.item.held;
+  if (obstacles.length > 0) return { obstacles };
+  if (deletion.change === 'delete' && deletion.held === null) return { deletion };
+  return { obstacles: [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics] };
 }
 
 /** A grant on the old resource is pruned after the replacement, because there is no policy in between. */

@@ -4,25 +4,16 @@ import type { EventLog } from '../../eventlog/event-log.ts';
 import { guardHint } from '../../ownership/retention.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** The last checks of any planned delete. `logGap` says which part of the log could not be read. */
-export function guardDeletion(run: StepRun, logGap: Diagnostic | null): void {
-  const protection = whyProtected(run);
-  if (protection !== null) {
-    run.decide('delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
-    run.held ??= { reason: 'protected' };
-  }
-  if (run.held === null && logGap !== null) run.block(refusedByLogGap(logGap));
-}
-
-/** Blocks a planned delete that would take the event log along. */
-export async function guardLog(run: StepRun, log: EventLog): Promise<void> {
-  if (run.change !== 'delete' || run.held !== null || run.urn === null || log.isStoredIn === undefined) return;
+/** The error for a planned delete that would delete the event log too, such as the delete of the log's bucket. */
+export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<readonly Diagnostic[]> {
+  if (run.change !== 'delete' || run.held !== null || run.urn === null || log.isStoredIn === undefined) return [];
   const contents = contentsOf(run).map(({ urn }) => ({ urn, id: null }));
   for (const resource of [...contents, { urn: run.urn, id: run.live?.id ?? null }]) {
     if (!(await log.isStoredIn(resource))) continue;
     const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
-    return run.block(diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint }));
+    return [diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint })];
   }
+  return [];
 }
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
@@ -35,7 +26,7 @@ export function refusedByLogGap(gap: Diagnostic): Diagnostic {
 }
 
 /** Only stated protection holds a delete step. A kind's default applies to `destroy` and `--prune` alone. */
-function whyProtected(run: StepRun): string | null {
+export function whyProtected(run: StepRun): string | null {
   const { urn, ownership, item, live } = run;
   const isStated = (name: string) => ownership.model.protection.get(name) === true;
   const urns = urn === null ? [] : [urn, ...ownership.ownedAs(urn).map((owned) => owned.urn)];

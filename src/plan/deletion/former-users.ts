@@ -21,6 +21,7 @@ import type { Ownership } from '../../ownership/identity.ts';
 import { needsAmong, type User } from '../../ownership/needs.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
+import type { Revision } from '../decide/decide.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
 import { awaiting, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
@@ -173,10 +174,18 @@ function needsOfDeletions(ownership: Ownership, deletions: readonly StepRun[]) {
   return (user: User | null) => (user === null ? [] : needs(user).flatMap((key) => byKey.get(key) ?? []));
 }
 
-/** Blocks the playbook's own delete steps that an outdated resource needs. `--prune` holds its steps instead. */
-export async function blockNeededDeletes(context: Planning, deletes: readonly StepRun[], all: readonly StepRun[]) {
+/**
+ * A block for each delete step of the playbook whose resource an outdated resource still needs, and for the delete steps
+ * that depend on such a step. `--prune` does not use this: it holds the delete of a needed resource instead.
+ */
+export async function neededDeletes(
+  context: Planning,
+  deletes: readonly StepRun[],
+  all: readonly StepRun[],
+): Promise<readonly Revision[]> {
   const deletions = deletes.filter(isDeletion);
-  if (deletions.length === 0) return;
+  if (deletions.length === 0) return [];
+  const blocks = new Map<StepRun, Revision>();
   const neededBy = needsOfDeletions(context.ownership, deletions);
   const dependants = reversed(new Map(deletes.map(({ address, item }) => [address, item.dependsOn])));
   for (const { user, name } of await outdatedUsers(context, all, neededBy)) {
@@ -185,11 +194,12 @@ export async function blockNeededDeletes(context: Planning, deletes: readonly St
       dependants,
     );
     const hint = 'Apply that update first, or in the same plan.';
-    for (const run of deletions.filter((one) => blocked.has(one.address) && isDeletion(one))) {
-      run.block(diagnostic('BLOCKED', `it is needed by ${phraseText(name)}.`, { hint }));
-      run.requests = [];
+    for (const run of deletions.filter((one) => blocked.has(one.address) && !blocks.has(one))) {
+      const why = diagnostic('BLOCKED', `it is needed by ${phraseText(name)}.`, { hint });
+      blocks.set(run, { run, change: 'blocked', diagnostics: [why] });
     }
   }
+  return [...blocks.values()];
 }
 
 /** Makes each deletion wait for the updates, or for the deletions, of the resources that need it. This enters no digest. */

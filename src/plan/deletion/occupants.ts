@@ -1,4 +1,4 @@
-import { hasErrors } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { closureOf, groupBy } from '../../core/graph.ts';
 import { type Occupant, occupiedBy } from '../../core/steps/occupants.ts';
@@ -11,21 +11,19 @@ import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
- * Blocks a planned delete that the cloud would refuse for its contents or its users. Those that this plan takes out of
- * the way don't count: the delete then waits for their steps.
+ * Says why the cloud would refuse a planned delete: the resource still has contents or users, its occupants. An occupant
+ * that this plan deletes or detaches does not count; instead the delete is made to wait for that occupant's step.
  */
-export async function blockIfOccupied(context: PlanContext, run: StepRun): Promise<void> {
+export async function whyOccupied(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const occupants = run.live?.occupants ?? [];
   // Nobody should be told to empty a protected resource.
-  if (run.change !== 'delete' || occupants.length === 0 || run.held?.reason === 'protected') return;
+  if (run.change !== 'delete' || occupants.length === 0 || run.held?.reason === 'protected') return [];
   // A replacement's delete waits for no other step.
   const canWait = run.item.declaration.replacedBy === undefined;
   const staying: Occupant[] = [];
   for (const occupant of occupants)
     if (!canWait || !(await awaitRemoval(context, run, occupant))) staying.push(occupant);
-  const found = occupiedBy(staying);
-  if (run.held !== null) for (const one of found) run.note({ ...one, severity: 'warning' });
-  else if (hasErrors(found)) run.block(...found);
+  return occupiedBy(staying);
 }
 
 /** Makes the delete wait for the steps that take the occupant out of its way. False if there is none. */

@@ -11,7 +11,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../core/values/value.ts';
-import { requestsOf } from '../decide/observe.ts';
+import { planRequests } from '../decide/decide.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { followPath, resolveReferences } from '../prepare/references.ts';
@@ -54,7 +54,7 @@ export function asDigested(
   copy.desired =
     catalogue.defer?.(declaration, run.desired, restored(resolveReferences(step, step.input, resultOf))) ??
     restored(run.desired);
-  copy.requests = requestsOf(copy, options);
+  planRequests(copy, options);
   return copy;
 }
 

@@ -13,7 +13,8 @@ import {
   jsonEquals,
   objectOf,
 } from '../../core/values/value.ts';
-import { requestsOf, wayToRead } from '../../plan/decide/observe.ts';
+import { wayToRead } from '../../plan/decide/observe.ts';
+import { requestsOf } from '../../plan/decide/requests.ts';
 import { ownDigest } from '../../plan/digest/entries.ts';
 import { liveValues, ownFact, stepFact } from '../../plan/facts/step-facts.ts';
 import type { PreparedStep } from '../../plan/prepare/link.ts';

@@ -1,0 +1,59 @@
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
+import { reasonText } from '../../core/steps/hold.ts';
+import { displayObject, referencesIn } from '../../core/values/value.ts';
+import type { PlanContext } from '../context.ts';
+import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
+
+/** Waits until the steps at these addresses are planned, and returns them. An address without a step is left out. */
+export async function plannedSteps(context: PlanContext, addresses: readonly string[]): Promise<readonly StepRun[]> {
+  const found: StepRun[] = [];
+  for (const address of new Set(addresses)) {
+    const run = await context.planned(address);
+    if (run !== undefined) found.push(run);
+  }
+  return found;
+}
+
+/**
+ * The error for a step whose dependency is blocked, or is held although this step needs the dependency's new resource
+ * or its result. For example, a subnet is blocked if the create of its network is held. Null if no dependency stops it.
+ */
+export function blockingDependency({ item, kind, desired, dependencies }: DeclaredStep): Diagnostic | null {
+  // If a dependency lacks auth, an ensure step can stay `unknown`. A delete or an adoption must be decided, or blocked.
+  const mayStayUnread = kind !== 'delete' && item.reconcile !== 'adopt';
+  for (const other of dependencies) {
+    const { address, change, held } = other;
+    if (change === 'blocked')
+      return diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` });
+    if (held === null || item.held !== null || change === 'none' || (mayStayUnread && lacksAuth(other))) continue;
+    const needsResource = CHANGE_TRAITS[change].makesResource && item.declaration.needs.includes(address);
+    if (!needsResource && !referencesIn(desired).some((ref) => ref.address === address)) continue;
+    const hint = `Release ${address}, or hold this step as well.`;
+    return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${reasonText(held)}).`, { hint });
+  }
+  return null;
+}
+
+/** Whether the step is a read step that the plan could not send, because the plan is offline or the auth is unusable. */
+export function lacksAuth(run: DecidedStep | undefined): boolean {
+  return run?.held?.reason === 'no_auth';
+}
+
+/**
+ * The error for a write into a container that an earlier step of this plan stops, such as a new user in a database
+ * instance that the plan shuts down. Empty if no earlier step stops the container.
+ */
+export async function whyStopped(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
+  const { catalogue, spec, dependsOn, isPruned } = run.item;
+  const stoppedBy = catalogue.stoppedBy?.(spec.resourceType);
+  if (stoppedBy === undefined || !hasPendingWrite(run)) return [];
+  // A pruned resource is deleted after all the playbook's steps, so any of them may stop its container. Only ensure
+  // steps are awaited: a destroy from the log lists this very step in `order`, and it must not wait for itself.
+  const { order, steps } = context.prepared;
+  const ensures = (isPruned ? order : dependsOn).filter((address) => steps.get(address)?.spec.kind === 'ensure');
+  const writes = (await plannedSteps(context, ensures)).filter(hasPendingWrite);
+  return writes
+    .flatMap((other) => stoppedBy(displayObject(run.desired), displayObject(other.desired)) ?? [])
+    .slice(0, 1);
+}

@@ -1,0 +1,33 @@
+import { diagnosticsOf } from '../../core/diagnostics.ts';
+import type { PlanContext } from '../context.ts';
+import { markDisposable } from '../ephemeral.ts';
+import { newestEntry } from '../facts/step-facts.ts';
+import type { StepRun } from '../step-run.ts';
+import { decideStep, planWork } from './decide.ts';
+import { plannedSteps } from './dependencies.ts';
+import { observeStep } from './observe.ts';
+import { secretNotes } from './secret-notes.ts';
+import { unsentEdits } from './unsent-edits.ts';
+
+/**
+ * Plans one step: waits for its dependencies' plans, reads its resource, decides its change, and derives its requests
+ * and facts. A problem with the step blocks the step and is not thrown.
+ */
+export async function planStep(context: PlanContext, run: StepRun): Promise<void> {
+  markDisposable(run);
+  const { item } = run;
+  run.dependencies = await plannedSteps(context, item.dependsOn);
+  const opened = await context.open(item);
+  if (opened.kind === 'open') run.provider = opened.provider;
+  try {
+    await decideStep(context, run, await observeStep(context, run, opened));
+  } catch (error) {
+    run.desired = item.declaration.desired;
+    await decideStep(context, run, { kind: 'refused', why: diagnosticsOf(error) });
+  }
+  if (run.kind === 'ensure') for (const note of secretNotes(item.step)) run.note(note);
+  run.observedAt = context.ports.clock.now();
+  run.lastFactAt = context.marks?.get(newestEntry(run)?.urn ?? '')?.decidedAt ?? null;
+  planWork(run, context.prepared.options);
+  for (const found of unsentEdits(run)) run.note(found);
+}

@@ -1,0 +1,19 @@
+import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
+import type { WriteChange } from '../../core/steps/resource.ts';
+import type { VerbOptions } from '../ports.ts';
+import type { DecidedStep, StepRun } from '../step-run.ts';
+
+/**
+ * The requests that carry out the change `planned` for this step. If that change is `unknown`, returns the requests
+ * that would create the resource, or for a delete step those that would delete it.
+ */
+export function requestsOf(run: DecidedStep, { allowUsedServices }: VerbOptions, planned = run.change) {
+  const { catalogue, declaration, step } = run.item;
+  const { desired, kind } = run;
+  if (kind === 'read') return catalogue.readRequests(declaration, desired, step);
+  const requests = (change: WriteChange, observation: StepRun['live']) =>
+    catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
+  if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
+  const { write } = CHANGE_TRAITS[planned];
+  return write === null ? [] : requests(write, write === 'create' ? null : run.live);
+}
