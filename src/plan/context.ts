@@ -17,35 +17,50 @@ import type { PreparedStep } from './prepare/link.ts';
 import { type Prepared, withKeysOf } from './prepare/prepare.ts';
 import type { DeclaredStep, Settlement, StepRun } from './step-run.ts';
 
-/** The state that a `plan`, `apply` or `exec` starts from. */
+/**
+ * Everything that `plan`, `apply` or `exec` knows before it reads a step's resource: the prepared steps, the log's
+ * state, and access to the providers.
+ */
 export interface Planning extends Aliases {
   readonly ports: EnginePorts;
   readonly prepared: Prepared;
-  /** Keyed by URN. */
+  /** The requests that earlier runs sent without recording an outcome, by the URN of their resource. */
   readonly openIntents: Map<string, OpenIntent>;
-  /** By address: intents that `destroy` settled before it chose its steps. */
+  /** The open intents that `destroy` has already settled while choosing its steps, by step address. */
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
-  /** The resources that have left the playbooks. `destroy` finds them before it chooses its steps. */
+  /**
+   * The owned resources that no playbook declares any more. Only `destroy` sets this, because it finds them before
+   * planning.
+   */
   readonly undeclared?: readonly UndeclaredEntry[];
   readonly marks: LogState['marks'];
-  /** Set if part of the log could not be read. */
+  /** The diagnostic that says which part of the event log could not be read. Null if the whole log was read. */
   readonly logGap: Diagnostic | null;
-  /** The steps that an earlier run of the confirmed digest has written. None of them is replaced again. */
+  /**
+   * The addresses of the steps that an earlier, interrupted apply of the confirmed digest has written. Their resources
+   * are not replaced a second time.
+   */
   readonly alreadyWritten?: ReadonlySet<string>;
-  /** Plans late values by the former rules: see `planAsConfirmed`. */
+  /** Set only by `planAsConfirmed`, to plan under the former rules for values that wait for another step's result. */
   readonly olderLateValues?: { refuseExpressions(run: DeclaredStep, isLate: (ref: Reference) => boolean): void };
   readonly sessionOf: Sessions;
   open(item: PreparedStep): Promise<OpenedProvider>;
 }
 
-/** Adds the parts in which a whole plan and one step of `exec` differ. */
+/** `Planning`, plus the parts that differ between planning a whole playbook and planning a single step under `exec`. */
 export interface PlanContext extends Planning, Pick<Target, 'readsAlone' | 'peers'> {
   ownershipAfter(settlement: Settlement): Ownership;
-  /** An earlier step, once it is planned. */
+  /**
+   * Returns the step at this address, waiting for its plan if necessary. Undefined if the run has not started to plan
+   * such a step.
+   */
   planned(address: string): Promise<StepRun> | StepRun | undefined;
 }
 
-/** Indexes the log, and resolves the aliases of the steps' resources with each step's own auth. */
+/**
+ * Builds the state that planning starts from. It indexes the log's resources, and asks the cloud, with each step's own
+ * auth, which URNs mean the same resource, such as a project's id and its number.
+ */
 export async function startPlanning(
   ports: EnginePorts,
   offline: Prepared,
@@ -81,12 +96,17 @@ export async function startPlanning(
   };
 }
 
-/** Only a run that gives up claims needs them as its own. Other plans record nothing about them. */
+/**
+ * Chooses how to treat an older claim of this stack on a resource that another stack wrote last. A destroy or a prune
+ * must see the claim as its own, to give it up. Any other run only respects the claim.
+ */
 function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
   return verb === 'destroy' || (options.prune ?? playbook.prune) ? 'own' : 'respected';
 }
 
-/** Opens one provider for each combination of auth, endpoint and settings. */
+/**
+ * Returns a function that opens a step's provider. Steps with the same auth, endpoint and settings share one provider.
+ */
 function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
   const opened = new Map<string, Promise<OpenedProvider>>();
   return ({ step: { provider, auth, endpoint, settings } }) => {
@@ -99,7 +119,10 @@ function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext[
   };
 }
 
-/** Blocks the deletion of anything that may be, or contain, a protected resource under another name. */
+/**
+ * Blocks each delete step whose resource may be, or may contain, a protected resource that the log has under another
+ * URN. This applies when the read that would tell the two URNs apart has failed.
+ */
 export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: Aliases): Prepared {
   const steps = new Map(prepared.steps);
   for (const { urns, why } of unresolved) {

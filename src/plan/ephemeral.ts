@@ -1,4 +1,5 @@
-// An ephemeral stack disposes of what it made, and leaves other stacks' resources alone.
+// The rules for an ephemeral stack, such as a pull request's preview. It may delete the resources that it created, even
+// with their data, and it never touches another stack's resources.
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
@@ -14,14 +15,17 @@ function hasDisposableResource({ ownership, urn }: StepRun): boolean {
   return urn !== null && ownership.isDisposable(urn);
 }
 
-/** A shipped module leaves the cloud's deletion protection off for a disposable resource, unless `protect` is true. */
+/**
+ * Whether an ephemeral stack may turn the cloud's deletion protection off for this step. That holds for the ensure
+ * steps of infra's shipped modules, unless they say `protect: true`.
+ */
 export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
   return spec.kind === 'ensure' && step.module?.isShipped === true && step.protect !== true;
 }
 
 /**
- * The step with the cloud's deletion protection off, for an ephemeral stack. It stands only if the read then shows
- * `isDisposableOrNew`.
+ * For a step of an ephemeral stack, returns a copy that declares the cloud's deletion protection off, or null if that
+ * does not apply. The planner uses the copy only if `isDisposableOrNew` holds once the resource is read.
  */
 export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
   if (item.stack === null || !model.isEphemeral?.(item.stack) || !followsEphemeralStack(item)) return null;
@@ -33,15 +37,19 @@ export function isDisposableOrNew(run: StepRun): boolean {
   return run.live === null || (hasDisposableResource(run) && namesakeOf(run.owned, run.live) === null);
 }
 
-/** Lets the provider remove the contents that would keep a disposable resource from being deleted. */
+/**
+ * Marks the delete step of a disposable resource, so that the provider may first remove the contents that would block
+ * the delete, such as a bucket's objects.
+ */
 export function markDisposable(run: StepRun): void {
   if (run.kind !== 'delete' || !isInEphemeralStack(run) || !hasDisposableResource(run)) return;
   run.item = { ...run.item, declaration: { ...run.item.declaration, isDisposable: true } };
 }
 
 /**
- * Whether the step would record a first claim on what another stack made. That ends the resource's disposability, and
- * keeps its maker from deleting it. Grants and APIs have no name to vary and no protection, so stacks may share them.
+ * Whether the step would record this stack's first claim on a resource that another stack made. The resource would stop
+ * being disposable, and its maker could no longer delete it. Grants and enabled APIs are exempt: they have no name that
+ * a preview could vary and no protection, so stacks may share them.
  */
 function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
   const { kind, change, held, item, ownership } = run;

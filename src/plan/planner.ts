@@ -45,15 +45,18 @@ import { isConverging, type Prepared } from './prepare/prepare.ts';
 import { showSkipped, showStep } from './show.ts';
 import { type Settlement, StepRun } from './step-run.ts';
 
-/** A plan, with the steps and sessions that applying it needs. */
+/** A plan, together with the planned steps and the read sessions that `apply` needs to carry it out. */
 export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
-  /** Keyed by step address. A step comes after its dependencies. */
+  /** The planned steps by address. Each step comes after its dependencies. */
   readonly steps: ReadonlyMap<string, StepRun>;
-  /** The URNs of the authoritative steps' removals that `--exclude` leaves out. */
+  /** The URNs of the grants that an authoritative step would remove, but that `--exclude` leaves out of the plan. */
   readonly excluded: readonly string[];
 }
 
-/** Plans every step, as parallel as the dependencies allow, and makes the plan and its digest. Writes nothing. */
+/**
+ * Plans every step, in parallel where the dependencies allow, and returns the plan with its digest. It only reads:
+ * nothing is written to the cloud or the log.
+ */
 export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
   const { ports, prepared, ownership, sessionOf } = planning;
   checkReplaceFlags(prepared);
@@ -70,9 +73,9 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     shown.set(run, step);
     ports.emit({ type: 'step_planned', step });
   };
-  // A playbook's delete step may turn out to be blocked once the other steps are planned.
+  // A delete step of the playbook is reported late, because it may still be blocked once all other steps are planned.
   const isOwnDelete = ({ kind, item }: StepRun) => isConverging(prepared) && kind === 'delete' && !item.isPruned;
-  // So may an authoritative step, and with it the steps that depend on it.
+  // An authoritative step may be blocked late too, and with it the steps that depend on it.
   const underAuthority = authoritiesWithDependants(prepared);
   const isProvisional = (run: StepRun) => isOwnDelete(run) || underAuthority.has(run.address);
   const planWith = async (within: PlanContext, item: PreparedStep, settlement: Settlement | null) => {
@@ -87,7 +90,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const planAs = async (within: PlanContext, item: PreparedStep) => {
     const run = await planWith(within, item, planning.settledBefore?.get(item.step.address) ?? null);
     const done = run.kind === 'ensure' && run.settlement && (await doneBeforeEdit(run, run.settlement, ownership));
-    // Only with the facts of the interrupted write does the plan see the fields that have left the step.
+    // The step was edited after an interrupted write that did succeed. Plan it again with that write's facts, or the
+    // plan would miss the fields that the edit removed.
     return done ? await planWith({ ...within, ownership: within.ownershipAfter(done) }, item, done) : run;
   };
   const planOne = async (within: PlanContext, item: PreparedStep) => {
@@ -119,12 +123,14 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const { runs, all, entries, excluded, diagnostics } = await planUndeclared(context, own, authorities, planAll);
   const leaving = leavingResources(runs, all);
   warnOfIdleSuccessors(ownership, runs, leaving);
-  // A resource that goes first pulls the deletions of its users forward. It can't wait for their updates.
+  // Order the deletes among themselves before resolving collisions, and make them wait for updates only afterwards. A
+  // resource that must be deleted first then takes its users' deletes with it, and does not wait for their updates.
   awaitFormerUsers(context, runs, 'delete');
   const reordered = resolveCollisions(context, runs, await findCollisions(context, runs, leaving));
   for (const run of reordered) shown.set(run, show(run));
   awaitFormerUsers(context, runs, 'ensure');
-  // A destroy has put its pruned resources in order among the declared ones.
+  // A destroy with a playbook needs no scheduling here: it has already ordered its pruned resources among the declared
+  // resources.
   if (
     (isConverging(prepared) || prepared.playbook.isFromLog) &&
     (authorities !== null || runs.some(({ item }) => item.isPruned))
@@ -136,7 +142,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   const { target, stacks, playbook, skipped } = prepared;
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const hasDigest = !runs.some(isUndecided);
-  // `plan` stores nothing without a digest. The verbs that write compare the steps even then.
+  // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
+  // then, to compare them with the reviewed plan.
   const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map());
   const inOrder =
     reordered.size === 0 ? runs : orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? []);
@@ -173,10 +180,16 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
   return { plan, digestInput, sessionOf, steps: byAddress, excluded };
 }
 
-/** Plans more steps, given dependencies first. Returns all that are planned so far. */
+/**
+ * Plans further steps, which must be ordered with dependencies first. Returns all the steps planned so far, including
+ * earlier calls'.
+ */
 type PlanAll = (context: PlanContext, items: readonly PreparedStep[]) => Promise<readonly StepRun[]>;
 
-/** The addresses of the authoritative steps and of all that depend on them. Only `plan` and `apply` remove grants. */
+/**
+ * The addresses of the authoritative steps, and of all the steps that depend on them. Empty unless the verb is `plan`
+ * or `apply`, because no other verb removes undeclared grants.
+ */
 function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
   const steps = isConverging(prepared) ? [...prepared.steps] : [];
   const authorities = steps.flatMap(([address, { declaration }]) => (declaration.authority ? [address] : []));
@@ -184,7 +197,10 @@ function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
   return closureOf(authorities, reversed(new Map(steps.map(([address, { dependsOn }]) => [address, dependsOn]))));
 }
 
-/** Lists the resources that the playbook no longer declares. Plans the removals of authoritative steps, and `--prune`. */
+/**
+ * Finds the owned resources that the playbook no longer declares. Then plans the extra delete steps: the grants that
+ * authoritative steps remove, and the resources that `--prune` deletes.
+ */
 async function planUndeclared(
   context: PlanContext,
   own: readonly StepRun[],
@@ -195,7 +211,8 @@ async function planUndeclared(
   if (!isConverging(prepared))
     return { runs: own, all: [], entries: context.undeclared ?? [], excluded: [], diagnostics: [] };
   const { playbook, declared, options } = prepared;
-  // A step that takes its name from a replaced or updated resource may turn out to mean the resource that it has now.
+  // If a step's name or member comes from a resource that this plan replaces or updates, its read proves nothing. The
+  // step may still turn out to mean the resource that it owns now.
   const replaced = new Set(own.flatMap(({ deletion }) => deletion?.address ?? []));
   const updated = new Set(own.flatMap(({ change, address }) => (change === 'update' ? address : [])));
   const awaitsName = ({ urn, item, desired }: StepRun) =>
@@ -216,7 +233,8 @@ async function planUndeclared(
   const planned = removals === null ? own : await planMore(removals.steps);
   const revoked = planned.slice(own.length);
   for (const run of revoked) for (const note of removals?.notes.get(run.address) ?? []) run.note(note);
-  // Both would warn of the same playbook that does not load.
+  // The search for undeclared resources and the review of authorities both warn of a playbook that does not load. Keep
+  // only one of the warnings.
   const unloaded = undeclared.diagnostics.length > 0 ? undeclared.diagnostics : (authorities?.diagnostics ?? []);
   const { diagnostics: remarks = [], excluded = [] } = removals ?? {};
   const lacksStepIn = (runs: readonly StepRun[]) => {
@@ -226,14 +244,18 @@ async function planUndeclared(
   const selected = pruned.filter(lacksStepIn(revoked));
   if (selected.length === 0) return { ...undeclared, excluded, diagnostics: [...unloaded, ...remarks], runs: planned };
   const { pruneSteps } = await import('./deletion/prune.ts');
-  // A grant that goes keeps none of the resources that it names.
+  // A grant that an authoritative step removes must not keep `--prune` from deleting the resources that the grant
+  // names.
   const going = revoked.filter(({ held, change }) => held === null && change !== 'blocked');
   const left = { ...undeclared, all: undeclared.all.filter(lacksStepIn(going)), selected };
   const { steps, diagnostics } = await pruneSteps(context, left, [...own, ...going]);
   return { ...undeclared, excluded, diagnostics: [...remarks, ...diagnostics], runs: await planMore(steps) };
 }
 
-/** Names that only the log or the cloud could resolve may turn out to mean one resource. */
+/**
+ * Throws DiagnosticError if two steps manage the same resource. `prepare` checks this too, but some names are resolved
+ * only by the log or the cloud.
+ */
 function refuseDuplicates(runs: readonly StepRun[], ownership: Ownership): void {
   const managed = runs.map(({ item, urn, desired }) => ({
     step: item.step,
@@ -244,7 +266,10 @@ function refuseDuplicates(runs: readonly StepRun[], ownership: Ownership): void 
   throwErrors(duplicateUrns(managed.sort((a, b) => a.step.index - b.step.index)));
 }
 
-/** A `was:` in a loop holds for every element, so several new elements may claim one resource. */
+/**
+ * Throws DiagnosticError if two steps would rename or move the same resource. That happens in a loop, where one `was:`
+ * applies to every new element.
+ */
 function refuseDoubleRenames(runs: readonly StepRun[]): void {
   const renames = runs.filter((run) => 'was' in run.item.step.input && run.live?.id != null && hasPendingWrite(run));
   const hint = 'Remove was: and plan again. The plan prints a line that tells the elements of a loop apart.';
@@ -257,7 +282,10 @@ function refuseDoubleRenames(runs: readonly StepRun[]): void {
   throwErrors(errors);
 }
 
-/** `adopt` and `destroy` decide on live resources, so they can't plan without auth. */
+/**
+ * Throws DiagnosticError if a step has no usable auth. `adopt` and `destroy` call this, because they can't decide
+ * anything without reading the live resources.
+ */
 async function requireProviders(context: PlanContext, runs: readonly StepRun[]): Promise<void> {
   const missing: Diagnostic[] = [];
   for (const run of runs.filter(({ item }) => item.verdict === null || item.verdict.kind === 'unowned')) {
@@ -267,13 +295,19 @@ async function requireProviders(context: PlanContext, runs: readonly StepRun[]):
   throwErrors(missing);
 }
 
-/** Equal for writes that can share a request: same batch key, credential and endpoint. */
+/**
+ * A key that is equal for steps whose writes can go into one request: they have the same batch key, credential and
+ * endpoint.
+ */
 export function batchOf({ item: { declaration, step } }: StepRun): string {
   if (declaration.batchKey === null) return step.address;
   return JSON.stringify([declaration.batchKey, step.auth, step.endpoint]);
 }
 
-/** The requests that serve more than one step. */
+/**
+ * Lists the requests that carry the writes of several steps, such as one IAM policy update for many grants, each with
+ * the addresses of its steps.
+ */
 function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
   const limitOf = ({ item, write }: StepRun) =>
     item.catalogue.batchLimit?.(item.declaration, write) ?? Number.POSITIVE_INFINITY;
@@ -296,7 +330,7 @@ function modeOf(runs: readonly StepRun[]): Plan['mode'] {
   return live === runs.length ? 'live' : 'mixed';
 }
 
-/** The step would write, but could not be read. A plan with such a step has no digest. */
+/** Whether the step may need a write, but its resource could not be read. A plan with such a step has no digest. */
 export function isUndecided({ change, held }: StepRun): boolean {
   return change === 'unknown' && held === null;
 }
@@ -310,7 +344,10 @@ function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {
   return [diagnostic('UNDECIDED', detail, { hint: joinHints([...ways, 'Then plan again.'], ' ') })];
 }
 
-/** The reviewer should know what a failure would delete. */
+/**
+ * One note for each stack whose new resources a failed apply would delete again, so that the reviewer knows of the
+ * rollback beforehand.
+ */
 function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonly Diagnostic[] {
   if (!options.rollback) return [];
   const creates = runs.filter((run) => run.provider?.recovery && run.change === 'create' && run.held === null);

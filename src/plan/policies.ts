@@ -1,4 +1,4 @@
-// Asks the policies about a step: once when it is planned, and again just before its write.
+// Checks a step against the user's policies. Each step is checked when it is planned, and again just before its write.
 import { dangerNames, dangersBetween } from '../core/changes/dangers.ts';
 import type { Diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, goesWithContainer } from '../core/documents/plan.ts';
@@ -29,7 +29,10 @@ const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
   skipped: [],
 };
 
-/** `judgeStep` for a plan, which judges all its steps without a request in between. */
+/**
+ * The policies' findings on a planned step. Unlike `judgeStep` it is asynchronous, because a plan judges many steps in
+ * a row with no request in between, and must still notice Ctrl-C.
+ */
 export async function judgePlanned(policies: Policies, run: StepRun): Promise<readonly Diagnostic[]> {
   const findings: PolicyFinding[] = [];
   for (const subject of subjectsOf(run)) findings.push(...(await policies.judgeInTurns(subject)));
@@ -42,16 +45,22 @@ export function judgeStep(policies: Policies | undefined, run: StepRun, isHeld: 
   return asDiagnostics(findings, run, isHeld);
 }
 
-/** A step's findings are only warnings if it writes nothing: it is held, or adopts. */
+/**
+ * Turns policy findings into diagnostics. Errors become warnings if the step writes nothing to the cloud, because it is
+ * held or only adopts.
+ */
 function asDiagnostics(findings: readonly PolicyFinding[], run: StepRun, isHeld: boolean): readonly Diagnostic[] {
   const found = distinct(findings.map(findingDiagnostic));
   if (!isHeld && run.change !== 'adopt') return found;
   return found.map((one) => (isPolicyError(one) ? { ...one, severity: 'warning' } : one));
 }
 
-/** The errors that forbid the write, now that all its values are known. New warnings are noted on the step. */
+/**
+ * Checks the policies again just before the step's write, when all its values are known. Returns the errors that forbid
+ * the write, and adds any new warnings to the step.
+ */
 export function forbiddenWrite(policies: Policies | undefined, run: StepRun): readonly Diagnostic[] {
-  // A replacement's own step has been judged for both halves.
+  // Skip the delete half of a replacement: the replaced step was judged for both the delete and the create.
   if (run.item.declaration.replacedBy !== undefined) return [];
   const found = judgeStep(policies, run, false);
   const isNew = (one: Diagnostic) => !run.diagnostics.some((known) => keyOf(known) === keyOf(one));
@@ -59,7 +68,9 @@ export function forbiddenWrite(policies: Policies | undefined, run: StepRun): re
   return found.filter(isPolicyError).map((one) => run.locate(one));
 }
 
-/** The error that forbids deleting a resource that a failed or interrupted run has created. */
+/**
+ * The policy error, if any, that forbids a rollback to delete a resource that a failed or interrupted run has created.
+ */
 export function forbiddenRollback(
   policies: Policies | undefined,
   created: Omit<PolicySubject, 'change' | 'methods' | 'isUnread' | 'dangers'>,
@@ -72,14 +83,14 @@ export function forbiddenRollback(
 
 function subjectsOf(run: StepRun): readonly PolicySubject[] {
   if (run.kind === 'read') return [];
-  if (run.kind === 'delete') return deletes(run);
+  if (run.kind === 'delete') return subjectsOfDelete(run);
   if (METHODS[run.change].length === 0) return [];
   const subject = subjectOf(run);
   if (run.deletion === null) return [subject];
   return [{ ...subject, methods: METHODS.delete }, subject];
 }
 
-function deletes(run: StepRun): readonly PolicySubject[] {
+function subjectsOfDelete(run: StepRun): readonly PolicySubject[] {
   const { change, item, present, observation } = run;
   if (item.verdict?.kind === 'kept' || item.verdict?.kind === 'unowned') return [];
   const isOffline = run.provider === null && item.verdict === null && observation === null;
@@ -88,7 +99,8 @@ function deletes(run: StepRun): readonly PolicySubject[] {
     isOffline ||
     goesWithContainer({ change, present, record: run.record, reconcile: item.reconcile });
   if (!isDeleted) return [];
-  // Without a read, the last applied values are all that is known. Those of a deleted container's contents are complete.
+  // If the resource was not read, the policy sees its last applied values. The contents of a deleted container are not
+  // read either, but their values count as complete.
   const desired = run.live === null ? { ...objectOf(run.recorded), ...run.desired } : run.desired;
   return [{ ...subjectOf(run), desired, change: 'delete', methods: METHODS.delete, isUnread: isOffline }];
 }
@@ -96,11 +108,12 @@ function deletes(run: StepRun): readonly PolicySubject[] {
 function subjectOf(run: StepRun): PolicySubject {
   const { item, desired, live, address, stack, change } = run;
   const { declaration, catalogue, spec } = item;
-  // A new grant is an update of its resource's policy.
+  // Creating a grant updates the IAM policy of its resource. So rules for both CREATE and UPDATE apply to it.
   const methods = spec.isGrant === true && change === 'create' ? METHODS.unknown : METHODS[change];
   const urn = run.urn ?? address;
   const dangers = () => {
-    // The read compared a placeholder where a value was not known yet.
+    // If a value was unknown when the resource was read, the diff had only a placeholder for it. So compute the dangers
+    // again with the values known now.
     const isLate = live !== null && run.kind === 'ensure' && !isKnown(declaration.desired);
     const late = isLate
       ? dangersBetween(catalogue, spec.resourceType, [live.change.normalized, displayObject(desired)])

@@ -10,11 +10,14 @@ import type { Selection } from '../ownership/selection.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
 export interface Clock {
-  /** Milliseconds since the epoch. */
+  /** The current time, in milliseconds since the epoch. */
   now(): number;
 }
 
-/** Everything a verb needs from outside. Only the CLI knows the implementations. */
+/**
+ * Everything that the engine needs from outside: providers, the log, time and randomness. The library supplies the
+ * implementations.
+ */
 export interface EnginePorts {
   readonly catalogues: Catalogues;
   readonly pool: ProviderPool;
@@ -23,43 +26,57 @@ export interface EnginePorts {
   /** Fresh random bytes as lower-case hex, for nonces. */
   randomHex(bytes: number): string;
   emit(event: EngineEvent): void;
-  /** Loads `playbooks:` of infra.yaml, without those of this run. Left out where infra.yaml names none. */
+  /**
+   * Loads the playbooks that infra.yaml lists under `playbooks:`, except those of this run. Undefined if infra.yaml
+   * lists none.
+   */
   otherPlaybooks?(): Promise<readonly Playbook[]>;
-  /** Left out: the run has none. */
+  /** The policies that each write must satisfy. Undefined if the run has no policies. */
   readonly policies?: Policies | undefined;
-  /** Checks what a step needs on this machine: the files that it sends, or an emulator that serves it. */
+  /**
+   * Checks that this machine has what a step needs: the files that the step uploads, or an emulator that serves its
+   * kind.
+   */
   checkLocally?(declaration: Declaration): Promise<readonly InputProblem[]>;
-  /** Set if the providers and the log answer from a recording. The plan then has no digest. */
+  /** Set under `--replay`, where a recording answers in place of the cloud and the log. Such a plan has no digest. */
   readonly replay?: Plan['replay'];
-  /** Lets a recording keep what a plan read from the log. */
+  /** Called with the state that a plan has read from the log, so that `--record` can save that state. */
   onLogRead?(target: string, state: LogState): void;
 }
 
-/** The flags that shape a plan. A stored plan keeps them. */
+/** The flags that affect a plan's content. A stored plan keeps them, so that `apply` can plan again in the same way. */
 export interface VerbOptions extends Selection {
-  /** `adopt --write`: the SHA-256 of each file that it may edit, by path. */
+  /** Under `adopt --write`: the SHA-256 of each file that the run may edit, by the file's path. */
   readonly editedFiles?: Readonly<Record<string, string>> | undefined;
-  /** `adopt --baseline`. */
+  /** True under `adopt --baseline`, which only records the undeclared fields of resources that the stack owns. */
   readonly baseline?: boolean | undefined;
-  /** `--stack` or infra.yaml; a step or defaults win. */
+  /** The stack from `--stack` or infra.yaml. A `stack` in a step or in the playbook's `defaults` overrides it. */
   readonly stack: string | null;
-  /** `--reconcile`: report always wins, the others fill in. */
+  /**
+   * The value of `--reconcile`. `report` overrides every step's own mode. Any other value applies only to steps that
+   * set no mode.
+   */
   readonly reconcile: Reconcile | null;
   readonly offline: boolean;
   /** `--emulator`: every call goes to the embedded emulator, whatever auth and endpoint a step has. */
   readonly emulator: boolean;
-  /** The caller's own guard (config and --guard-org); already merged into the steps by the loader. */
+  /**
+   * The guard from the caller's config.yaml and `--guard-org`. The loader has already merged it into each step's guard.
+   */
   readonly guard: GuardSpec | null;
   readonly allowSelfLockout: boolean;
-  /** `--allow-used-services`: services may be disabled though they were used lately. */
+  /** True under `--allow-used-services`: an API may be disabled although it was used recently. */
   readonly allowUsedServices: boolean;
   readonly takeOver: string | null;
   readonly includeFound: boolean;
-  /** `--prune` or `--no-prune`; without either, `defaults.prune` decides. */
+  /** True under `--prune`, false under `--no-prune`. If undefined, the playbook's `defaults.prune` decides. */
   readonly prune?: boolean | undefined;
-  /** The words of `--replace`. Older stored plans have none. */
+  /** The step addresses, names or URNs given to `--replace`. Older stored plans lack this key. */
   readonly replaces?: readonly string[] | undefined;
-  /** False under `--no-rollback`. */
+  /**
+   * Whether a failed apply deletes the resources that it has created, where the provider can. False under
+   * `--no-rollback`.
+   */
   readonly rollback: boolean;
 }
 
@@ -78,22 +95,22 @@ export const DEFAULT_OPTIONS: VerbOptions = {
   rollback: true,
 };
 
-/** Settings that affect neither the plan nor its digest. */
+/** The settings of one run that affect neither the plan nor its digest. */
 export interface RunSettings {
   /** Writes (and reads) at once. */
   readonly parallelism: number;
-  /** Milliseconds for the whole verb; null: unbounded. */
+  /** The time limit for the whole verb, in milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;
   readonly failFast: boolean;
-  /** Ask the cloud whether it would take each write. */
+  /** True under `--preflight`: ask the cloud beforehand whether it would accept each write. */
   readonly preflight?: boolean;
   readonly lockTimeoutMs: number;
   readonly actor: Actor;
-  /** Version of infra. */
+  /** The version of infra that is running. */
   readonly version: string;
-  /** First interrupt: nothing new starts. */
+  /** Aborted at the first interrupt, such as Ctrl-C: no new step starts, and running requests may finish. */
   readonly stop: AbortSignal;
-  /** Second interrupt: in-flight calls are given up and recorded as uncertain. */
+  /** Aborted at the second interrupt: running requests are abandoned, and recorded as uncertain. */
   readonly abort: AbortSignal;
 }
 
@@ -104,23 +121,28 @@ export interface PlanRequest {
   readonly settings: RunSettings;
 }
 
-/** A plan and the input of its digest. The store keeps both, to explain a stale digest and to resume a partial apply. */
+/**
+ * A plan, and the data that was hashed for its digest. Both are stored, so that `apply` can say why a digest is stale
+ * and can resume an interrupted apply.
+ */
 export interface PlanResult {
   readonly plan: Plan;
-  /** `digestOf(digestInput)` is the plan's digest. Where `plan` gives no digest, the steps are left out. */
+  /**
+   * The data whose hash is the plan's digest. If the verb `plan` gives no digest, the planned steps are left out of it.
+   */
   readonly digestInput: DigestInput;
 }
 
 export interface ApplyRequest extends PlanRequest {
-  /** 64 hex digits. */
+  /** The digest that the user confirms, as 64 hex digits. */
   readonly confirm: string;
-  /** The stored plan of that digest, if there is one. */
+  /** The stored plan that has the confirmed digest. Null if no such plan is stored. */
   readonly reviewed: PlanResult | null;
   /** Stores the confirmed plan before the first write, so that an interrupted apply can be resumed. */
   keepPlan(result: PlanResult): Promise<void>;
 }
 
-/** The apply did not start: nothing was sent. */
+/** The result of an apply that was refused before it sent any write, for example because its digest is stale. */
 export interface Refusal {
   readonly kind: 'refused';
   readonly diagnostics: readonly Diagnostic[];

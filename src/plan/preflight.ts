@@ -8,7 +8,10 @@ import type { PlanRun } from './planner.ts';
 import type { VerbOptions } from './ports.ts';
 import type { StepRun } from './step-run.ts';
 
-/** The plan with an answer on each step that would write. Its digest stays as it is. */
+/**
+ * Asks the cloud whether it would accept each planned write, and returns the plan with that answer on each writing
+ * step. The digest does not change.
+ */
 export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptions): Promise<Plan> {
   const checks = await checkWrites(steps, options);
   const answered = (step: PlanStep): PlanStep => {
@@ -19,7 +22,10 @@ export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptio
   return { ...plan, steps: plan.steps.map(answered) };
 }
 
-/** Asks each provider about all its writes at once. A replacement has two. */
+/**
+ * Asks each provider, in one call, whether the cloud would accept its planned writes. Returns the answers by step; a
+ * replacement has two, for its delete and its create.
+ */
 async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbOptions) {
   const edges = new Map([...steps].map(([address, { item }]) => [address, [...item.dependsOn, ...item.after]]));
   const writing = new Map([...steps].filter(([, run]) => hasPendingWrite(run)));
@@ -64,7 +70,10 @@ function checkOf(finding: PreflightFinding): WriteCheck {
   return { findings: [finding], roles: [], validated: false };
 }
 
-/** For a step that may need a write, but whose resource was not read. */
+/**
+ * The preflight answer for a step that may need a write, but whose resource was not read: `no` if its API is disabled,
+ * else `unknown`. Undefined for any other step.
+ */
 function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
   const isUnread = run.change === 'unknown' || (run.change === 'blocked' && run.present === 'unknown');
   if (!isUnread || run.kind === 'read' || run.item.held !== null || run.held !== null) return undefined;

@@ -18,7 +18,8 @@ export function showStep(run: PlannedStep): PlanStep {
   const recorded = run.kind === 'read' ? null : run.recorded;
   const isReport = item.reconcile === 'report' && observation !== null;
   const change = run.kind === 'ensure' ? live?.change : undefined;
-  // No spread here: with this many keys V8 would build a dictionary, which slows large plans.
+  // Don't use a spread in this literal: with so many keys, V8 would then build a slow dictionary object, which slows
+  // large plans.
   const shown: { -readonly [Key in keyof PlanStep]: PlanStep[Key] } = {
     address: step.address,
     step: step.name,
@@ -42,7 +43,7 @@ export function showStep(run: PlannedStep): PlanStep {
     diff: run.diff,
     leaves: run.acceptance?.of === 'baseline' ? [] : change?.leaves,
     unmanaged_fields: run.acceptance?.fields,
-    // Dropped fields go with the old resource.
+    // A replacement shows no dropped fields, because they disappear with the old resource.
     dropped: run.deletion === null ? change?.dropped : undefined,
     spellings: change?.memory.spellings,
     unknown: Object.keys(desired).filter((field) => !isKnown(desired[field] ?? null)),

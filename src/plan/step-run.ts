@@ -15,34 +15,46 @@ import type { IssuedKey, LifecycleProvider, Target } from '../providers/lifecycl
 import type { PreparedStep } from './prepare/link.ts';
 import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './prepare/references.ts';
 
-/** The verdict of a read on an open intent: a request that an earlier run sent without recording how it ended. */
+/**
+ * The conclusion that a read allows about an open intent, which is a request that an earlier run sent without recording
+ * how it ended.
+ */
 export interface Settlement {
   readonly open: OpenIntent;
   /**
+   * The state of the intent's write:
    * - `done`: the write happened.
-   * - `not_applied`: it had no effect, and may be sent again.
-   * - `hidden`: a create whose resource is absent or not visible yet. Sending it again shows which.
-   * - `pending`: its long-running operation may still be running.
-   * - `unresolved`: the resource could not be read.
+   * - `not_applied`: the write had no effect, and may be sent again.
+   * - `hidden`: the write was a create, and its resource is either absent or not visible yet. Sending the create again
+   *   shows which.
+   * - `pending`: the write's long-running operation may still be running.
+   * - `unresolved`: no read could tell whether the write happened.
    */
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
-  /** The provider's reason for `unresolved`, with its way out. */
+  /** For the verdict `unresolved`: the provider's explanation, with a hint on how to settle the intent. */
   readonly doubt?: Diagnostic;
-  /** The facts to record: the write's own for `done`, or those of a resource that a create has left unfinished. */
+  /**
+   * The facts to record. For `done`, they are the facts of the write. For `not_applied`, they record a resource that a
+   * create has left half-made, if there is any.
+   */
   readonly facts: readonly ProviderFact[];
 }
 
 interface Acceptance {
   /**
-   * - `resource`: the adoption takes on the declared fields too.
-   * - `changes`: only undeclared fields differ from the last fact, so its `desired` and its origin stay.
-   * - `baseline`: `--baseline`, under which those stay too.
+   * What the adoption accepts:
+   * - `resource`: the live values of both the declared and the undeclared fields.
+   * - `changes`: only changes of undeclared fields. The logged `desired` and origin stay as they are.
+   * - `baseline`: a new baseline, under `adopt --baseline`. The logged `desired` and origin stay too.
    */
   readonly of: 'resource' | 'changes' | 'baseline';
   readonly fields: readonly UnmanagedField[];
 }
 
-/** Proof that a write's intent is in the log. */
+/**
+ * The log position and the nonce of a write's intent. Holding this value proves that the intent was logged, so the
+ * write may be sent.
+ */
 export interface LoggedIntent {
   readonly sequence: number;
   readonly nonce: string;
@@ -53,21 +65,22 @@ export interface StepEnd {
   readonly diagnostics: readonly Diagnostic[];
   readonly resource?: Json;
   readonly fact?: ProviderFact | null;
-  /** The cloud's long-running operation, if it has not ended. */
+  /** The name of the cloud's long-running operation, if that operation has not ended yet. */
   readonly operation?: string | null;
   readonly durationMs?: number;
 }
 
 type Filled<Key extends keyof StepRun> = Readonly<Pick<StepRun, Key>>;
 
-// A step after each pass of the planner. A function that takes one of these can't read the parts of a later pass.
+// The four types below are views of a `StepRun` after each pass of the planner. A function that takes such a view can't
+// read the fields that only a later pass fills in.
 
-/** After `prepare`, and once the steps that it depends on are planned. */
+/** A step after `prepare`, once the steps that it depends on are planned. Its resource has not been read yet. */
 export type DeclaredStep = Filled<
   'item' | 'address' | 'kind' | 'stack' | 'desired' | 'urn' | 'dependencies' | 'isNamedByLateRead'
 >;
 
-/** After the log and the cloud were read. */
+/** A step whose log entries and live resource have been read. Its change is not decided yet. */
 export type ObservedStep = DeclaredStep &
   Filled<
     | 'ownership'
@@ -82,7 +95,7 @@ export type ObservedStep = DeclaredStep &
     | 'liveId'
   >;
 
-/** After `decideStep`, or after the planner has decided without a read. */
+/** A step whose change `decideStep` has decided. Its requests and facts are not derived yet. */
 export type DecidedStep = ObservedStep &
   Filled<
     | 'change'
@@ -98,7 +111,7 @@ export type DecidedStep = ObservedStep &
     | 'issuesKey'
   >;
 
-/** After `planStep`, and after `decideReplacement` where one is wanted. Only `apply` fills in the rest. */
+/** A fully planned step, with its requests and facts. Only `apply` fills in the remaining fields of `StepRun`. */
 export type PlannedStep = DecidedStep & Filled<'requests' | 'facts' | 'record' | 'deletion'>;
 
 /** The fields of `StepRun` that make up a step's decision, and the work that follows from it. */
@@ -119,31 +132,38 @@ type DecisionField =
 /** A step whose decision may be set. Only decide/decide.ts may use this type; test/architecture checks that. */
 export type Deciding = StepRun & { -readonly [Key in DecisionField]: StepRun[Key] };
 
-/** One step's life in one run. Plans, digests, reports and `exec` lines are views of it. */
+/**
+ * The record of one step during one run, from its declaration to its outcome. Plans, digests, reports and the lines of
+ * `exec` are all made from it.
+ */
 export class StepRun {
-  // Declared. References and names in `desired` are filled in as they become known.
+  // Declared: from the playbook. References and display names in `desired` are filled in as they become known.
   item: PreparedStep;
   desired: ValueObject;
   /** The steps of `item.dependsOn`, once they are planned. */
   dependencies: readonly StepRun[] = [];
-  /** Its name waits for a read that only the apply makes. So the plan can't tell whether the resource exists. */
+  /**
+   * True if the resource's name waits for a read step that only the apply sends. The plan then can't tell whether the
+   * resource exists.
+   */
   isNamedByLateRead = false;
 
-  // Observed: set by observe.ts, and again by apply/refresh.ts.
-  /** Null offline, or without a usable auth. */
+  // Observed: set while the step is planned, and again by apply/refresh.ts just before the write.
+  /** The step's open provider. Null if the plan is offline, or if the step has no usable auth. */
   provider: LifecycleProvider | null = null;
   observation: ComparedObservation | null = null;
   history: Target['history'];
   grants: Target['grants'];
-  /** Milliseconds since the epoch. */
+  /** When the resource was last read, in milliseconds since the epoch. */
   observedAt = 0;
   /** The time of the resource's newest fact before this run, if the log has one. */
   lastFactAt: number | null = null;
   settlement: Settlement | null = null;
-  /** The log before this run, plus the facts of `settlement`. */
+  /** The ownership that the log had before this run, plus the facts of this step's `settlement`. */
   ownership: Ownership;
 
-  // Decided: set by decide.ts. Applying does not change these.
+  // Decided: only decide/decide.ts sets these fields, and applying does not change the decision. Any file may add a
+  // diagnostic with `note`.
   readonly change: ChangeKind = 'unknown';
   readonly present: boolean | 'unknown' = 'unknown';
   readonly diff: Diff = {};
@@ -151,23 +171,37 @@ export class StepRun {
   readonly diagnostics: Diagnostic[] = [];
   /** The other stack's claims that `--take-over` ends. */
   readonly takenClaims: readonly Owned[] = [];
-  /** Null unless it is an adoption that accepts undeclared fields. */
+  /**
+   * The undeclared fields that the step's adoption accepts. Null if the step is no adoption, or accepts no such field.
+   */
   readonly acceptance: Acceptance | null = null;
-  /** The step's values once `adopt --write` has edited it. Null in any other run, or if it can't be edited whole. */
+  /**
+   * The step's desired values after `adopt --write` has edited the playbook. Null in any other run, and if some
+   * difference can't be written into the playbook.
+   */
   readonly edited: JsonObject | null = null;
 
-  // Planned: derived from the decision.
+  // Planned: decide/decide.ts derives these fields from the decision.
   readonly requests: readonly PlannedRequest[] = [];
-  /** Of a replacement: the node that deletes the old resource. `requests` create the new one. */
+  /**
+   * For a replacement: the delete step of the old resource. This step's own `requests` then create the new resource.
+   */
   readonly deletion: StepRun | null = null;
-  /** Facts to record without a cloud write, and what the plan calls them. */
+  /**
+   * The facts that the step records without sending a request. `record` is the word that the plan shows for them, such
+   * as `own`.
+   */
   readonly facts: readonly ProviderFact[] = [];
   readonly record: RecordKind | null = null;
 
-  // Applied: set by src/apply. A step that changes nothing has its result from the plan.
+  // Applied: set by src/apply. Only a step that changes nothing, or a read step, gets its complete `result` during the
+  // plan.
   result: StepResult = NO_RESULT;
   intent: LoggedIntent | null = null;
-  /** The key that the step has made, or whose secret it stores. Set only until the secret is stored. */
+  /**
+   * The new key that this step has created, or whose secret this step stores. It is cleared as soon as the secret is
+   * stored.
+   */
   issued: IssuedKey | undefined;
   end: StepEnd | null = null;
 
@@ -186,7 +220,7 @@ export class StepRun {
     return this.item.spec.kind;
   }
 
-  /** Only for a step that has a write. */
+  /** The kind of write that the step's change needs. Throws TypeError if the change writes nothing. */
   get write(): WriteChange {
     const { write } = CHANGE_TRAITS[this.change];
     if (write === null) throw new TypeError(`${this.address} is planned as ${this.change}, which writes nothing`);
@@ -197,13 +231,15 @@ export class StepRun {
     return stackName(this.item.stack);
   }
 
-  /** Null for reads, and while part of the identity is unknown. */
+  /**
+   * The URN of the step's resource. Null for a read step, and while a field that identifies the resource is unknown.
+   */
   get urn(): string | null {
     const { catalogue, declaration } = this.item;
     return declaration.urn ?? catalogue.urnOf(declaration, this.desired);
   }
 
-  /** The log's entry under exactly this URN. */
+  /** The log's entry under exactly this step's URN. An entry for the same resource under another URN is not found. */
   get owned(): Owned | undefined {
     return this.ownership.model.owned.get(this.urn ?? '');
   }
@@ -217,24 +253,31 @@ export class StepRun {
     return this.live?.id ?? null;
   }
 
-  /** The id of the resource that the log last recorded as deleted under this URN. */
+  /**
+   * The cloud id of the resource that the log last recorded as deleted under this URN. Undefined if there is no such
+   * resource, or if it was only forgotten.
+   */
   get deletedId(): string | undefined {
     const tombstone = this.ownership.model.tombstones.get(this.urn ?? '');
     return tombstone?.forgotten === true ? undefined : tombstone?.resource_id;
   }
 
-  /** The step's `known_desired`, else the last desired in the log. */
+  /**
+   * The values that were last applied to the resource: the step's `known_desired` if it has that key, else the last
+   * `desired` in the log.
+   */
   get recorded(): Json {
     const { urn, item } = this;
     if (item.step.knownDesired === null) {
       const logged = urn === null ? null : (this.ownership.entryOf(urn)?.lastDesired ?? null);
-      // An older fact may have in clear what the step now has as a secret.
+      // An older fact may have a value in clear that the step now marks as a secret. Hide it, so that no plan prints
+      // it.
       return item.step.secrets === undefined ? logged : hideLike(logged, [display(this.desired)]);
     }
     return item.catalogue.fromForeign(item.spec.resourceType, urn ?? '', display(item.step.knownDesired)).desired;
   }
 
-  /** The step as a provider's session reads it. */
+  /** The step in the form that a provider's read session takes. */
   get target(): Target {
     const { owned } = this;
     return {
@@ -252,7 +295,9 @@ export class StepRun {
     };
   }
 
-  /** Its write makes a key, whose secret the cloud answers only once. */
+  /**
+   * Whether the step's write creates a key. The cloud gives out a key's secret only once, in the answer to that write.
+   */
   get issuesKey(): boolean {
     if (this.item.spec.secrets?.issued === undefined || this.held !== null) return false;
     return this.change === 'update' ? this.live?.issuing !== undefined : CHANGE_TRAITS[this.change].makesResource;
@@ -263,12 +308,18 @@ export class StepRun {
     return key !== undefined && this.dependencies.some(({ address, issuesKey }) => address === key && issuesKey);
   }
 
-  /** Its fact may accept the live values of undeclared fields. Any other fact passes the earlier ones on. */
+  /**
+   * Whether the step's fact may start a new baseline from the live undeclared fields: the step adopts, or the resource
+   * has no baseline yet. Any other fact carries the earlier baseline on.
+   */
   get makesBaseline(): boolean {
     return this.kind === 'ensure' && (this.item.reconcile === 'adopt' || this.owned?.memory?.baseline === undefined);
   }
 
-  /** `desired` with the results that are known by now, checked by the provider. Throws DiagnosticError. */
+  /**
+   * Returns `desired` with the `results` filled in that are known by now. Throws DiagnosticError if the provider
+   * rejects the filled-in values.
+   */
   desiredWith(results: Results): ValueObject {
     if (isKnown(this.desired)) return this.desired;
     const { step, catalogue, declaration } = this.item;
@@ -282,18 +333,26 @@ export class StepRun {
     return this.end !== null && outcomes.includes(this.end.outcome);
   }
 
-  /** The shown step shares this list, so a note may be added after the step is planned. */
+  /**
+   * Adds a diagnostic to the step. The `PlanStep` that the plan shows shares the same list, so this also works after
+   * the step is planned.
+   */
   note(found: Diagnostic): void {
     this.diagnostics.push(this.locate(found));
   }
 
-  /** Gives a diagnostic this step's address, URN and position. */
+  /**
+   * Returns the diagnostic with this step's address, and with the step's URN and file position unless it has its own.
+   */
   locate(found: Diagnostic): Diagnostic {
     const { address, source } = this.item.step;
     return { ...found, address, urn: found.urn ?? this.urn, source: found.source ?? source };
   }
 
-  /** Makes the resource available to references from other steps. */
+  /**
+   * Sets the step's result, so that other steps' references can use `resource`. Pass `complete: false` if the apply
+   * will add further fields.
+   */
   publish(resource: Json, complete = true): void {
     const { provider, action } = this.item.step;
     const urn = this.kind === 'read' ? null : this.urn;

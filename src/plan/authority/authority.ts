@@ -1,4 +1,5 @@
-// Decides what the authoritative steps of a plan may do: each is blocked, warned of, or gets its policy's review.
+// Reviews the authoritative steps of a plan, which remove the grants that no playbook declares. The review may block
+// such a step or add a warning to it. removals.ts then makes the delete steps for the grants.
 
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
@@ -22,7 +23,7 @@ export type PlannedReview = PolicyReview<Covering & { readonly run: StepRun }>;
 
 export interface Authorities {
   readonly declared: DeclaredGrants;
-  /** Those whose steps may remove grants. */
+  /** The reviews of the policies whose authoritative steps are not blocked, and so may remove grants. */
   readonly reviews: readonly PlannedReview[];
   /** The steps that the review blocks, or finds to be unknown. The caller passes them to `revise`. */
   readonly revisions: readonly Revision[];
@@ -30,7 +31,10 @@ export interface Authorities {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** `own` has the playbook's steps, which are planned and not yet announced. This may block some of them. */
+/**
+ * Reads the IAM policy of each authoritative step, and finds the grants in it that nobody declares. `own` has the
+ * playbook's steps, which must be planned but not yet printed, because the returned `revisions` may block some of them.
+ */
 export async function reviewAuthorities(context: PlanContext, own: readonly StepRun[]): Promise<Authorities> {
   const runs = new Map(own.map((run) => [run.address, run]));
   const resolve = async ({ step: { address } }: PreparedStep) => {
@@ -67,7 +71,10 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
   };
 }
 
-/** A plan lists an unchanged step only under `-v`. */
+/**
+ * The step that gets the review's warnings: preferably a step that writes, because a plan lists an unchanged step only
+ * under `-v`.
+ */
 function shownInstance({ instances, lead }: PlannedReview): StepRun {
   return (instances.find(({ run }) => hasPendingWrite(run)) ?? lead).run;
 }
@@ -111,7 +118,7 @@ function isOnOwnCreation({ ownership, item, desired, stack, dependencies }: Step
   const { catalogue, spec, declaration } = item;
   const sample = { role: 'roles/viewer', member: 'allUsers', ...displayObject(desired) };
   const urn = catalogue.urnOf({ ...declaration, action: { ...spec, kind: 'ensure' } }, sample) ?? '';
-  // The nearest container of a grant is the resource that has the policy.
+  // The first container that the provider names for a grant is the resource whose policy has the grant.
   const [holder] = catalogue.containersOf(spec.resourceType, ownership.canonicalUrn(urn), sample);
   const entry = [...ownership.model.owned.values()].find(
     (one) => holder !== undefined && [one.urn, one.resourceId, objectOf(one.lastDesired)['name']].includes(holder),
@@ -120,7 +127,10 @@ function isOnOwnCreation({ ownership, item, desired, stack, dependencies }: Step
   return dependencies.every((other) => other.urn !== entry.urn || namesakeOf(entry, other.live) === null);
 }
 
-/** The stack has granted such an account its role, so taking it out of the step asks for the removal. */
+/**
+ * Whether the grant's member is named like a service agent, but is not on the cloud's list of agents. A grant that a
+ * stack made or adopted does not count: dropping that member from the step clearly asks for its removal.
+ */
 export function isOfUnknownAgent({ isLikeAgent, urn }: LiveGrant, { ownership }: StepRun): boolean {
   return isLikeAgent && !ownership.ownedAs(urn).some(isMade);
 }

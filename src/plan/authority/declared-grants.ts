@@ -1,4 +1,5 @@
-// The grants that an authoritative step leaves alone, because a playbook or the log gives them to somebody.
+// Works out which live grants an authoritative step must not remove: the grants that a playbook declares, and the
+// grants that the log gives to another stack or playbook.
 
 import { type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
@@ -30,7 +31,10 @@ interface GrantsRequest {
   readonly ownership: Ownership;
   readonly openIntents: readonly OpenIntent[];
   readonly now: number;
-  /** The values of one of the playbook's steps, as far as the cloud knows them. `isComing`: this run will make the grant. */
+  /**
+   * Returns the step's desired values with all the references filled in that the cloud can answer now. `isComing` is
+   * true if this run will write the step's grant.
+   */
   resolve(item: PreparedStep): Promise<{ readonly desired: ValueObject; readonly isComing: boolean }>;
 }
 
@@ -40,17 +44,20 @@ export interface LateGrant extends LinkedStep {
   readonly isComing: boolean;
 }
 
-/** The URNs of one grant. */
+/** The URN of a grant, with the other URNs that mean the same grant. */
 type Named = Pick<LiveGrant, 'urn' | 'aliases'>;
 
 export interface DeclaredGrants {
   readonly query: PolicyQuery;
-  /** Why another playbook of the stack does not load. It may declare any grant. */
+  /**
+   * The first error of another playbook in infra.yaml that does not load, or null. That playbook may declare any grant,
+   * so all removals are held.
+   */
   readonly unloaded: Diagnostic | null;
   isAllowed(grant: Named, authority: PreparedStep): boolean;
-  /** Whether a delete step names the grant. */
+  /** Whether a delete step of some playbook names the grant, and so asks for its removal. */
   isToBeRemoved(grant: Named): boolean;
-  /** The steps that may turn out to declare the grant. */
+  /** The grant steps whose member, role or resource is not known yet, and may turn out to equal this live grant's. */
   lateMatches(grant: LiveGrant): readonly LateGrant[];
 }
 
@@ -63,7 +70,10 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const ownedGrants = owned.filter((one) => ownership.hasTrait(one, 'isGrant'));
   const recorded = new Set(ownedGrants.flatMap(claimsOn).map(({ playbook, step }) => `${playbook}/${step}`));
   const granted = ownedGrants.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
-  /** The steps whose facts say which grants they declare. */
+  /**
+   * The `playbook/address` of each grant step whose URN is not known. The grants that it last applied count as
+   * declared.
+   */
   const byLog = new Set<string>();
   const late: LateGrant[] = [];
   const all = [
@@ -85,7 +95,8 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
       if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));
       else if (item.spec.kind !== 'ensure') continue;
       else if (!isComing && recorded.has(author)) byLog.add(author);
-      // A grant that is coming on a resource without a name is on a new resource.
+      // If this run writes a grant on a resource whose name is not known yet, that resource is new. So no live grant
+      // can match it.
       else if (!isComing || !isUnknown(desired['resource'])) late.push({ ...item, desired, isComing });
     }
   }
@@ -132,9 +143,13 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   };
 }
 
-/** The steps of the other playbooks of infra.yaml. */
+/**
+ * Loads and links the steps of the other playbooks that infra.yaml lists. If that fails, `unloaded` has the first
+ * error.
+ */
 async function otherSteps({ ports, ownership, prepared: { playbook, options } }: GrantsRequest) {
-  // Playbooks that refer to this run's are loaded together with those.
+  // A playbook that refers to one of this run's playbooks is loaded together with it. Those repeated steps are dropped
+  // below.
   const own = new Set<string | undefined>(playbooksIn(playbook).map(({ name }) => name));
   try {
     const playbooks: readonly Playbook[] = (await ports.otherPlaybooks?.()) ?? [];
@@ -150,12 +165,14 @@ async function otherSteps({ ports, ownership, prepared: { playbook, options } }:
 
 function mayDeclare({ catalogue, declaration, desired, awaitedReads }: LateGrant, grant: LiveGrant): boolean {
   const { member = null, resource = null } = grant.desired;
-  // A stand-in has its input as written, and no URN. So only its role and member can rule a grant out.
+  // This step still waits for a read step, so it has only its raw input and no URN. Only a different role or member
+  // shows that it does not declare the grant.
   if (awaitedReads !== undefined)
     return ['role', 'member'].every((key) => mayBeWrittenAs(desired[key], textAt(grant.desired, key)));
   if (!mayBecome(desired['member'], String(member)) || !mayBecome(desired['resource'], String(resource))) return false;
   const withMember = isUnknown(desired['member']) ? { ...desired, member } : desired;
-  // Without a URN even now, the resource is a result or a path that only the cloud can resolve.
+  // If there is still no URN, the step's resource is a later result or a path of display names. Assume that it is the
+  // live grant's resource.
   const urn = catalogue.urnOf(declaration, withMember) ?? catalogue.urnOf(declaration, { ...withMember, resource });
   return urn !== null && [grant.urn, ...grant.aliases].includes(urn);
 }
@@ -165,7 +182,10 @@ function mayBeWrittenAs(written: Value | undefined, text: string): boolean {
   return typeof written === 'string' && written.trim().toLowerCase() === text.toLowerCase();
 }
 
-/** Only the literal ends of an unknown value rule a text out. */
+/**
+ * Whether a value that waits for a result may turn out to be `text`. Only its literal start and end are compared:
+ * `serviceAccount:{{ ... }}` can't become `user:ann@example.com`. A known value always passes.
+ */
 function mayBecome(value: Value | undefined, text: string): boolean {
   if (!isUnknown(value)) return true;
   if (value.parts === null) return text.startsWith(leadingType(String(display(value))));

@@ -1,4 +1,5 @@
-// The delete steps for the grants that authoritative steps don't allow. Like a pruned one, each has its URN for an address.
+// Makes a delete step for each live grant that an authoritative step removes. As with `--prune`, the address of such a
+// step is the grant's URN.
 
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
@@ -18,7 +19,7 @@ import { type Authorities, isOfUnknownAgent, type PlannedReview } from './author
 import type { LateGrant } from './declared-grants.ts';
 
 interface Removal extends Pick<LiveGrant, 'urn' | 'aliases' | 'desired'> {
-  /** The authoritative step. */
+  /** The authoritative step that removes the grant. */
   readonly by: StepRun;
   readonly held: Hold | null;
   readonly late: readonly LateGrant[];
@@ -28,12 +29,15 @@ interface RemovalSteps {
   readonly steps: readonly PreparedStep[];
   /** The URNs of the removals that `--exclude` leaves out. */
   readonly excluded: readonly string[];
-  /** By address. */
+  /** The notes to add to the delete steps once they are planned, by step address. */
   readonly notes: ReadonlyMap<string, readonly Diagnostic[]>;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** `own` has the playbook's planned steps, and `pruned` the resources that `--prune` is to delete. */
+/**
+ * Makes the delete steps for the grants that the reviews found undeclared. `own` has the playbook's planned steps.
+ * `pruned` has the resources that `--prune` is to delete.
+ */
 export function removalSteps(
   context: PlanContext,
   authorities: Authorities,
@@ -47,7 +51,8 @@ export function removalSteps(
     prepared.options.excludes.some((word) => isNameOf(ownership, ownership.entryOf(urn) ?? { urn }, word));
   const logged = loggedGrants(context);
   const found = authorities.reviews.flatMap((review) => removalsOf(context, authorities, review, logged));
-  // Several steps may cover one grant. One that is not held decides.
+  // Several authoritative steps may want to remove the same grant. It gets one delete step, preferably from a step that
+  // is not held.
   const wanted = found
     .toSorted((a, b) => Number(a.held !== null) - Number(b.held !== null))
     .filter(({ urn, aliases }) => {
@@ -97,7 +102,10 @@ export function removalSteps(
 
 type LoggedGrants = ReadonlyMap<string, readonly Pick<LiveGrant, 'urn' | 'desired'>[]>;
 
-/** By resource: the owned grants, and those whose removal an earlier run has left open. */
+/**
+ * The grants that the log knows, by the resource that they are on: owned grants, and grants whose removal an
+ * interrupted run has started.
+ */
 function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
   const open = [...openIntents.values()].map(({ intent: { provider_fact: fact } }) => ({
     ...fact,
@@ -122,7 +130,7 @@ function removalsOf(context: PlanContext, authorities: Authorities, review: Plan
       return { ...grant, by, late, held: whyHeld(context, authorities, by, late) };
     });
   if (whyHeld(context, authorities, by, []) !== null) return live;
-  // A grant that is gone already still needs a step, which records that.
+  // A logged grant that is no longer in the live policy still needs a delete step, which records its tombstone.
   const gone = (logged.get(textAt(by.desired, 'resource')) ?? [])
     .map((grant): Removal => ({ ...grant, aliases: [], by, late: [], held: null }))
     .filter((grant) => covers(grant.desired) && !survey.has(grant.desired) && !declared.isAllowed(grant, by.item));
@@ -143,7 +151,10 @@ function whyHeld(
   return unknown === undefined ? null : { reason: 'retained', why: phrase('may_be_declared_by', unknown.step.address) };
 }
 
-/** It is not linked: a live policy may have members that no playbook could spell. */
+/**
+ * Builds the step that removes one grant, or null if no action can. The step skips the provider's input checks, because
+ * a live policy may have members that no playbook could spell.
+ */
 function deleteStep({ urn, desired, by, held }: Removal): PreparedStep | null {
   const { catalogue, spec: own, playbook, stack, dependsOn } = by.item;
   const removal = catalogue.removalOf(own.resourceType, urn, desired);

@@ -1,4 +1,4 @@
-// Compares live policies with the authoritative steps that cover them. `plan` and `drift` share this.
+// Compares live IAM policies with the authoritative steps that cover them. Both `plan` and `drift` use this comparison.
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { LiveGrant, PolicySurvey } from '../../core/steps/authority.ts';
@@ -7,21 +7,27 @@ import type { ReadSession, Target } from '../../providers/lifecycle-provider.ts'
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';
 import type { DeclaredGrants } from './declared-grants.ts';
 
-/** One instance of an authoritative step, ready to read its policy. */
+/**
+ * One instance of an authoritative step, such as one element of its loop, with the session and target to read its IAM
+ * policy.
+ */
 export interface Covering {
   readonly item: PreparedStep;
   readonly session: ReadSession;
   readonly target: Target;
 }
 
-/** One written step and one policy. */
+/** The comparison of one live IAM policy with all the instances of one authoritative step that cover that policy. */
 export interface PolicyReview<Instance extends Covering = Covering> {
-  /** The first of `instances`, which speaks for all. */
+  /** The first of `instances`. They share their resource, stack and auth, so this instance stands for all of them. */
   readonly lead: Instance;
   readonly instances: readonly Instance[];
   readonly survey: PolicySurvey;
   covers(grant: JsonObject): boolean;
-  /** The covered grants that nobody declares, with the kept ones among them. */
+  /**
+   * The live grants of the covered roles that nobody declares. This includes the grants that the provider keeps anyway,
+   * such as a service agent's.
+   */
   readonly undeclared: readonly LiveGrant[];
 }
 
@@ -29,7 +35,8 @@ export function reviewPolicies<Instance extends Covering>(
   all: readonly Instance[],
   declared: DeclaredGrants,
 ): Promise<readonly PolicyReview<Instance>[]> {
-  // The elements of a loop may differ in any of these.
+  // The elements of a step's loop may differ in each of these values. Only elements that agree in all of them share a
+  // review.
   const groups = groupBy(all, ({ item, target }) => {
     const { stack, reconcile, held, step } = item;
     return JSON.stringify([
@@ -56,7 +63,10 @@ export function reviewPolicies<Instance extends Covering>(
 
 const NO_POLICY: PolicySurvey = { kind: 'absent', grantsCreator: false };
 
-/** The kept parts of the policies, by class. `nameOf` is null for a grant that is not to be listed. */
+/**
+ * Lists the undeclared grants and the policy settings that authoritative steps leave in place, grouped by the reason
+ * for keeping them. `nameOf` gives a grant's text for the list, or null to leave the grant out.
+ */
 export function keptIn(
   reviews: readonly PolicyReview[],
   nameOf: (grant: LiveGrant) => string | null,

@@ -5,7 +5,10 @@ import { REDACTED } from '../../core/secrets/redaction.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../core/values/value.ts';
 
-/** Each change that somebody made since the last apply, and that the step overwrites. */
+/**
+ * The dangers for changes that somebody made outside infra since the last apply, and that this step will undo. For
+ * example, a machine was resized in the console, and the step sets the declared size again.
+ */
 export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger[] {
   const { change, recorded, desired, diff, leaves, dropped = [] } = step;
   if (!isJsonObject(recorded) || !['create', 'undelete', 'update', 'move', 'replace'].includes(change)) return [];
@@ -18,7 +21,9 @@ export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger
     const isDeclaredAsBefore = jsonEquals(applied, memberOf(desired, field) ?? null);
     return differencesOf({ diff: { [field]: sides }, leaves })
       .filter(({ path }) => !dropped.some((one) => one.path === path))
-      .filter((difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || movedOutside(step, difference)))
+      .filter(
+        (difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || changedOutside(step, difference)),
+      )
       .map((one) =>
         undone(one.path, `${one.path}: ${text(one.actual, '(not set)')} → ${text(one.desired, '(removed)')}`),
       );
@@ -33,8 +38,11 @@ function text(value: Json, none: string): string {
   return value === null ? none : inlineValue(value);
 }
 
-/** For a difference in a field that the playbook changes too. */
-function movedOutside(
+/**
+ * Whether the live value at this path was changed outside infra. Call it for a path inside a top-level field that the
+ * playbook has edited too, where a difference alone does not prove an outside change.
+ */
+function changedOutside(
   { recorded, desired, spellings = [] }: Omit<PlanStep, 'dangers'>,
   { path, actual }: Difference,
 ): boolean {
@@ -44,7 +52,10 @@ function movedOutside(
   return !spellings.some((one) => one.path === path && one.answered === actual) && certainlyDiffer(applied, actual);
 }
 
-/** A cloud may omit a value, add defaults to an object, answer a name as a URL, or a quantity in another unit. */
+/**
+ * Whether the live value surely differs from the last applied value. False if the two may only be spelled differently:
+ * a cloud may omit a value, add defaults to an object, answer a name as a URL, or use another unit.
+ */
 function certainlyDiffer(applied: Json, live: Json): boolean {
   if (typeof applied === 'object' || typeof live === 'object' || applied === REDACTED) return false;
   if (typeof applied !== 'string') return String(applied) !== String(live);
@@ -52,7 +63,10 @@ function certainlyDiffer(applied: Json, live: Json): boolean {
   return !/^\d/.test(applied) && lastPart(applied) !== lastPart(String(live));
 }
 
-/** Follows a leaf's path, such as `.containers[app].image`. A key may hold dots. */
+/**
+ * The value at a diff path such as `.containers[app].image`. Brackets select a list element by one of its values, or by
+ * its index. A key may itself contain dots.
+ */
 function valueAtLeafPath(value: Json | undefined, path: string): Json | undefined {
   if (path === '' || value === undefined) return value;
   if (Array.isArray(value)) {

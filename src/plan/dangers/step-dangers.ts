@@ -1,4 +1,5 @@
-// Dangers come from changes, codes and values. A diagnostic's text may be quoted, but never decides.
+// Finds the dangers of a planned step, from its change, its diagnostics' codes and its values. A danger may quote a
+// diagnostic's text, but no decision here depends on that text.
 import type { Change, FieldDetails } from '../../core/changes/change.ts';
 import type { DangerCatalogue } from '../../core/changes/dangers.ts';
 import {
@@ -15,20 +16,26 @@ import { outsideChanges } from './outside-changes.ts';
 
 type Step = Omit<PlanStep, 'dangers'>;
 
-/** The planner's knowledge about a step, beyond what it prints. */
+/** The facts about a step that are needed to judge its dangers, and that the printed `PlanStep` does not have. */
 export interface DangerContext {
   readonly catalogue: DangerCatalogue;
-  /** Null without a live resource. */
+  /** The provider's comparison of the step with the live resource. Null if there is no live resource. */
   readonly change: Pick<Change, 'dangers' | 'normalized'> | null;
-  /** Its kind has data, or takes its contents along. */
+  /** The step deletes or replaces a resource that holds data, or whose deletion also deletes its contents. */
   readonly hasData: boolean;
-  /** It depends on a replaced resource, so this plan is the reason why it is missing. */
+  /**
+   * The step depends on a resource that this plan replaces. So if the step creates its resource again, the cause is the
+   * replacement, and not a deletion outside infra.
+   */
   readonly followsReplacement: boolean;
-  /** It adds a grant whose access the live policy gives already. */
+  /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
 }
 
-/** Only for the warnings of a step's read or write. A warning about its input belongs to the plan, so it needs a field's rule. */
+/**
+ * The danger that each warning code stands for. This works only for warnings from a step's read or write. A warning
+ * about a step's input is listed on the plan and not on the step, so its danger needs a rule on the field.
+ */
 const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['STOPS_WORKLOADS', 'stopped-workload'],
   ['RESTARTS', 'stopped-workload'],
@@ -36,17 +43,17 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['GRANTS_LOST', 'role-lost'],
 ]);
 
-/** Gravest first. */
+/** All the dangers of one planned step, the gravest first. */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
   if (!mayChange(step)) return [...ranked(unmanagedDangers(step.unmanaged_fields)), ...droppedFields(step)];
   const isRemade = step.change === 'create' && context.followsReplacement;
   const isUnfinished = context.catalogue.leftByRuns?.some((field) => field in step.diff) === true;
   return ranked([
-    ...removal(step, context),
-    ...warnings(step),
-    ...ofFields(step, context),
-    ...(step.change === 'move' ? [move(step)] : []),
-    ...restoration(step, context),
+    ...removalDangers(step, context),
+    ...warningDangers(step),
+    ...valueDangers(step, context),
+    ...(step.change === 'move' ? [moveDanger(step)] : []),
+    ...restorationDangers(step, context),
     ...(isRemade || isUnfinished ? [] : outsideChanges(step)),
     ...droppedFields(step),
   ]);
@@ -56,7 +63,8 @@ export function unmanagedDangers(fields: FieldDetails['unmanaged_fields'] = []):
   const dangers = fields.flatMap(({ path, danger: kind, why }) =>
     kind === null ? [] : { kind, path, text: why ?? path },
   );
-  // Several members of one new rule are one danger.
+  // Several fields of one new rule, such as a firewall rule's ports and ranges, have the same text. They count as one
+  // danger.
   return [...new Map(dangers.map((danger) => [danger.text, danger])).values()];
 }
 
@@ -68,7 +76,10 @@ export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): read
   });
 }
 
-/** A step that was not read counts, so that an offline plan shows what a pull request asks for. */
+/**
+ * Whether applying the step may change the cloud. A step whose resource was not read counts too, so that an offline
+ * plan shows the dangers that a pull request asks for.
+ */
 function mayChange(step: Step): boolean {
   if (step.held !== null || (step.change === 'delete' && step.present === false)) return false;
   return hasPendingWrite(step) || step.change === 'unknown' || goesWithContainer(step);
@@ -78,9 +89,9 @@ function isDeletion(step: Step): boolean {
   return step.change === 'delete' || goesWithContainer(step);
 }
 
-function removal(step: Step, { hasData }: DangerContext): readonly Danger[] {
+function removalDangers(step: Step, { hasData }: DangerContext): readonly Danger[] {
   const isReplaced = step.change === 'replace';
-  // A removed grant is listed as a lost role.
+  // Removing a grant is reported as a lost role, so it is not also reported as a deletion.
   if (!(isReplaced || isDeletion(step)) || step.words?.noun === 'grant') return [];
   const notes = step.diagnostics.filter(({ code }) => code === 'CONTENTS_GO');
   const contents = notes.map(({ detail }) => detail).join(' ');
@@ -91,15 +102,18 @@ function removal(step: Step, { hasData }: DangerContext): readonly Danger[] {
   return losesData ? [{ kind: 'data-loss', contents }, replacement] : [replacement];
 }
 
-function warnings({ diagnostics }: Step): readonly Danger[] {
+function warningDangers({ diagnostics }: Step): readonly Danger[] {
   return diagnostics.flatMap(({ code, detail }) => {
     const kind = BY_CODE.get(code);
     return kind === undefined ? [] : { kind, path: null, text: detail };
   });
 }
 
-/** The provider's change has the dangers of an update. Any other step makes or removes all fields at once. */
-function ofFields(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
+/**
+ * The dangers in the step's field values. For an update or a move, the provider's diff has them already. A create is
+ * judged as setting all its fields, and a delete as removing them all.
+ */
+function valueDangers(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
   if (step.change === 'create' && gainsNothing) return [];
   if (step.change === 'update' || step.change === 'move') return change?.dangers ?? [];
   const desired = step.desired ?? {};
@@ -107,13 +121,13 @@ function ofFields(step: Step, { catalogue, change, gainsNothing }: DangerContext
   return dangersBetween(catalogue, step.kind ?? '', sides);
 }
 
-function restoration({ kind, diagnostics }: Step, { catalogue }: DangerContext): readonly Danger[] {
+function restorationDangers({ kind, diagnostics }: Step, { catalogue }: DangerContext): readonly Danger[] {
   const isRestored = diagnostics.some(({ code }) => code === 'RESTORES');
   if (!isRestored || catalogue.restoresAccess?.(kind ?? '') !== true) return [];
   return [{ kind: 'role-gained', path: null, text: 'is restored, and so is the access that it gave' }];
 }
 
-function move({ diff: { parent } }: Step): Danger {
+function moveDanger({ diff: { parent } }: Step): Danger {
   const [from, to] = [parent?.actual, parent?.desired].map((name = null) => inlineValue(name));
   return { kind: 'move', path: 'parent', text: `moves from ${from} to ${to}, and inherits other grants and policies` };
 }

@@ -220,7 +220,7 @@ function decideFromEvidence(context: PlanContext, run: Deciding, evidence: Inten
   if (takeOver !== null && run.kind === 'ensure')
     run.takenClaims = otherClaims(run).filter(({ stack }) => stack === takeOver);
   if (item.verdict?.kind === 'unowned') decideUnowned(run, seen, item.verdict);
-  else if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveSuccessor(run);
+  else if (run.kind === 'delete' && isMadeAgain(run, seen)) leaveNamesake(run);
   else if (run.kind === 'delete') decideDelete(prepared, run, seen);
   else if (item.reconcile === 'adopt') decideAdopt(prepared, run, seen);
   else decideEnsure(run, seen);
@@ -257,7 +257,10 @@ async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
   blockIfAny(run, await whyStopped(context, run));
 }
 
-/** Compares an ensure or delete step with the live resource, whoever owns it. */
+/**
+ * Sets the change of an ensure or delete step by comparing the step with the read `seen`. It does not check which stack
+ * owns the resource.
+ */
 export function compareWithLive(run: Deciding, seen: ComparedObservation): void {
   run.present = presence(seen);
   if (seen.kind === 'unreadable') block(run, seen.why);
@@ -276,7 +279,7 @@ function presence(seen: ComparedObservation): StepRun['present'] {
 
 function decideUpdate(run: Deciding, live: ComparedResource): void {
   const { options } = run.item.declaration;
-  // A soft-deleted resource still holds its name.
+  // A soft-deleted resource counts as present here, because it still occupies its name.
   run.present = true;
   if (live.softDeleted && options['undelete'] !== true) {
     const why = softDeleted('PENDING_DELETION', live, "Its name can't be used for a new one until then.");
@@ -291,20 +294,26 @@ function decideUpdate(run: Deciding, live: ComparedResource): void {
   else if (refusal !== null) block(run, refusal, ...live.warnings);
   else decide(run, live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
   if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
-  if (run.change === 'none' && live.failure !== undefined) decideFailed(run, live.failure, live.warnings);
+  if (run.change === 'none' && live.failure !== undefined) decideFailedResource(run, live.failure, live.warnings);
   else if (run.change === 'update' && live.failure?.isRepairable === false)
     run.diagnostics = run.diagnostics.map(withWayOut);
 }
 
-/** An update may repair a failed resource, so it is tried. But the cloud may refuse it every time. */
+/**
+ * Adds advice to a `FAILED_STATE` warning. The plan tries the update, since that may repair the failed resource, but
+ * the user needs a way out if the cloud refuses it every time.
+ */
 function withWayOut(found: Diagnostic): Diagnostic {
   if (found.code !== 'FAILED_STATE') return found;
   const hint = 'If the cloud refuses the update, declare the live values. The plan then says how to replace it.';
   return { ...found, ...hinted(joinHints([hintOf(found) ?? '', hint], ' ')) };
 }
 
-/** A resource whose fields are as declared, and that does not work. */
-function decideFailed(run: Deciding, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
+/**
+ * Decides a step whose resource has all the declared values but is in a failed state. Plans an update if deploying
+ * again can repair the resource. Otherwise blocks the step, unless the step only reports.
+ */
+function decideFailedResource(run: Deciding, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
   const others = warnings.filter(({ code }) => code !== 'FAILED_STATE');
   if (isRepairable) {
     const hint = "If that fails too, look at the resource's logs.";
@@ -315,7 +324,10 @@ function decideFailed(run: Deciding, { reason, isRepairable }: Failure, warnings
   }
 }
 
-/** A failed resource may take no update, so nothing can turn its deletion protection off. */
+/**
+ * The hint for a failed resource that no update repairs. It offers `--replace` only if the cloud's deletion protection
+ * is off, because a failed resource may refuse the update that would turn the protection off.
+ */
 function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint {
   if (live?.insteadOfReplacement !== undefined)
     return `Mend it with the cloud's own tools. ${live.insteadOfReplacement}`;
@@ -325,7 +337,11 @@ function wayOutOfFailure({ ownership, item, live, address, urn }: StepRun): Hint
   return advice`It can't be replaced while ${guard} is on, and the cloud may refuse to turn that off now. Give the resource another name and apply that. Then have the failed one deleted in the cloud, and give it up: \`${infra('forget', urn ?? SOME_URN)}\`.`;
 }
 
-/** The resource of a stopped container can't be read. If the playbook asks nothing new of it, other steps go on. */
+/**
+ * Decides `none`, with a warning, for a resource that can't be read because its container is stopped, such as a
+ * database in a stopped instance. It does so only if the step is unchanged since its last apply. The steps that depend
+ * on it can then go on.
+ */
 function presumeUnchanged(run: Deciding, seen: ComparedObservation): void {
   if (seen.kind !== 'unreadable' || seen.presumed === undefined) return;
   const isAsApplied = run.owned?.stack === run.stack && jsonEquals(run.recorded, displayObject(run.desired));
@@ -335,7 +351,10 @@ function presumeUnchanged(run: Deciding, seen: ComparedObservation): void {
   run.publish(seen.presumed);
 }
 
-/** A change that infra merely has no method for comes with a hint of its own, which stays. */
+/**
+ * Adds the hint about `--replace` to each error about a field that can't be updated. An error that has its own hint
+ * keeps it: there the cloud could make the change, and only infra has no method for it.
+ */
 function offerReplacement(run: Deciding): void {
   const offer = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
   const warmUp = warmUpOf(run);
@@ -359,7 +378,10 @@ function compareForDelete(run: Deciding, seen: ComparedObservation): void {
   } else decide(run, 'none');
 }
 
-/** A delete step names only the identity, so the guard checks the live fields. apply/guard.ts checks the ancestry. */
+/**
+ * Checks the step's guard against the live resource's fields, because a delete step declares only the resource's
+ * identity. The guard's organisation is not checked here: apply/guard.ts does that.
+ */
 function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: ComparedResource): Diagnostic[] {
   if (step.guard === null) return [];
   const guard = { ...step.guard, requireOrg: null, requireOrgDisplayName: null };
@@ -377,14 +399,15 @@ function decideEnsure(run: Deciding, seen: ComparedObservation): void {
   if (other !== undefined) run.note(twoOwnersWarning(other.stack, run.item.spec.isGrant === true));
 }
 
-function leaveSuccessor(run: Deciding): void {
+function leaveNamesake(run: Deciding): void {
   const detail = 'an earlier run has deleted it; its name now belongs to a new resource, which is left alone.';
   run.present = false;
   decide(run, 'none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
 }
 
 function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
-  // Under exec, the step's own digest names the live id, so whoever confirms it has seen a namesake with another id.
+  // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a namesake
+  // with another id, and only a different creation mark stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
     const hint = advice`To delete the new resource, give up the old one first: ${infra('forget', run.urn ?? SOME_URN)}`;
@@ -405,10 +428,13 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
   block(run, diagnostic('NOT_OURS', detail, { hint }));
 }
 
-/** Clouds answer a read of a deleted resource with one of these. */
+/** The error codes with which a cloud may answer a read of a resource that has been deleted. */
 const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
 
-/** `destroy` meets a declared resource that the stack does not own: fine if it is absent, blocked if it exists. */
+/**
+ * Decides a step of `destroy` whose resource the playbook declares but the stack does not own. The step has nothing to
+ * do if the resource is absent, and is blocked if the resource exists.
+ */
 function decideUnowned(
   run: Deciding,
   seen: ComparedObservation,
@@ -430,7 +456,8 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservatio
   else if (seen.kind === 'absent' || run.present === false) {
     const absent =
       seen.kind === 'absent' ? NOTHING_TO_ADOPT : softDeleted('ADOPT_ABSENT', seen, "It can't be adopted.");
-    // When `infra adopt` offers many resources, an absent one does not stop the others.
+    // When `infra adopt` covers several resources, a missing resource is only a warning, so that the others are still
+    // adopted.
     if (prepared.verb === 'adopt' && !isOnlyTarget(prepared, item))
       decide(run, 'none', { ...absent, severity: 'warning' });
     else block(run, absent);
@@ -441,19 +468,23 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservatio
   else decideAcceptance(prepared, run, seen);
 }
 
-/** Adopts the live values, unless the log has them already. */
+/** Decides to adopt the resource with its live values, or decides `none` if the log already records those values. */
 function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResource): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
   const isRecorded = isAdopted(run) && run.takenClaims.length === 0;
   const fields = changesToAccept(run, newestEntry(run));
   if (fields.length > 0) run.acceptance = { of: isRecorded ? 'changes' : 'resource', fields };
-  // An exec step keeps its change, so that its `confirm` still matches when it runs again.
+  // Under `exec` the change stays `adopt` even if it is recorded already, so that the step's `confirm` digest still
+  // matches on a second run.
   const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
   decide(run, isDone ? 'none' : 'adopt', ...seen.warnings);
 }
 
-/** `adopt --baseline` touches only the stack's own resources that have none, and accepts no declared field. */
+/**
+ * Decides a step under `adopt --baseline`, which records the undeclared fields of a resource that the stack owns and
+ * whose baseline is missing or incomplete. It accepts no change of a declared field.
+ */
 function decideBaseline(run: Deciding): void {
   const ours = ownEntry(run);
   const fields = ours && valuesToAccept(run, ours);
@@ -461,7 +492,10 @@ function decideBaseline(run: Deciding): void {
   decide(run, fields === null ? 'none' : 'adopt');
 }
 
-/** The declared fields in which the live resource differs. `known_desired` stands in for the declaration. */
+/**
+ * The declared fields whose live values differ from the step's. If the step has `known_desired`, the live values are
+ * compared with that instead.
+ */
 function diffToAdopt({ item, desired, recorded }: ObservedStep, live: ComparedResource): Diff {
   if (item.step.knownDesired !== null && isJsonObject(recorded))
     return driftFrom(recorded, live, item.declaration.fields);
@@ -473,7 +507,10 @@ function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedS
   return steps.size === 1 || (isTarget(item) && [...steps.values()].filter(isTarget).length === 1);
 }
 
-/** Other steps see all of a resource that stays as it is, and only the identifiers of one that will change. */
+/**
+ * Lets other steps refer to the live resource. They see all its fields if the step leaves it unchanged, and only its
+ * identifiers, such as `name` and `id`, if the step will change it.
+ */
 function publishLive(run: Deciding): void {
   const { live, change } = run;
   if (live === null || change === 'blocked' || change === 'delete') return;

@@ -1,5 +1,6 @@
-// A read step that identifies another step's resource is read before the plan, and its answer is written into that
-// step. Linking, ownership, order and digests then treat the answer like a literal.
+// Sends a read step before planning if its answer identifies another step's resource, such as a looked-up project id in
+// a bucket's name. The answer is written into the other step's input, so that linking, ownership, ordering and the
+// digest treat it like a literal.
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
@@ -13,7 +14,9 @@ import { accessOfSteps, LiveSteps } from './live-steps.ts';
 
 type Access = Omit<CloudAccess, 'catalogues'> & { readonly catalogues: Catalogues };
 
-/** `prepare`, with the reads that its stand-ins wait for. Throws DiagnosticError. */
+/**
+ * Runs `prepare`, and first sends the read steps whose answers identify other steps' resources. Throws DiagnosticError.
+ */
 export async function prepareWithReads(
   ports: EnginePorts,
   { playbook, options, verb }: PlanRequest,
@@ -25,7 +28,10 @@ export async function prepareWithReads(
   return await readEarly(access, new Ownership(ports.catalogues, model), prepared);
 }
 
-/** The same for the verbs that read without planning. */
+/**
+ * Returns the playbook with the answers of identifying read steps written into the steps that use them. This is for
+ * verbs such as `drift`, which read the cloud but make no plan.
+ */
 export async function withEarlyReads(
   access: Access & Pick<Prepared, 'options'>,
   ownership: Ownership,
@@ -38,14 +44,20 @@ export async function withEarlyReads(
   return (await readEarly(access, ownership, prepare(access, playbook, options, 'plan'))).playbook;
 }
 
-/** Steps that `--target` leaves out count too, because a prune must know what they declare. */
+/**
+ * The addresses of the read steps to send before planning. Reads for steps that `--target` leaves out count too,
+ * because a prune must know which resources those steps declare.
+ */
 function readsToMake({ declared, options }: Prepared): readonly string[] {
   if (options.offline) return [];
   const awaited = new Set([...declared.values()].flatMap(({ awaitedReads = [] }) => awaitedReads));
   return [...awaited].filter((address) => declared.get(address)?.held === null);
 }
 
-/** A step whose read gives no answer keeps its stand-in. The plan makes that read again, and says why. */
+/**
+ * Sends the identifying read steps, writes their answers into the steps, and prepares the playbook again. A step whose
+ * read fails stays unresolved; the planner then repeats that read and reports the error.
+ */
 async function readEarly(access: Access, ownership: Ownership, prepared: Prepared): Promise<Prepared> {
   const { playbook, declared, options, verb } = prepared;
   const live = new LiveSteps({
@@ -62,7 +74,7 @@ async function readEarly(access: Access, ownership: Ownership, prepared: Prepare
     return isAnswered ? withAnswers(step, new Map([...live.results].filter(([one]) => addresses.includes(one)))) : step;
   });
   if (steps.every((step, index) => step === playbook.steps[index])) return prepared;
-  // A step that has just got its identity may be the source of a further read.
+  // Repeat, because a step that has just got its identity may supply the input of a further identifying read.
   return await readEarly(access, ownership, prepare(access, { ...playbook, steps }, options, verb));
 }
 

@@ -1,4 +1,5 @@
-// The cloud answers the secret of a key once. So a plan makes a key only together with the steps that store its secret.
+// The cloud gives out the secret of a new key only once. So a plan may create a key only together with the steps that
+// store that secret.
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
@@ -42,7 +43,10 @@ export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagn
   return run.issuesKey ? [...whyNotStored(prepared, run), ...whyOldKeyStays(run)] : [];
 }
 
-/** Why the secret of a new key would be lost. Empty for any other resource. */
+/**
+ * The errors that say why the secret of this step's new key would not be stored, and so would be lost. Empty for a step
+ * that is not a key's.
+ */
 export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepRun): readonly Diagnostic[] {
   const { storedBy = [] } = item.declaration;
   const issued = item.spec.secrets?.issued;
@@ -71,7 +75,10 @@ export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepR
   });
 }
 
-/** A new key deletes the old one, so the old one has to be the stack's alone. */
+/**
+ * The error for rotating a key that this stack did not create or adopt, or that another stack claims too. Rotation
+ * deletes the old key, so that key must belong to this stack alone.
+ */
 function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   if (run.live === null) return [];
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));

@@ -1,4 +1,5 @@
-// Which results a plan knows before their step is written, and which values may wait for the others.
+// Rules for late values: the results that a step has only after the apply has written it. They say which results the
+// plan knows all the same, and which inputs may wait for a late value.
 import { differencesOf } from '../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { memberAt } from '../../core/paths.ts';
@@ -22,7 +23,10 @@ import type { PreparedStep } from '../prepare/link.ts';
 import { positionOf, type Results, resolveReferences } from '../prepare/references.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 
-/** Gives the live value of each result that the step's update can't change. */
+/**
+ * For a step that will be updated, returns a lookup by key path. The lookup gives the live value if the update can't
+ * change that value, such as a service's URL when only its image changes. Otherwise it gives undefined.
+ */
 export function stableResults({ live, diff, desired, item: { spec } }: DecidedStep) {
   const changed = differencesOf({ diff, leaves: live?.change.leaves }).map(({ path }) => path.replace(/\[.*/, ''));
   const isTouched = (path: string) => changed.some((one) => isWithin(one, path) || isWithin(path, one));
@@ -33,7 +37,8 @@ export function stableResults({ live, diff, desired, item: { spec } }: DecidedSt
     const path = keys.join('.');
     const [, causes] = Object.entries(spec.stableResults ?? {}).find(([stable]) => isWithin(path, stable)) ?? [];
     if (causes !== undefined) return causes.some(isTouched) ? undefined : value;
-    // An update of a list may move its elements, and a map may hold members that the cloud sets.
+    // A value in a list is not stable if the update touches that path, because elements may move. A whole map is stable
+    // only if it equals the declared map, because the cloud may add members to it.
     const mayMove = keys.some((key) => /^\d+$/.test(key)) && isTouched(path);
     const isAsDeclared = !mayMove && jsonEquals(value, memberAt(declared, keys));
     const isFixed = typeof value !== 'object' && spec.generic?.isFixed?.(keys) === true;
@@ -46,8 +51,9 @@ function isWithin(path: string, outer: string): boolean {
 }
 
 /**
- * A plan must say which resource a step means. So an expression in the identity can't wait for the apply, unless the
- * provider says so. `isLate` is false for a result that a plan with credentials would know.
+ * Throws DiagnosticError if a field that identifies the step's resource, such as its name, is an expression that waits
+ * for the apply: a plan must say which resource each step means. The provider may allow a field to wait. `isLate` says
+ * whether a reference waits for the apply, and is false if only credentials are missing.
  */
 export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) => boolean): void {
   const { catalogue, declaration, step } = run.item;
@@ -68,17 +74,20 @@ export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) =
   throwErrors(errors);
 }
 
-/** Why a stand-in is not planned. */
+/** The error for a step whose resource is identified by a read step that can't be answered yet. */
 export function unreadIdentity({ awaitedReads = [] }: PreparedStep): Diagnostic {
   const detail = `The plan must know which resource this step means, but ${awaitedReads.join(', ')} can't be read yet.`;
   return diagnostic('TEMPLATE_DECIDES', detail, { hint: `apply ${awaitedReads[0]} first with --target` });
 }
 
-/** A read that was made before the plan is made again in its turn, after the writes that it depends on. */
+/**
+ * The `STALE` error if a read step that identified this step's resource before the plan gives another answer during the
+ * apply. The apply repeats such a read after the writes that the read depends on. Null if nothing changed.
+ */
 export function changedEarlyRead({ step }: PreparedStep, results: Results): Diagnostic | null {
   if (step.earlyReads === undefined) return null;
   const { addresses, written, answered } = step.earlyReads;
-  // A destroy runs no read step.
+  // Nothing to compare if the reads were not repeated, as in a destroy, which runs no read step.
   if (!addresses.every((address) => results(address)?.complete)) return null;
   const now = resolveReferences(step, written, (address) =>
     addresses.includes(address) ? results(address) : undefined,
@@ -88,13 +97,19 @@ export function changedEarlyRead({ step }: PreparedStep, results: Results): Diag
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
 }
 
-/** An expression can warn, as of a misspelt attribute, only once it has its results. That may be during the apply. */
+/**
+ * Adds to the step the warnings of its late expressions, such as a warning about a misspelt attribute. An expression
+ * warns only once the results that it uses are known, so the apply calls this again.
+ */
 export function noteLateWarnings(run: StepRun): void {
   for (const warning of lateWarnings(run.item.declaration.desired))
     if (!run.diagnostics.some(({ detail }) => detail === warning.detail)) run.note(warning);
 }
 
-/** Where the labels are a result as a whole, only `desired` tells which of the applied ones have left. */
+/**
+ * Marks for removal the labels that the stack applied last and that are not in `desired`. This is for a step whose
+ * whole `labels` input is another step's result, where the dropped labels are known only once that result is.
+ */
 export function dropLateLabels(run: StepRun, desired: ValueObject): void {
   const { item, ownership } = run;
   if (!isUnknown(item.declaration.desired['labels']) || item.reconcile === 'adopt') return;

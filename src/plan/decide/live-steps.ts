@@ -32,17 +32,23 @@ interface LiveRequest extends Pick<Target, 'peers'> {
   readonly ownership: Ownership;
   readonly sessionOf: Sessions;
   /**
-   * Counts a resource and its contents as absent, not unreadable, when the cloud hides it, its parent does not exist,
-   * or another resource has its name.
+   * If true, a resource and its contents count as absent, instead of unreadable, in three cases: the cloud answers "not
+   * visible", the resource's parent does not exist, or another resource has its name.
    */
   readonly hiddenIsAbsent?: boolean;
 }
 
 const ABSENT: ComparedObservation = { kind: 'absent' };
-/** The parent's path of display names matches nothing, or the read that would name the resource has no subject. */
+/**
+ * The error codes which mean that a step names no existing resource: its parent's path of display names matches
+ * nothing, or the read step that would identify the resource has no answer.
+ */
 const NAMES_NOTHING: ReadonlySet<string> = new Set(['NOT_FOUND', 'TEMPLATE_DECIDES']);
 
-/** Reads the resources of a playbook's steps on demand, parents first, without planning them. */
+/**
+ * Reads the live resources of a playbook's steps without planning them. Each resource is read once, on demand, after
+ * the resources that its step refers to.
+ */
 export class LiveSteps {
   readonly resources: StepResources;
   readonly #request: LiveRequest;
@@ -64,7 +70,10 @@ export class LiveSteps {
     return hiddenIsAbsent && isNameTaken(seen) ? ABSENT : seen;
   });
 
-  /** Fills in references and display names. A reference to a missing resource stays unknown. */
+  /**
+   * Fills in the step's references and resolves its display names, so that its resource can be read. A reference to a
+   * resource that does not exist stays unknown.
+   */
   async resolve(item: PreparedStep): Promise<ReadyToRead | Unreadable> {
     const { access, ownership, sessionOf, hiddenIsAbsent, peers } = this.#request;
     const run = new StepRun(item, ownership);
@@ -90,7 +99,10 @@ export class LiveSteps {
     );
   }
 
-  /** The needed steps whose resources are absent or being deleted, and so have no contents. */
+  /**
+   * The addresses of the steps that this step needs, such as its project, whose resources are absent, hidden or
+   * soft-deleted. Such a resource can't contain this step's resource.
+   */
   async #missingNeeds({ declaration }: PreparedStep): Promise<readonly string[]> {
     const missing = declaration.needs.map(async (address) => {
       const item = this.#request.prepared.declared.get(address);
@@ -102,7 +114,10 @@ export class LiveSteps {
     return (await Promise.all(missing)).flat();
   }
 
-  /** Publishes a step's result if it is known without an apply. Returns an ensure step's observation, or a failed read. */
+  /**
+   * Reads the step at `address`, and stores its result in `results` if the cloud has it already. Returns the
+   * observation of an ensure step, or the failure of a read step. Otherwise returns null.
+   */
   async readReferred(address: string): Promise<ComparedObservation | null> {
     const item = this.#request.prepared.declared.get(address);
     if (item === undefined || item.spec.kind === 'delete') return null;
@@ -124,12 +139,15 @@ export class LiveSteps {
   }
 }
 
-/** Reads with each step's own auth. */
+/** Access to the cloud in which each step's resource is read with that step's own auth. */
 export function accessOfSteps({ catalogues, pool }: Planning['ports']): CloudAccess {
   return { catalogues, readers: pool, authOf: (_stack, _provider, step) => step ?? BLANK_STEP };
 }
 
-/** The results of some steps as the cloud has them now. A step whose resource does not exist has none. */
+/**
+ * Reads the results of the steps at `addresses` from the cloud as it is now. A step whose resource does not exist has
+ * no result. `failures` has the reads that failed.
+ */
 export async function liveResults(
   from: Pick<Planning, 'ports' | 'prepared' | 'ownership'>,
   addresses: ReadonlySet<string>,
@@ -144,7 +162,8 @@ export async function liveResults(
   const reads = [...addresses].map(async (address): Promise<readonly Diagnostic[]> => {
     const seen = await live.readReferred(address);
     const item = from.prepared.declared.get(address);
-    // A cloud may hide what does not exist. For an owned resource, a missing permission is more likely.
+    // "Not visible" may only mean that the resource does not exist. But if the log owns the resource, a missing
+    // permission is more likely, so that is reported.
     const isDenied = seen?.kind === 'not_visible' && item !== undefined && live.resources.ownedOf(item) !== null;
     return seen?.kind === 'unreadable' || isDenied ? [{ ...seen.why, address, severity: 'error' }] : [];
   });
@@ -152,10 +171,13 @@ export async function liveResults(
   return { results: (address: string) => live.results.get(address), failures };
 }
 
-/** One for each plan, so that its steps read a shared parent once. */
+/** One reader for each plan, so that a parent that several steps share is read only once. */
 const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
 
-/** Reads a resource as its ensure step declares it, with that step's auth. Destroy does this where the log has no facts. */
+/**
+ * Reads a resource under the name that its ensure step declares, with that step's auth, instead of under its logged
+ * name. `destroy` uses this for a resource that the log does not have.
+ */
 export async function readAsDeclared(
   planning: Planning,
   address: string,
@@ -172,20 +194,29 @@ export async function readAsDeclared(
   return { desired, seen: why === undefined ? await live.observe(item) : { kind: 'unreadable', why } };
 }
 
-/** The resource of an ensure step, for the verbs that read without planning: drift and orphans. */
+/**
+ * The resource that an ensure step declares, as `drift` and `orphans` see it. Those verbs read the cloud but make no
+ * plan.
+ */
 export interface DeclaredResource {
   readonly item: PreparedStep;
-  /** By the log alone; null where it does not tell. */
+  /** The resource's URN as far as the playbook and the log tell it, without any read. Null if they are not enough. */
   readonly urn: string | null;
   readonly owned: Owned | null;
-  /** The same after reading the resource's parents; `why` is the read that failed. */
+  /**
+   * Finds `urn` and `owned` by reading the resource's parents from the cloud. If such a read fails, `why` has its
+   * error.
+   */
   locate(): Promise<{ readonly urn: string | null; readonly owned: Owned | null; readonly why: Diagnostic | null }>;
   observe(): Promise<ComparedObservation>;
 }
 
 type PlaybookAccess = CloudAccess & Selection & { readonly catalogues: Catalogues; readonly options: VerbOptions };
 
-/** All steps of a playbook, regardless of `--target`, and their reader. */
+/**
+ * Prepares all the steps of a playbook, ignoring `--target` and `--exclude`, and returns them with a reader for their
+ * live resources.
+ */
 export function openLiveSteps(access: PlaybookAccess, ownership: Ownership, playbook: Playbook, sessionOf: Sessions) {
   const options = { ...access.options, targets: [], excludes: [] };
   const prepared = withKeysOf(ownership, prepare(access, playbook, options, 'plan'));
@@ -194,7 +225,10 @@ export function openLiveSteps(access: PlaybookAccess, ownership: Ownership, play
   return { prepared, ensures, live: new LiveSteps({ access, prepared, ownership, sessionOf, peers }) };
 }
 
-/** Every ensure step of a playbook, regardless of `--target`. Resources are read on demand. */
+/**
+ * The resource of every ensure step of a playbook, ignoring `--target` and `--exclude`. Nothing is read until the
+ * caller asks.
+ */
 export function declaredResources(
   access: PlaybookAccess,
   ownership: Ownership,

@@ -2,7 +2,10 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** Drops the warnings that a cloud may refuse a value, where the live resource already has that value. */
+/**
+ * Drops each `DOUBTFUL_VALUE` warning, which says that the cloud may refuse an input, if the live resource shows that
+ * the cloud has accepted that input.
+ */
 export function dropWarningsForLiveValues(
   diagnostics: readonly Diagnostic[],
   steps: ReadonlyMap<string, StepRun>,

@@ -1,4 +1,5 @@
-// A namesake has the name of an owned resource that is gone.
+// A namesake is a live resource that has the name of an owned resource, but is another resource: the owned resource was
+// deleted, and somebody created a new one under its name.
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { markInside } from '../../core/steps/creation-mark.ts';
@@ -15,7 +16,9 @@ const CONSEQUENCES = {
   delete: { byId: 'is left alone', byMark: 'is left alone' },
 } as const;
 
-/** Null unless the step has read a namesake. */
+/**
+ * The warning that the live resource is a namesake, and not the resource that the log owns. Null if it is no namesake.
+ */
 export function namesakeWarning(run: DecidedStep, seen: Observation | null = run.observation): Diagnostic | null {
   const { owned } = run;
   if (seen?.kind !== 'present') return null;
@@ -24,13 +27,17 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
     const detail = `the resource in the log (${owned?.creationMark}) is gone; its name now belongs to another (${seen.creationMark}), which ${byMark}.`;
     return diagnostic('NAMESAKE', detail, { severity: 'warning', hint: wayToAdopt(run) });
   }
-  // A folder whose rename is blocked does not have the name.
+  // With `FOLDER_NAME_TAKEN`, the read found a folder that is still to be renamed. That folder does not have the name,
+  // so it is no namesake.
   if (!hasOtherId(owned, seen) || seen.blockers.some(({ code }) => code === 'FOLDER_NAME_TAKEN')) return null;
   const detail = `the log knows ${owned?.resourceId}, which is gone; its name now belongs to ${seen.id}, which ${byId}.`;
   return diagnostic('NAMESAKE', detail, { severity: 'warning' });
 }
 
-/** A pruned resource has no step, and `adopt` needs one. */
+/**
+ * The hint with the `adopt` command for a namesake. `adopt` needs a step, so for a pruned resource the hint also says
+ * to write a step first.
+ */
 function wayToAdopt(run: DecidedStep): Hint {
   const takeOver = owningStacks(run).flatMap((stack) => (stack === run.stack ? [] : ['--take-over', stack]));
   const { isPruned } = run.item;
@@ -45,7 +52,10 @@ export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: Step
   return namesakeWarning(run, await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
 }
 
-/** A delete compares the mark, and an adoption records it. Contents that have none get their live container's. */
+/**
+ * Adds the creation mark of the live container to the read of a resource that has no mark of its own, such as a
+ * database in an instance. Only deletes, which compare the mark, and adoptions, which record it, need this.
+ */
 export async function withContainersMark(
   { open, sessionOf }: PlanContext,
   run: StepRun,
@@ -59,6 +69,7 @@ export async function withContainersMark(
     .find((container) => ownership.hasTrait(container, 'holdsData'));
   const container = owned && (await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
   if (container?.kind === 'present') return { ...seen, creationMark: markInside(container.creationMark) };
-  // Without that read, nothing shows that the delete would hit the owned resource.
+  // If the container can't be read, nothing proves that the delete would hit the owned resource and not a namesake. So
+  // the step counts as unreadable.
   return container?.kind === 'unreadable' && run.kind === 'delete' ? container : seen;
 }

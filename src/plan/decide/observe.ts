@@ -126,7 +126,10 @@ async function sendRead(run: StepRun, session: ReadSession): Promise<Reading> {
   return { kind: 'answered', resource: answer.resource };
 }
 
-/** A sentence that says how to make an unread step readable. */
+/**
+ * A hint, as a full sentence, that says how to let the plan read a step's resource. `why` is the reason that it was not
+ * read.
+ */
 export function wayToRead(why: Diagnostic | null): Hint {
   if (why === null || faultOf(why) === 'auth') return 'Give the step an auth that works here.';
   if (why.code === 'UNDECIDED') return 'Leave out --offline.';
@@ -134,7 +137,10 @@ export function wayToRead(why: Diagnostic | null): Hint {
   return hintText(hint).endsWith('.') ? hint : joinHints([hint, '.'], '');
 }
 
-/** An ensure step whose credential the cloud rejects is planned like one without: shown, but with no digest. */
+/**
+ * Whether the cloud rejected the credential of an ensure step that does not adopt. Such a step is planned like a step
+ * without auth: it is shown as `unknown`, and the plan gets no digest.
+ */
 function isRejectedAuth({ kind, item }: DeclaredStep, why: Diagnostic): boolean {
   return why.code === 'AUTHENTICATION' && kind === 'ensure' && item.reconcile !== 'adopt';
 }
@@ -144,7 +150,8 @@ function targetOf(context: PlanContext, run: StepRun): Target {
   const hasFormerName = run.item.declaration.options['was'] !== undefined;
   const resources = hasFormerName ? new StepResources(ownership, prepared.declared) : null;
   const owned = resources?.awaitingRename(run.item) ?? run.owned ?? resources?.ownedOf(run.item);
-  // An interrupted update may have renamed the resource already, so that only its id still finds it.
+  // An interrupted update may have renamed the resource already. Then only the id in that update's intent finds the
+  // resource.
   const { intent, operationName } = openIntents.get(run.urn ?? '') ?? {};
   const updated = intent?.operation === 'create' || intent?.operation === 'delete' ? undefined : intent?.provider_fact;
   const isLateRead = (other: StepRun) => run.isNamedByLateRead && other.kind === 'read' && !other.result.complete;
@@ -178,7 +185,10 @@ function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
   return grants.map(({ declaration }) => displayObject(declaration.desired));
 }
 
-/** Spellings hold whoever learned them. Fields are dropped only by the stack that applied them. */
+/**
+ * The log's memory of the resource's fields. The cloud's spellings in it are valid whichever stack recorded them. But
+ * only the stack that applied a field (`isOurs`) may clear it once it has left the playbook.
+ */
 function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
@@ -189,7 +199,10 @@ function isNotThereYet(run: DecidedStep): boolean {
   return CHANGE_TRAITS[run.change].makesResource || staysAbsent(run);
 }
 
-/** `adopt` found nothing, and creates nothing. The same holds for a read that waits for such a step. */
+/**
+ * Whether the step's resource is absent and this plan will not create it: an adoption found nothing, or a read step
+ * depends on such an adoption.
+ */
 function staysAbsent({ present, item, kind }: DecidedStep): boolean {
   return present === false && (item.reconcile === 'adopt' || kind === 'read');
 }

@@ -18,9 +18,12 @@ import { whyNotStored } from './keys.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { planStep } from './plan-step.ts';
 
-// A replacement is two nodes under one address: `run.deletion`, an ordinary delete step, and then the step's own create.
+// A replacement is two writes under one step address. First `run.deletion`, an ordinary delete step, deletes the old
+// resource. Then the step itself creates the new resource.
 
-/** Throws DiagnosticError for a word of `--replace` that could have no effect. */
+/**
+ * Throws DiagnosticError if a value of `--replace` names no step, or only steps that can't be replaced in this plan.
+ */
 export function checkReplaceFlags({ declared, steps, options: { replaces = [] } }: Prepared): void {
   throwErrors(unknownTargets([...declared.values()], replaces));
   const idle = replaces.filter(
@@ -45,7 +48,10 @@ export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run:
   return item.step.replace === true && live.change.fixed.some((path) => isEdited(run, path));
 }
 
-/** A difference that the playbook did not cause, such as the cloud's own spelling, would come back after each replacement. */
+/**
+ * Whether the playbook has changed the value at `path` since the last apply. `replace: true` acts only on such edits. A
+ * difference with another cause, such as the cloud's own spelling, would come back after every replacement.
+ */
 function isEdited(run: StepRun, path: string): boolean {
   let before: Json | undefined = run.recorded;
   let now: Json | undefined = displayObject(run.desired);
@@ -55,7 +61,8 @@ function isEdited(run: StepRun, path: string): boolean {
     now = now[key];
   }
   if (now !== REDACTED) return !jsonEquals(before, now);
-  // No fact has a secret's value. The playbook changes one by a new revision or source, which the diff shows.
+  // The log never has a secret's value, so it can't be compared. The playbook changes a secret by a new revision or
+  // source, and those fields are in the diff.
   const [recorded, desired] = [objectOf(run.recorded), displayObject(run.desired)];
   return Object.keys(run.diff).some((field) => !jsonEquals(recorded[field], desired[field] ?? null));
 }
@@ -82,7 +89,10 @@ export async function checkReplacement(context: PlanContext, run: StepRun): Prom
   return { obstacles: [diagnostic('NOT_REPLACEABLE', "The old resource can't be deleted."), ...deletion.diagnostics] };
 }
 
-/** A grant on the old resource is pruned after the replacement, because there is no policy in between. */
+/**
+ * Makes the prune of each grant on a replaced resource wait for the replacement. Between the delete and the create, the
+ * resource has no IAM policy to edit.
+ */
 export function pruneGrantsAfterReplacements(runs: readonly StepRun[]): void {
   for (const { address, ownership, urn } of runs.filter(({ deletion }) => deletion !== null)) {
     const containment = new Containment(ownership);
@@ -102,7 +112,10 @@ function notOurs({ stack }: StepRun, owned: Owned | null): Diagnostic {
   return diagnostic('NOT_OURS', detail, { hint: advice`Adopt it first: ${infra('adopt')}` });
 }
 
-/** The step that `destroy` would use. It does not wait for anything itself: the replaced step does. */
+/**
+ * Builds the step that deletes the old resource, as `destroy` would. Null if the kind has no delete. The step has no
+ * dependencies, because the replaced step waits for them on its behalf.
+ */
 function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedStep | null {
   const { step, catalogue, playbook } = run.item;
   const removal = catalogue.removalOf(owned.resourceType, owned.urn, owned.lastDesired);
@@ -119,12 +132,16 @@ function deleteStep(context: PlanContext, run: StepRun, owned: Owned): PreparedS
 
 function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): boolean {
   if (spec.isGrant !== true) return false;
-  // A name that the cloud gives is still a reference.
+  // If the cloud chooses the resource's name, the grant's `resource` is still a reference to the step, and is not among
+  // its `needs`.
   const referenced = referencesIn(declaration.desired['resource'] ?? null).map((ref) => ref.address);
   return [...declaration.needs, ...referenced].includes(address);
 }
 
-/** The rules of `destroy`. As under `--prune`, a container that is protected only by default does not keep its contents. */
+/**
+ * The error if `destroy` would keep the old resource, for example because it is protected or only found. As under
+ * `--prune`, a container that is protected only by default does not protect the resources inside it.
+ */
 async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: StepRun, owned: Owned) {
   const { ownership, address, item } = run;
   const reason = retainedFrom({
@@ -155,7 +172,10 @@ function renameHint(run: StepRun): string {
   return `Give the new resource another name. ${warmUp.reason} ${adviseBoth(warmUp)}`;
 }
 
-/** Resources that exist, and are inside the old one or name it. Grants on it don't count: they are made again, or listed. */
+/**
+ * The error if existing resources lie inside the old resource or use it, such as subnets in a network. Grants on the
+ * old resource don't count: the plan creates them again, or warns that they are lost.
+ */
 async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
   const { ownership } = run;
   const key = ownership.keyOf(owned.urn);
@@ -172,14 +192,18 @@ async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Prom
   return [diagnostic('NOT_REPLACEABLE', detail, { hint: `It is needed by ${names}. ${renameHint(run)}` })];
 }
 
-/** The log does not know a declared resource that was never applied here. */
+/**
+ * Reads the resources of the steps that depend on this step and that the log does not have, and returns those that may
+ * exist. The log alone would miss a declared resource that no stack has applied.
+ */
 async function liveDependants(context: PlanContext, run: StepRun) {
   const unrecorded = [...context.prepared.declared.values()]
     .filter((item) => item.spec.kind === 'ensure' && item.dependsOn.includes(run.address) && !isGrantOn(item, run))
     .filter(({ declaration }) => run.ownership.entryOf(declaration.urn ?? '') === null);
   const reads = unrecorded.map(async ({ step: { address }, spec, catalogue, declaration }) => {
     const { desired, seen } = await readAsDeclared(context, address);
-    // A resource whose create failed may refuse to answer for contents that it never had.
+    // A resource in a failed state may refuse reads of contents that it never had. So there an unreadable dependant
+    // counts as absent.
     if (seen.kind === 'absent' || (seen.kind !== 'present' && run.live?.failure !== undefined)) return [];
     const urn = catalogue.urnOf(declaration, desired) ?? address;
     return [{ ...spec, urn, step: address, lastDesired: displayObject(desired) }];
@@ -187,7 +211,10 @@ async function liveDependants(context: PlanContext, run: StepRun) {
   return (await Promise.all(reads)).flat();
 }
 
-/** These block only an update. Others, such as a name that is taken, would also stop the create. */
+/**
+ * The codes of errors that forbid only an update, and so don't stop a replacement. Any other error, such as a taken
+ * name, would stop the create too.
+ */
 const ABOUT_UPDATES: readonly string[] = ['UNSUPPORTED', 'DOUBTFUL_MATCH', 'FAILED_STATE'];
 
 function whyNotCreatable({ item, live }: StepRun): readonly Diagnostic[] {

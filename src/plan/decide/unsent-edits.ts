@@ -1,4 +1,5 @@
-// Names the edits of a step that its plan does not carry out.
+// Warns of edits to a step that its plan will not send to the cloud, such as a new value for a field that only a create
+// uses.
 import { quoteArgument } from '../../core/advice.ts';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import {
@@ -22,7 +23,10 @@ import { newestEntry } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
 
-/** Any other change sends the whole step, or says itself why it sends nothing. */
+/**
+ * The changes that send only the differing fields, and so may leave an edit out. Any other change sends the whole step,
+ * or has its own diagnostic that says why it sends nothing.
+ */
 const COMPARING: readonly ChangeKind[] = ['none', 'update', 'move', 'undelete'];
 
 const WITHOUT_REQUEST: Unsent = {
@@ -30,21 +34,25 @@ const WITHOUT_REQUEST: Unsent = {
   remedy: 'A revision sends a secret again only if the step declares one.',
 };
 
-/** The diagnostics name paths and never values, so that they can't print a secret. */
+/**
+ * The warnings for edits of the step's input or `protect` since its last apply that will have no effect. They name
+ * field paths and never values, so they can't print a secret.
+ */
 export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   if (run.kind !== 'ensure' || run.urn === null || run.observation === null) return [];
   const entry = newestEntry(run);
   const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
   const claim = claims.find(({ stack }) => stack === run.stack);
   if (claim !== undefined) return [...unsentInputs(run, claim), ...unchangedProtection(run, claim.protect, entry)];
-  // Protection outlives its resource, and holds for the next one of that name.
+  // The log keeps a URN's `protect` after the resource is deleted, and applies it to the next resource with that URN.
   const isNew = entry === null && run.item.held === null;
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
 }
 
 function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
   const { live, item, desired } = run;
-  // A fact without a step is another tool's, and has other keys.
+  // A fact that names no step was written by another tool. Its values have other keys, so they can't be compared with
+  // the step's.
   if (live === null || claim.step === null || item.reconcile === 'adopt' || !COMPARING.includes(run.change)) return [];
   const declared = displayObject(desired);
   if (jsonEquals(claim.lastDesired, declared) || live.asRecorded !== undefined) return [];
@@ -61,7 +69,10 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
   });
 }
 
-/** For a kind that compares its fields by `Declaration.fields`, and so every declared field but the `identity` ones. */
+/**
+ * Says why the plan does not send this edit, or returns null if the edit is sent or needs no request. This is the
+ * default for kinds without their own `whyUnsent`, which compare every declared field except the `identity` fields.
+ */
 function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Owned, edit: InputEdit): Unsent | null {
   const { declaration, catalogue, spec } = run.item;
   const [field = ''] = edit.keys;
@@ -69,10 +80,12 @@ function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Own
   const isDisplaced =
     !(field in run.desired) && catalogue.alternativesTo?.(spec.resourceType, field).some((key) => key in run.desired);
   if (isDisplaced || isModifier(field)) return null;
-  // Under another URN the step names the same resource in another way.
+  // An edited identity field has no effect if the URN stays the same. If the URN changed, the step only names the same
+  // resource in another way.
   if (rule === 'identity') return claim.urn === run.urn ? USED_AT_CREATION : null;
   if (run.change === 'update' && run.requests.length === 0 && field in change.diff) return WITHOUT_REQUEST;
-  // The keys that leave a merged map are removed.
+  // No warning for a field that has a new value, or that the diff touches. Nor for a key that left a merged map such as
+  // `labels`, because the update removes that key.
   if (edit.after !== null || rule === 'merged' || touches(edit, differencesOf(change))) return null;
   const isEmptyAnyway = field in change.before && !memberAt(change.before, edit.keys);
   return isEmptyAnyway ? null : LEFT_AS_IT_IS;
@@ -95,7 +108,11 @@ function hintFor({ address, item, live }: PlannedStep, { remedy }: Unsent): stri
   return `${remedy ?? live?.insteadOfReplacement ?? replacing} ${apply} records the edit, which ends this warning.`;
 }
 
-/** `applied` is the stack's `protect` in the log. Only a step that states another value, and is not held, changes it. */
+/**
+ * Warns if the step's `protect` differs from `applied`, the stack's value in the log, and this plan won't change the
+ * log. That happens when the step is held, or when `protect` was removed from the step: deleting the line `protect:
+ * true` does not lift the protection.
+ */
 function unchangedProtection(run: PlannedStep, applied: boolean | undefined, entry: Owned | null): Diagnostic[] {
   const { step, held } = run.item;
   if (step.protect === (applied ?? null)) return [];
@@ -110,7 +127,8 @@ function unchangedProtection(run: PlannedStep, applied: boolean | undefined, ent
     : 'The step has no "protect", but the log has protect: false. The resource is not protected until protect: true is applied.';
   const noWayBack = isProtectedByDefault(run) ? ' No setting brings back the default protection.' : '';
   const hint = `Write protect: ${applied} to keep that, or apply protect: ${!applied}.${noWayBack}`;
-  // A stack inherits the protection of one that gives up its claim, without any edit of its own.
+  // If another stack gave up its claim, this stack may have inherited its `protect` without any edit. That is worth
+  // only a note.
   const mayBeInherited = (entry?.sharing?.former.length ?? 0) > 0;
   const severity = !mayBeInherited && (applied || isProtectedByDefault(run)) ? 'warning' : 'note';
   return [diagnostic('PROTECTION_UNCHANGED', detail, { hint, severity })];

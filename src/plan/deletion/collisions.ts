@@ -15,17 +15,23 @@ import { declaredTarget, readTarget } from '../../ownership/readers.ts';
 import type { Planning } from '../context.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** A resource that the playbook no longer wants: a step deletes it, or it is undeclared and stays. */
+/** A resource that the playbook no longer wants. Either this plan deletes it, or it is undeclared and stays for now. */
 export interface Leaving {
   readonly urn: string;
   readonly resourceType: string;
-  /** Its recorded fields, and its live ones if it was read. The cloud may spell a value differently. */
+  /**
+   * The resource's fields as the log has them, and also as the cloud answered them if it was read. The two may spell a
+   * value differently.
+   */
   readonly spellings: readonly JsonObject[];
-  /** Null if this plan leaves it in place. */
+  /** The step that deletes the resource. Null if this plan leaves the resource in place. */
   readonly deletion: StepRun | null;
 }
 
-/** A write that the cloud refuses while the old resource exists. */
+/**
+ * A planned write that the cloud would refuse while an old resource still exists, such as a new A record beside a CNAME
+ * of the same name.
+ */
 export interface Collision {
   readonly write: StepRun;
   readonly old: Leaving;
@@ -52,12 +58,17 @@ export function leavingResources(runs: readonly StepRun[], undeclared: readonly 
   return [...deleted, ...staying.map((one) => ({ ...one, deletion: null }))];
 }
 
-/** The name stays as the step has it, since the cloud may answer a short one. */
+/**
+ * Lays the live values over `fields`, but keeps the `name` of `fields`, because the cloud may answer only a short name.
+ */
 function withLive(fields: JsonObject, live: Json | undefined): JsonObject {
   return { ...fields, ...objectOf(live), name: fields['name'] ?? null };
 }
 
-/** Reads nothing, but for a type whose clashes depend on a related resource that no step has. */
+/**
+ * Finds the planned writes that can't succeed while one of the `leaving` resources exists. It sends a read only if a
+ * kind's rule needs a related resource that no step declares.
+ */
 export async function findCollisions(context: Planning, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   const writes = runs.filter((run) => run.kind === 'ensure' && hasPendingWrite(run));
   const writesOf = groupBy(writes, ({ item }) => item.spec.resourceType);
@@ -90,7 +101,8 @@ async function collisionsOfType(
       write.live && withLive({ name: next['name'] ?? null, [RELATED]: next[RELATED] ?? null }, write.live.resource);
     return olds.flatMap((old) => {
       const holdsFor = (fields: JsonObject, { between }: Clash) => old.spellings.some((one) => between(one, fields));
-      // If the cloud has both already, the rule does not hold for them.
+      // If the step's live resource already clashes by this rule, the cloud evidently allows both resources. So the
+      // rule is ignored.
       const clash = clashes.find((one) => holdsFor(next, one) && !(live !== null && holdsFor(live, one)));
       return clash === undefined ? [] : [{ write, old, clash }];
     });
@@ -98,7 +110,10 @@ async function collisionsOfType(
   return (await Promise.all(found)).flat();
 }
 
-/** Finds a related resource's fields in its step, else reads it with the auth of `reader`. Empty if that fails. */
+/**
+ * Returns a function that finds the fields of the resource that a resource refers to. It takes them from that
+ * resource's step, or else reads them with the auth of `reader`. It returns an empty object if neither works.
+ */
 function relatedFinder(
   { open, sessionOf }: Planning,
   runs: readonly StepRun[],
@@ -117,7 +132,8 @@ function relatedFinder(
   return async (fields) => {
     const name = nameIn(fields);
     if (name !== '') return await named(name);
-    // The name may be a result of the step that creates the resource.
+    // The name is not known yet. It may be the result of a step that creates the related resource, so look for that
+    // step.
     const awaited = referencesIn(fields).map(({ address }) => address);
     const step = steps.find(({ address }) => awaited.includes(address));
     return step === undefined ? {} : fieldsOf(step);

@@ -9,11 +9,12 @@ import { showStep } from '../show.ts';
 import type { StepRun } from '../step-run.ts';
 import type { Collision } from './collisions.ts';
 
-// Some resources can't exist together, such as a CNAME and an A record of one name. The old one then has to go first.
+// Some resources can't exist together, such as a CNAME and an A record of the same name. The old resource must then be
+// deleted before the new resource is written.
 
 /**
- * Runs each delete before the writes that collide with its resource, unless that loses data, and warns of every
- * collision. Returns the steps whose dependencies changed.
+ * Reorders the plan so that an old resource is deleted before the write that collides with it, unless that would lose
+ * data. Each collision gets a note or a warning on the write. Returns the steps whose dependencies changed.
  */
 export function resolveCollisions(context: Planning, runs: readonly StepRun[], collisions: readonly Collision[]) {
   const reordered = new Set<StepRun>();
@@ -23,10 +24,12 @@ export function resolveCollisions(context: Planning, runs: readonly StepRun[], c
     for (const warning of warnings) write.note(warning);
     for (const { old, clash } of open) {
       if (old.deletion === null) continue;
-      // The cloud will refuse the write, so no other resource makes way for it.
+      // One colliding resource stays, so the cloud will refuse the write anyway. Don't delete the other colliding
+      // resources for nothing.
       if (warnings.length > 0) keepUntil(old.deletion, write);
       else if (addDependencies(runs, write, [old.deletion.address]).length > 0) {
-        // The old resource stays if the new one could not follow it.
+        // The delete also waits for the write's dependencies. So the old resource stays if a failed dependency would
+        // keep the new resource from being written.
         addDependencies(runs, old.deletion, write.item.dependsOn);
         const detail = `It can't exist together with ${old.urn}, which is deleted first. ${clash.reason} Neither serves in between.`;
         write.note(diagnostic('DELETES_FIRST', detail));
@@ -37,7 +40,10 @@ export function resolveCollisions(context: Planning, runs: readonly StepRun[], c
   return reordered;
 }
 
-/** A warning if the old resource will still exist when the write is sent. */
+/**
+ * The warning for a collision whose old resource will still exist when the write is sent. Null if the old resource can
+ * be deleted first.
+ */
 function whyNotFirst({ prepared, ownership }: Planning, runs: readonly StepRun[], { write, old, clash }: Collision) {
   const { urn, deletion } = old;
   const warning = (why: string, hint: Hint) => {
@@ -70,7 +76,10 @@ function whyNotFirst({ prepared, ownership }: Planning, runs: readonly StepRun[]
 
 const SAVE = 'save the data, and ';
 
-/** The plan that deletes only these undeclared resources. It selects no successor, so they wait for none. */
+/**
+ * The `infra plan` command that prunes only the resources with these URNs. That plan selects no step that creates a
+ * successor, so the deletes wait for nothing.
+ */
 export function pruneAlone(urns: readonly string[], { reconcile, includeFound }: VerbOptions): Advice {
   const permits = [
     ...(reconcile === null ? [] : ['--reconcile', reconcile]),
@@ -79,7 +88,10 @@ export function pruneAlone(urns: readonly string[], { reconcile, includeFound }:
   return infra('plan', PLAYBOOK, '--prune', ...urns.flatMap((urn) => ['--target', urn]), ...permits);
 }
 
-/** This deletion, the deletions of users and contents that go before it, and the resources that those take along. */
+/**
+ * This delete step, the delete steps that must run before it, such as those of its contents and users, and the steps
+ * whose resources any of these deletes takes along.
+ */
 function deletedWith(deletion: StepRun, runs: readonly StepRun[]): readonly StepRun[] {
   const deletes = runs.filter(({ kind }) => kind === 'delete');
   const first = closureOf([deletion.address], graphOf(deletes.map(({ item }) => item)));
@@ -88,21 +100,30 @@ function deletedWith(deletion: StepRun, runs: readonly StepRun[]): readonly Step
   return [deletion, ...deletes.filter((run) => run !== deletion && goes(run))];
 }
 
-/** Whether the plan shows the deletion as a loss of data, or the resource's fields say that it has data. */
+/**
+ * Whether a delete step loses data: either the live resource holds data, or the plan shows the danger `data-loss` for
+ * the step.
+ */
 export function losesData(run: StepRun): boolean {
   const { item, ownership, live } = run;
   if (hasPendingWrite(run) && ownership.holdsData(item.spec, live?.resource)) return true;
   return showStep(run).dangers.some(({ kind }) => kind === 'data-loss');
 }
 
-/** A pruned resource stays unless its successors exist. The write counts as one, even if another step has it. */
+/**
+ * Makes the given write a successor of a pruned resource, so that the resource is deleted only if the write succeeds.
+ * The write may belong to any step, not only to the step that once declared the resource.
+ */
 function keepUntil(deletion: StepRun, { address }: StepRun): void {
   const { item } = deletion;
   const successors = [...(item.declaration.successors ?? []), address];
   if (item.isPruned) deletion.item = { ...item, declaration: { ...item.declaration, successors } };
 }
 
-/** Adds them as soft dependencies, and returns those that close no circle. */
+/**
+ * Adds the `wanted` addresses to the step's soft dependencies, except any that would form a cycle. Returns the
+ * addresses that it added.
+ */
 function addDependencies(runs: readonly StepRun[], run: StepRun, wanted: readonly string[]): readonly string[] {
   const { dependsOn, soft = [] } = run.item;
   const edges = graphOf(runs.map(({ item }) => item));

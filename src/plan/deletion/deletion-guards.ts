@@ -25,7 +25,10 @@ export function refusedByLogGap(gap: Diagnostic): Diagnostic {
   return diagnostic('BLOCKED', detail, { hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.' });
 }
 
-/** Only stated protection holds a delete step. A kind's default applies to `destroy` and `--prune` alone. */
+/**
+ * Says why a delete step must be held as protected, or returns null. Only `protect: true` and the cloud's own deletion
+ * protection count here. A kind's default protection applies only to `destroy` and `--prune`.
+ */
 export function whyProtected(run: StepRun): string | null {
   const { urn, ownership, item, live } = run;
   const isStated = (name: string) => ownership.model.protection.get(name) === true;
@@ -40,7 +43,10 @@ export function whyProtected(run: StepRun): string | null {
   return data === undefined ? null : `it contains ${data.urn}, which is protected. Release that resource first.`;
 }
 
-/** The owned resources that the step's delete takes along. */
+/**
+ * The owned resources that the cloud deletes together with this step's resource, except those that are known to be gone
+ * already.
+ */
 export function contentsOf({ urn, live, ownership, dependencies, item: { spec, gone } }: StepRun) {
   const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
   const all = new Set([...inside, ...ownership.takenAlongBy(spec, live?.resource)]);

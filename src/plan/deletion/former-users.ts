@@ -26,17 +26,24 @@ import { readAsDeclared } from '../decide/live-steps.ts';
 import { awaiting, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
-// A resource goes on needing what it needed until its own update has succeeded. If the plan has that update, a deletion
-// waits for it. If the plan does not, the deletion is not made.
+// A live resource keeps using its old dependencies until its own update has succeeded. For example, a service uses its
+// old secret until the service is deployed with the new secret. So if the plan has that update, the delete of the old
+// dependency waits for it. If the plan lacks the update, the delete is not made.
 
-/** A declared resource that is not as the playbook has it, and that this plan does not update. */
+/**
+ * A declared resource whose live state lags behind the playbook, and that this plan does not update. It may still use
+ * resources that the playbook has dropped.
+ */
 export interface OutdatedUser {
   readonly user: User;
   /** Names the resource and says why it is not updated. It completes "needed by ...". */
   readonly name: Phrase;
 }
 
-/** Among the declared resources, selected or not. An unselected one is read only if its fact shows any `needs`. */
+/**
+ * Finds the declared resources that lag behind the playbook and that this plan does not update, including those that
+ * `--target` leaves out. A resource that is left out is read only if `needs` returns something for its logged state.
+ */
 export async function outdatedUsers(
   context: Planning,
   planned: readonly StepRun[],
@@ -50,7 +57,7 @@ export async function outdatedUsers(
       run.held === null
         ? phrase(STATES[run.change] ?? 'update_blocked')
         : phrase('update_held', reasonPhrase(run.held));
-    return outdated(run.item, userOf(context, run.item, recordOf(run, resources), run.observation), why);
+    return asOutdatedUser(run.item, userOf(context, run.item, logEntryOf(run, resources), run.observation), why);
   });
   const unselected = [...prepared.declared.values()]
     .filter(({ spec, step }) => spec.kind === 'ensure' && !prepared.steps.has(step.address))
@@ -60,12 +67,15 @@ export async function outdatedUsers(
       if (recorded === null || needs(recorded).length === 0) return [];
       const { desired, seen } = await readAsDeclared(context, item.step.address);
       if (!isOutdated(item, desired, owned, seen)) return [];
-      return outdated(item, userOf(context, item, owned, seen), phrase('update_unselected'));
+      return asOutdatedUser(item, userOf(context, item, owned, seen), phrase('update_unselected'));
     });
   return [...selected, ...(await Promise.all(unselected)).flat()];
 }
 
-/** The declared resources, selected or not, that send traffic to an earlier revision, with the `candidates` it may need. */
+/**
+ * Finds the declared resources, selected or not, that still send traffic to an earlier revision of themselves. Each
+ * comes with the `candidates` for deletion that the earlier revision may use.
+ */
 export async function pinnedUsers(context: Planning, planned: readonly StepRun[], candidates: readonly Owned[]) {
   const { prepared, ownership } = context;
   const resources = new StepResources(ownership, prepared.declared);
@@ -74,7 +84,7 @@ export async function pinnedUsers(context: Planning, planned: readonly StepRun[]
   const users = ensured.map(async (item) => {
     const { catalogue, spec, step } = item;
     const run = runs.get(step.address);
-    const owned = run === undefined ? resources.ownedOf(item) : recordOf(run, resources);
+    const owned = run === undefined ? resources.ownedOf(item) : logEntryOf(run, resources);
     const user = userOf(context, item, owned, run?.observation ?? null);
     const needed = user === null ? [] : (catalogue.pinnedMayNeed?.(user, candidates) ?? []);
     if (needed.length === 0) return [];
@@ -94,7 +104,7 @@ const STATES: Partial<Record<StepRun['change'], 'update_unfinished' | 'update_un
   unknown: 'update_unplanned',
 };
 
-function outdated({ step }: PreparedStep, user: User | null, why: Phrase): readonly OutdatedUser[] {
+function asOutdatedUser({ step }: PreparedStep, user: User | null, why: Phrase): readonly OutdatedUser[] {
   return user === null ? [] : [{ user, name: phrase('user_until_update', step.address, why) }];
 }
 
@@ -102,23 +112,29 @@ function staysOutdated(run: StepRun, resources: StepResources): boolean {
   const { item, desired, observation, change } = run;
   if (run.kind !== 'ensure' || hasPendingWrite(run) || observation?.kind === 'absent') return false;
   if (change === 'none' || change === 'adopt') return isUnfinished(item, observation);
-  return !isKnown(desired) || isOutdated(item, desired, recordOf(run, resources), observation);
+  return !isKnown(desired) || isOutdated(item, desired, logEntryOf(run, resources), observation);
 }
 
-/** Whether the playbook has changed since the resource's last fact, or the live resource does not follow it. */
+/**
+ * Whether a resource lags behind its step: the step has changed since the last fact, the live resource differs from the
+ * step, or the cloud has not finished rolling the resource out.
+ */
 export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
   if (seen?.kind === 'absent') return false;
   const differs = seen?.kind === 'present' && (seen.change?.leaves.length ?? 0) > 0;
   return differs || !mayEqual(desired, owned?.lastDesired) || isUnfinished(item, seen);
 }
 
-/** Its fields may be as declared, while the cloud is still at work or has given up. */
+/**
+ * Whether the resource is in a failed state or still rolling out. Its fields may then equal the step's although the old
+ * version is still the one that runs.
+ */
 function isUnfinished({ catalogue }: PreparedStep, seen: Observation | null): boolean {
   if (seen?.kind !== 'present') return false;
   return seen.failure !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
 }
 
-/** A value that is not known may be any. */
+/** Whether a declared value may equal the recorded value. Any part of it that is not known yet is assumed to match. */
 function mayEqual(value: Value | undefined, recorded: Json | undefined): boolean {
   if (isUnknown(value)) return true;
   if (Array.isArray(value) && Array.isArray(recorded))
@@ -127,11 +143,14 @@ function mayEqual(value: Value | undefined, recorded: Json | undefined): boolean
   return Object.keys({ ...value, ...recorded }).every((key) => mayEqual(value[key], recorded[key]));
 }
 
-function recordOf({ ownership, urn, item }: StepRun, resources: StepResources): Owned | null {
+function logEntryOf({ ownership, urn, item }: StepRun, resources: StepResources): Owned | null {
   return urn === null ? resources.ownedOf(item) : ownership.entryOf(urn, item.stack);
 }
 
-/** The step's resource as it is before its update. Null if neither the log nor the cloud has it. */
+/**
+ * Describes the step's resource as it is before its update, so that callers can ask which resources it uses. Null if
+ * neither the log nor the cloud has the resource.
+ */
 function userOf(
   { prepared }: Planning,
   { spec, declaration, dependsOn }: PreparedStep,
@@ -140,7 +159,8 @@ function userOf(
 ): User | null {
   const live = seen?.kind === 'present' ? seen.resource : undefined;
   if (owned === null && (live === undefined || declaration.urn === null)) return null;
-  // Facts of early releases have no dependencies. Those of today still lead to the contents of a data store.
+  // Older facts record no dependencies. So the step's present dependencies are added, which still show the data stores
+  // that the resource uses.
   const stores = dependsOn
     .flatMap((address) => (declaration.needs.includes(address) ? [] : (prepared.declared.get(address) ?? [])))
     .flatMap((other) => (other.spec.kind === 'ensure' ? (other.declaration.urn ?? []) : []));
@@ -148,7 +168,10 @@ function userOf(
   return { ...placed, live, dependsOn: [...(owned?.dependsOn ?? []), ...stores] };
 }
 
-/** The values that stay live although the step no longer declares them, or declares others. */
+/**
+ * Describes the step's resource with the live values that remain although the step no longer declares them, or declares
+ * other values. Such a value may still name a resource that `--prune` would delete. Empty if no such value remains.
+ */
 export function leftoversOf({ item, urn, desired, live }: StepRun): readonly User[] {
   const { dropped = [], diff = {} } = live?.change ?? {};
   const yields = (field: string, wanted: Json) =>
@@ -202,7 +225,10 @@ export async function neededDeletes(
   return [...blocks.values()];
 }
 
-/** Makes each deletion wait for the updates, or for the deletions, of the resources that need it. This enters no digest. */
+/**
+ * Makes each delete wait for the writes of the resources that still use its resource. `kind` selects those writes: the
+ * updates of ensure steps, or other deletes. The added order does not enter the digest.
+ */
 export function awaitFormerUsers(context: Planning, runs: readonly StepRun[], kind: 'ensure' | 'delete'): void {
   const deletions = runs.filter((run) => isDeletion(run) && !isByAuthority(run.item));
   if (deletions.length === 0) return;
@@ -210,13 +236,14 @@ export function awaitFormerUsers(context: Planning, runs: readonly StepRun[], ki
   const resources = new StepResources(context.ownership, context.prepared.declared);
   const edges = graphOf(runs.map(({ item }) => item));
   for (const writer of runs.filter((run) => run.kind === kind && hasPendingWrite(run) && run.live !== null)) {
-    const owned = recordOf(writer, resources);
-    // Of a resource that is to go, only the fact counts. The order among deletions has its dependencies already.
+    const owned = logEntryOf(writer, resources);
+    // For a user that is itself being deleted, only the values in its fact count. Its `depends_on` is already part of
+    // the order among the deletes.
     const user =
       writer.kind === 'delete'
         ? owned && { ...owned, dependsOn: [] }
         : userOf(context, writer.item, owned, writer.observation);
-    // Pruned resources go after the playbook's own steps.
+    // A delete step of the playbook never waits for a pruned user, because pruning runs after the playbook's own steps.
     const needed = neededBy(user).filter(({ item }) => item.isPruned || !writer.item.isPruned);
     const unordered = needed.filter(({ item }) => !item.dependsOn.includes(writer.address));
     const earlier = unordered.length === 0 ? new Set() : closureOf([writer.address], edges);

@@ -5,7 +5,10 @@ import { readAsDeclared } from '../decide/live-steps.ts';
 import { doneBeforeEdit, searchWrite, settleIntent } from '../decide/open-intents.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 
-/** An interrupted create may have made a resource that `destroy` must delete too. Returns settlements by address. */
+/**
+ * Finds out what became of the interrupted creates and updates of the playbook's steps, because a create may have made
+ * a resource that `destroy` must delete too. Returns the settlements by step address.
+ */
 export async function resolveInterruptedCreates(planning: Planning): Promise<ReadonlyMap<string, Settlement>> {
   const { prepared, ownership, openIntents } = planning;
   const resources = new StepResources(ownership, prepared.declared);

@@ -8,8 +8,8 @@ import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { contentsOf } from './deletion-guards.ts';
 
-// Resources get in each other's way by a unique name that is taken, contents that block a deletion, and contents
-// that a deletion takes along.
+// Handles three ways in which one resource is in another's way: it occupies a unique name, it is content that blocks
+// its container's delete, or it is content that the container's delete would take along.
 
 /** Runs a step that needs a unique name after the step that frees it. Two steps that swap names end up blocked. */
 export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Prepared {
@@ -41,7 +41,10 @@ export function uniqueName(
   return catalogue.uniqueName?.({ resourceType: spec.resourceType, urn, lastDesired: displayObject(desired) }) ?? null;
 }
 
-/** Drops from the observation the obstacles that earlier steps delete or rename, and makes the step depend on those steps. */
+/**
+ * Removes from the step's observation each obstacle that one of the `earlier` steps deletes or renames, such as a
+ * folder that has the wanted name. It also makes the step depend on the steps of its obstacles.
+ */
 export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void {
   const { item, live, observation: seen } = run;
   const isTaken = seen?.kind === 'unreadable' && seen.takenBy !== undefined;
@@ -51,12 +54,13 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
   const urnOf = ({ urn, resourceId = '' }: Diagnostic) => urnsById.get(resourceId) ?? urn;
   const urns = new Set(obstacles.map(urnOf));
   const inTheWay = earlier.filter((other) => urnsOf(other).some((urn) => urns.has(urn)));
-  const cleared = new Set<string | null>(inTheWay.filter((other) => givesWay(other, run)).flatMap(urnsOf));
+  const cleared = new Set<string | null>(inTheWay.filter((other) => removesObstacle(other, run)).flatMap(urnsOf));
   const blockers = obstacles.filter((obstacle) => !cleared.has(urnOf(obstacle)));
   if (live !== null) run.observation = { ...live, blockers };
   else if (blockers.length === 0) run.observation = { kind: 'absent' };
 
-  // A warning means that the provider could not list the resource's users, so every possible user counts.
+  // An obstacle that is only a warning means that the provider could not list the resource's users. Then the step
+  // depends on every step that may be a user.
   const possible = obstacles.every(isError) ? [] : (item.declaration.mayUse ?? []);
   const needed = new Set([...inTheWay.map(({ address }) => address), ...possible]);
   const added = item.after.filter((address) => needed.has(address));
@@ -65,19 +69,25 @@ export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void 
   run.item = { ...item, dependsOn: [...item.dependsOn, ...added].sort(), after };
 }
 
-/** A step may refer to a resource by id, while the log and the obstacle use its parent and name. */
+/**
+ * All the URNs of the step's resource. A step may name the resource by its id, while the log and an obstacle name it by
+ * its parent and name.
+ */
 function urnsOf({ urn, ownership, live }: StepRun): readonly string[] {
   return [...(urn === null ? [] : [urn]), ...ownership.withId(live?.id).map((owned) => owned.urn)];
 }
 
-function givesWay(other: StepRun, run: StepRun): boolean {
+function removesObstacle(other: StepRun, run: StepRun): boolean {
   if (other.held !== null) return false;
   if (other.change === 'delete' || (other.change === 'move' && run.item.isPruned)) return true;
   if (run.kind !== 'ensure' || other.change !== 'update') return false;
   return uniqueName(other.item, other.desired) !== uniqueName(run.item);
 }
 
-/** Tells each delete step of a grant which grants leave its policy too. Only together may they lock everybody out. */
+/**
+ * Gives each step that deletes a grant the list of all grants that the run removes from the same IAM policy. The
+ * provider needs the list to detect a lockout that no single removal would cause.
+ */
 export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly PreparedStep[] {
   const isSent = ({ spec, held, verdict }: PreparedStep) => spec.isGrant === true && held === null && verdict === null;
   const grants = deletions.filter(isSent).map(({ declaration }) => declaration.desired);
@@ -89,7 +99,10 @@ export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly 
   });
 }
 
-/** Makes a self-lockout an error unless the caller allows it, and warns of owned contents that have no step here. */
+/**
+ * Adjusts the blockers in the step's observation. A `SELF_LOCKOUT` becomes an error unless the caller allowed it. A
+ * delete step also gets warnings about the owned resources that its delete would take along.
+ */
 export function addDeletionRisks(context: PlanContext, run: StepRun): void {
   const { live } = run;
   if (live === null) return;
@@ -118,7 +131,7 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
     const detail = `Deleting it also deletes resources of this stack that have no step here: ${listed(ours)}.`;
     warnings.push(diagnostic('CONTENTS_GO', detail, { urn }));
   }
-  // A data store's provider lists its live contents.
+  // Only containers such as projects get this warning. For a data store, the provider itself reports the live contents.
   const data = ownership.hasTrait(item.spec, 'takesContents') ? contents.filter((one) => ownership.holdsData(one)) : [];
   if (data.length > 0) {
     const detail = `Deleting it also deletes the data in ${data.map((owned) => owned.urn).join(', ')}.`;
@@ -127,7 +140,7 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
   return warnings;
 }
 
-/** Built once per plan, and only if it deletes something. */
+/** A cache of the URNs that the plan's steps declare. It is filled only if the plan deletes something. */
 const DECLARED = new WeakMap<Prepared, ReadonlySet<string>>();
 
 function hasStep({ ownership, prepared }: PlanContext, { urn }: Owned): boolean {

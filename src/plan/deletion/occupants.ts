@@ -16,9 +16,9 @@ import type { StepRun } from '../step-run.ts';
  */
 export async function whyOccupied(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const occupants = run.live?.occupants ?? [];
-  // Nobody should be told to empty a protected resource.
+  // A protected resource gets no such error, because its hint would tell the user to empty the resource.
   if (run.change !== 'delete' || occupants.length === 0 || run.held?.reason === 'protected') return [];
-  // A replacement's delete waits for no other step.
+  // The delete of a replacement can't wait for other steps, so every occupant counts against it.
   const canWait = run.item.declaration.replacedBy === undefined;
   const staying: Occupant[] = [];
   for (const occupant of occupants)
@@ -26,7 +26,10 @@ export async function whyOccupied(context: PlanContext, run: StepRun): Promise<r
   return occupiedBy(staying);
 }
 
-/** Makes the delete wait for the steps that take the occupant out of its way. False if there is none. */
+/**
+ * Makes the delete wait for the steps that delete the occupant or make it stop using the resource. Returns false if the
+ * plan has no such step.
+ */
 async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupant): Promise<boolean> {
   const { byKey, edges } = stepIndex(context);
   const dependencies = run.dependencies.filter(({ liveId }) => liveId !== null && liveId === occupant.id);
@@ -38,24 +41,28 @@ async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupa
   ])) {
     const earlier = edges.get(run.address) ?? [];
     if (!earlier.includes(address) && closureOf([address], edges).has(run.address)) continue;
-    // The edge comes first, so that two steps never wait for each other's plan.
+    // Record the edge before awaiting the other step's plan. That step's cycle check then sees it, so two steps never
+    // wait for each other.
     edges.set(run.address, [...earlier, address]);
     const other = await context.planned(address);
-    if (other === undefined || !givesWay(other, run, occupant)) continue;
+    if (other === undefined || !removesOccupant(other, run, occupant)) continue;
     if (!run.item.dependsOn.includes(address)) run.item = awaiting(run.item, address);
     isRemoved = true;
   }
   return isRemoved;
 }
 
-/** A user may give way through the step of one of its parts, as a router does through its NAT. */
+/**
+ * The keys of the resources whose steps may take the occupant out of the way: the occupant itself and, if it is a user,
+ * its parts. For example, a router stops using an address when the router's NAT is deleted.
+ */
 function keysOf({ ownership }: StepRun, { id, urn, relation }: Occupant): readonly ResourceKey[] {
   const parts = id !== null && relation === 'user' ? ownership.deletedWith(id) : [];
   const urns = [...ownership.withId(id), ...parts].map((owned) => owned.urn);
   return [...urns, ...(urn === null ? [] : [urn])].map((one) => ownership.keyOf(one));
 }
 
-function givesWay(other: StepRun, run: StepRun, { relation }: Occupant): boolean {
+function removesOccupant(other: StepRun, run: StepRun, { relation }: Occupant): boolean {
   if (!hasPendingWrite(other)) return false;
   if (other.kind === 'delete') return true;
   const placed = ({ item, urn, desired }: StepRun) => ({
@@ -69,11 +76,11 @@ function givesWay(other: StepRun, run: StepRun, { relation }: Occupant): boolean
 
 interface StepIndex {
   readonly byKey: ReadonlyMap<ResourceKey, readonly PreparedStep[]>;
-  /** The steps whose plans each step waits for. */
+  /** For each step address, the addresses of the steps that must be planned before it. */
   readonly edges: Map<string, string[]>;
 }
 
-/** Built once per plan, and only if something is in the way of a delete. */
+/** A cache of one index for each plan. It is filled only if a delete meets an occupant. */
 const INDEXES = new WeakMap<Prepared, StepIndex>();
 
 function stepIndex({ prepared, ownership }: PlanContext): StepIndex {

@@ -28,18 +28,22 @@ import { playbookOf, type Undeclared } from './undeclared.ts';
 
 const GONE = { kind: 'gone' } as const;
 
-/** `--prune`: a delete step for each undeclared resource, dependants first. The playbook's own steps are planned already. */
+/**
+ * Makes the steps of `--prune`: a delete step for each selected undeclared resource, with dependants first. A resource
+ * that must stay gets a held step. `planned` has the playbook's own steps, which must be planned already.
+ */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
   const { ownership, pruned, undeletable, diagnostics } = await removalsOf(
     context,
     undeclared,
     unsafeToPrune(context, undeclared.selected, planned),
   );
-  const leaving = leavingSteps(ownership, planned);
+  const leaving = stepsThatMoveOrDelete(ownership, planned);
   const unlisted = new Set(undeclared.all);
   const selected = new Set(undeclared.selected);
   const uses = usesAmong(ownership, undeclared.selected);
-  // After an update, the step says what the resource needs; its fact is out of date.
+  // The fact of a resource that this plan updates is out of date. What that resource uses is taken from its step
+  // instead.
   const updated = new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn));
   const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
@@ -96,7 +100,10 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   return { steps: [...deletions, ...kept], diagnostics };
 }
 
-/** The resources that each outdated user needs. They are read for their addresses, by which a user may name them. */
+/**
+ * For each declared resource that lags behind the playbook, the resources among `all` that it still needs. These are
+ * read first, because a user may name a resource by a live value such as its IP address.
+ */
 async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all: readonly Owned[], read: ReadOwned) {
   const users = await outdatedUsers(context, planned, needsAmong(context.ownership, all));
   if (users.length === 0) return [];
@@ -108,10 +115,13 @@ async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all
   return users.map(({ user, name }) => ({ name, needs: needs(user) }));
 }
 
-/** A URN, and the reason to keep its resource. */
+/** The URN of an undeclared resource, and the reason why `--prune` must keep that resource. */
 type Kept = readonly [urn: string, why: Phrase];
 
-/** Of several reasons for one resource, the last one stands. */
+/**
+ * By URN, the reason why an undeclared resource must not be pruned because a step still has a use for it. If several
+ * reasons apply, the last in the list below wins.
+ */
 function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
   const { prepared, ownership } = context;
   return new Map([
@@ -122,7 +132,10 @@ function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: 
   ]);
 }
 
-/** A step that is blocked by its dependency has not looked for its name. */
+/**
+ * Keeps each undeclared resource whose unique name a blocked step declares. A step that a dependency has blocked was
+ * never read, so it has not noticed that the name is taken.
+ */
 function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
   const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
   const wantedBy = new Map(blocked.map(({ item, address }) => [uniqueName(item), address]));
@@ -133,14 +146,20 @@ function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[],
   });
 }
 
-/** Usually a renamed step, which still needs its old resource. */
+/**
+ * Keeps each resource that a step's read found under the name that the step declares. Usually the step itself was
+ * renamed, and still means that resource.
+ */
 function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
   return planned.flatMap(({ observation: seen, address }) =>
     seen?.kind === 'unreadable' && seen.takenBy != null ? [[seen.takenBy, phrase('name_declared_by', address)]] : [],
   );
 }
 
-/** Often an ensure step that became a describe step. Without its resource, every later plan would be blocked. */
+/**
+ * Keeps each resource that a read step reads. Often an ensure step was turned into a describe step, and deleting its
+ * resource would block every later plan.
+ */
 function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] {
   return planned
     .filter(({ kind }) => kind === 'read')
@@ -158,7 +177,10 @@ function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], pl
   ]);
 }
 
-/** By URN, the step that declared the resource, if it is blocked or held: its new resource may never come. */
+/**
+ * For each undeclared resource's URN, the step that once declared the resource, if that step is now blocked or held.
+ * The step's new resource may never be created, so the old resource must stay.
+ */
 function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]) {
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
   const isStuck = (run: StepRun) =>
@@ -172,14 +194,23 @@ function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planne
   );
 }
 
-/** The steps that take an owned resource out of its container, by moving or deleting it. */
-function leavingSteps(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, PreparedStep> {
+/**
+ * The planned steps that move or delete an owned resource, and so take it out of its container, by the key of that
+ * resource.
+ */
+function stepsThatMoveOrDelete(
+  ownership: Ownership,
+  planned: readonly StepRun[],
+): ReadonlyMap<ResourceKey, PreparedStep> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
   const keyOf = ({ liveId, urn }: StepRun) => ownership.keyOf(ownership.withId(liveId)[0]?.urn ?? urn ?? '');
   return new Map(leaving.map((run) => [keyOf(run), run.item]));
 }
 
-/** A parent that is not known yet is one that this plan creates, so it keeps nothing. */
+/**
+ * Describes an ensure step's resource as it will be after the apply, to find the containers that it needs. Empty if its
+ * parent is not known yet: this plan creates that parent, so no pruned resource can be it.
+ */
 function placeAfterApply({ item: { spec, declaration }, urn, address, desired }: StepRun): readonly Placed[] {
   const parents = Object.entries(desired).filter(([field]) => declaration.fields[field] === 'movable');
   if (spec.kind !== 'ensure' || !parents.every(([, value]) => isKnown(value))) return [];
@@ -225,7 +256,8 @@ function dependantsFirst(
   });
   const byAddress = new Map(steps.map((item) => [item.step.address, item]));
   const edges = graphOf(steps);
-  // Delete steps have only names. The facts also tell what a resource uses.
+  // A delete step declares only its resource's name. The facts also tell which resources use each other, so add that
+  // order: a user is deleted first.
   for (const { owned } of going.filter(({ owned }) => isSent(owned.urn)))
     for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
       const used = byAddress.get(address);
@@ -243,8 +275,9 @@ function dependantsFirst(
 }
 
 /**
- * Ties each deletion to its successors: the resources that its former step now creates. A grant waits only for
- * successors in its own policy, so that each policy is written once.
+ * Gives each delete step its successors: the steps that create new resources under the step name that once declared the
+ * pruned resource. The delete runs only if they succeed. A grant prefers the successors in its own IAM policy, so that
+ * the policy is written only once.
  */
 function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
@@ -260,15 +293,17 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
 }
 
 /**
- * Pruned resources go after the playbook's own writes. Grants go earlier, in the request that adds their policy's new
- * grants. This changes only the steps' `after` and batch keys, which are not part of the digest.
+ * Schedules the pruned resources' deletes after the playbook's own writes. A pruned grant goes earlier, in the same
+ * request that adds the new grants of its IAM policy. This changes only the steps' `after`, successors and batch keys,
+ * which the digest does not cover.
  */
 export function schedulePruning(planned: readonly StepRun[]): void {
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
   const revoking = writes.flatMap(({ item, address }) => (isByAuthority(item) ? [address] : []));
-  // A deletion that makes way for one of those writes can't wait for them: see delete-first.ts.
+  // One of the playbook's writes may wait for a delete that makes way for it (see delete-first.ts). That delete can't
+  // wait for the writes in turn.
   const awaited = closureOf(own, edges);
   for (const run of writes.filter(({ item }) => item.isPruned)) {
     const { item } = run;
@@ -277,12 +312,14 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   }
   for (const [batchKey, grants] of grantsByPolicy(writes.filter(({ item }) => !goesLast(item)))) {
     if (!grants.some(({ item }) => item.isPruned || item.declaration.authority !== undefined)) continue;
-    // Steps that wait for the same steps become ready together, and the walker batches them.
+    // Give all the grants of this policy the same `after`. They then become ready together, and the apply sends them in
+    // one request.
     const members = new Set(grants.map(({ address }) => address));
     const successors = grants.flatMap(({ item }) => item.declaration.successors ?? []);
     const elsewhere = successors.filter((address) => !members.has(address));
     const after = [...new Set([...elsewhere, ...grants.flatMap(({ address }) => edges.get(address) ?? [])])];
-    // A new grant that another one depends on has to be written on its own, earlier.
+    // A grant that another grant of the policy waits for can't be in the shared request. It is written earlier, on its
+    // own.
     const earlier = closureOf(after, edges);
     for (const run of grants.filter(({ address }) => !earlier.has(address))) {
       edges.set(run.address, after);
@@ -291,19 +328,26 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   }
 }
 
-/** A grant outlasts the update or the deletion of a resource that needed it. */
+/**
+ * Whether a pruned resource is deleted only after all the playbook's own writes. A grant is so delayed only if it waits
+ * for another step, such as the update of a resource that needed the grant.
+ */
 function goesLast(item: PreparedStep): boolean {
   const { isPruned, spec, dependsOn, awaits } = item;
   if (isByAuthority(item)) return false;
   return isPruned === true && (!spec.isGrant || dependsOn.length > 0 || awaits !== undefined);
 }
 
-/** Groups grants by their batch key with references resolved, as a step made from a fact has it. */
+/**
+ * Groups the grant steps by the IAM policy that they edit. The key is the batch key with all references filled in, so
+ * it equals the key of a delete step that was built from a fact.
+ */
 export function grantsByPolicy(runs: readonly StepRun[]): ReadonlyMap<string | null, readonly StepRun[]> {
   const grants = runs.filter(({ item }) => item.spec.isGrant);
   return groupBy(grants, ({ item: { catalogue, spec, declaration }, urn, desired }) => {
     const shown = displayObject(desired);
-    // A member that is not known yet says nothing about the policy.
+    // The member does not affect which policy the grant is in. So if only the member is unknown, its placeholder is
+    // good enough for the URN.
     const name = urn ?? (isUnknown(desired['member']) ? catalogue.urnOf(declaration, shown) : null);
     const resolved = name === null ? null : catalogue.declarationOf(spec.resourceType, name, shown);
     return (resolved ?? declaration).batchKey;

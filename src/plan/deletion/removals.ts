@@ -1,4 +1,4 @@
-// The delete steps of undeclared resources, for the `--prune` of both `apply` and `destroy`.
+// Makes the delete steps for undeclared resources. Both `apply --prune` and `destroy --prune` use them.
 
 import { advice, type Hint, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
@@ -20,11 +20,12 @@ import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
- * A delete step for each selected resource, not yet ordered. `undeletable` says by URN why some must stay, and includes
- * the caller's `unsafe`. The returned ownership knows the aliases of these resources.
+ * Makes a delete step for each selected undeclared resource, without ordering the steps. The returned `undeletable`
+ * says by URN why a resource must stay, and includes the caller's reasons from `unsafe`. The returned `ownership` also
+ * knows the other URNs of these resources.
  */
 export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
-  // A playbook that does not load may declare any of them.
+  // Refuse to prune while another playbook does not load, because that playbook may declare any of these resources.
   throwErrors(undeclared.errors);
   const { pruned, undeletable, diagnostics } = deleteSteps(context.prepared, undeclared.selected);
   const { ownership, doubtful } = await findAliases(context, pruned, undeclared.declaredUrns);
@@ -65,7 +66,11 @@ function deleteSteps(prepared: Prepared, resources: readonly Owned[]) {
   return { pruned, undeletable, diagnostics: resources.filter((owned) => !withStep.has(owned)).map(withoutStep) };
 }
 
-/** A deletion borrows auth, endpoint and guard from the step that declared the resource, else from a like step or `defaults`. */
+/**
+ * Returns a function that gives the delete step of an undeclared resource its auth, endpoint and guard. They come from
+ * the step that once declared the resource, else from a step of the same playbook, provider and stack, else from the
+ * playbook's `defaults`.
+ */
 function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
   const steps = [...prepared.declared.values()].filter(({ spec }) => spec.kind !== 'read');
   const byStack = groupBy(steps, ({ step, stack, playbook }) => `${playbook} ${step.provider} ${stackName(stack)}`);
@@ -87,7 +92,11 @@ function accessIn(prepared: Prepared): (owned: Owned) => Partial<Step> {
   };
 }
 
-/** The undeclared resources were found without requests. The cloud must rule out that one is an alias of another. */
+/**
+ * Asks the cloud whether a resource to prune is the same as a declared resource, or another stack's, under a different
+ * URN. The search for undeclared resources sent no request, so it could not tell. `doubtful` has the resources for
+ * which that is true or can't be ruled out.
+ */
 async function findAliases(context: Planning, pruned: readonly Removal[], declaredUrns: readonly string[]) {
   const ask = (urn: string, item: PreparedStep) => ({ urn, open: () => context.open(item) });
   const lenders = new Map(pruned.map(({ item }) => [item.catalogue, item]));
@@ -116,7 +125,9 @@ const UNPIN =
   'Send all traffic to the latest revision and drop the tags of earlier ones, apply that, then prune again. Or use a delete step.';
 const NAME_PLAYBOOKS = 'List every playbook of the stack in infra.yaml, such as';
 
-/** Says why an undeclared resource stays, and how to release it. */
+/**
+ * The `NOT_PRUNED` diagnostic, which says why an undeclared resource stays and what the user can do to get it deleted.
+ */
 export function notPruned(
   { ownership, prepared }: Pick<Planning, 'ownership' | 'prepared'>,
   item: PreparedStep,
@@ -124,31 +135,39 @@ export function notPruned(
   whyUndeletable?: Phrase,
 ): Diagnostic {
   const { address, source } = item.step;
-  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : releaseOf(kind, prepared, item)) ?? null;
-  const lasting = kind === 'protected' && release === undefined ? lastingRemark(ownership, item) : '';
+  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(kind, prepared, item)) ?? null;
+  const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
   return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
 }
 
-function releaseOf(kind: Reason['kind'], { playbook }: Prepared, item: PreparedStep): Hint | undefined {
+function hintToDelete(kind: Reason['kind'], { playbook }: Prepared, item: PreparedStep): Hint | undefined {
   const { stack, step, catalogue, declaration } = item;
   if (kind === 'found' && catalogue.lacksDelete?.(declaration) === true)
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
-  // A destroy from the log has read no playbook, so the resource's step may well be there still.
+  // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
+  // it again".
   if (!playbook.isFromLog || (kind !== 'protected' && kind !== 'contained')) return RELEASE[kind];
   const whose = kind === 'protected' ? 'its step' : 'its step or that of its container';
   return advice`To delete it, give ${whose} protect: false, apply that in stack ${stack ?? ''}, and destroy again. To keep it unmanaged: ${infra('forget', step.address)}`;
 }
 
-/** People expect an ephemeral stack to delete its data. */
-function lastingRemark(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
+/**
+ * A sentence that says why a resource of an ephemeral stack is protected after all, since users expect such a stack to
+ * delete its data. Empty for any other stack.
+ */
+function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
   const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
   const why = isEphemeral && !ownership.model.protection.get(address) ? ownership.whyLasting(address, stack) : null;
   return why === null ? '' : ` It is not disposable, because ${why}.`;
 }
 
-/** The deletion that takes this resource along: of its alias, or of its container, in this plan or an earlier one. */
+/**
+ * Finds the delete that also deletes this resource, so that the resource needs no request of its own. That is the
+ * delete of the same resource under another URN, or of its container, in this plan or an earlier run. Returns that
+ * step's address or the deleted container's URN, else null.
+ */
 export function carrierOf(
   { owned, item }: Pick<Removal, 'owned' | 'item'>,
   ownership: Ownership,

@@ -18,7 +18,7 @@ import type { StepRun } from '../step-run.ts';
 
 type Ports = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
 
-/** The resource that a step turned out to mean when the cloud was read. */
+/** The URN and cloud id of the resource that a step turned out to mean when the cloud was read. */
 export interface Resolved {
   readonly urn: string | null;
   readonly id: string | null;
@@ -26,32 +26,45 @@ export interface Resolved {
 
 export interface UndeclaredQuery {
   readonly playbooks: readonly Playbook[];
-  /** The steps of those playbooks, selected or not, where the caller has linked them. */
+  /**
+   * The linked steps of `playbooks` by address, including those that `--target` leaves out. If missing, they are linked
+   * here.
+   */
   readonly declared?: ReadonlyMap<string, LinkedStep>;
-  /** By address; steps that were not read are missing. */
+  /** The resource that each step's read found, by step address. A step that was not read has no entry. */
   readonly resolved: ReadonlyMap<string, Resolved>;
   readonly options: VerbOptions;
 }
 
 export interface Undeclared {
-  /** Grants first, then by URN. */
+  /** All the undeclared resources: grants first, then sorted by URN. */
   readonly all: readonly Owned[];
-  /** The resources that `--target` and `--exclude` select, and their entries for reports. */
+  /**
+   * The undeclared resources that `--target` and `--exclude` select. `entries` has the same resources in the form that
+   * reports show.
+   */
   readonly selected: readonly Owned[];
   readonly entries: readonly UndeclaredEntry[];
-  /** The playbooks' other resources: those that a step names, even a held or skipped one. */
+  /** The playbooks' owned resources that are still declared, even if only by a held or skipped step. */
   readonly declared: readonly Owned[];
   readonly declaredUrns: readonly string[];
-  /** Why another playbook of infra.yaml does not load, and a warning about that. */
+  /**
+   * The errors of another playbook in infra.yaml that does not load. `diagnostics` has a warning about the first of
+   * them.
+   */
   readonly errors: readonly Diagnostic[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** The resources that the playbooks' stacks own and no playbook declares any more. Sends no request. */
+/**
+ * Finds the undeclared resources: those that the playbooks' stacks own, and that no playbook declares any more. It
+ * sends no request to the cloud.
+ */
 export async function findUndeclared(ports: Ports, ownership: Ownership, query: UndeclaredQuery): Promise<Undeclared> {
   const { playbooks, options } = query;
   const isOurs = recordedBy(playbooks, options);
-  // A stack can give up its claim on a resource that another one has under another URN.
+  // A resource that another stack owns under a different URN still counts as undeclared here, so that this stack can
+  // give up its claim.
   const isShared = (owned: Owned) => rivalsOf(ownership, owned).length > 0;
   let left = [...ownership.resources.values()].flatMap((entries) =>
     entries.every(isOurs) ? entries : entries.filter((owned) => isOurs(owned) && isShared(owned)),
@@ -83,7 +96,10 @@ export async function findUndeclared(ports: Ports, ownership: Ownership, query: 
   return { all, selected, entries, declared, declaredUrns, errors, diagnostics };
 }
 
-/** Tells whether a resource is of these playbooks and their stacks. Early facts name no playbook, and count for each. */
+/**
+ * Returns a test for whether an owned resource was recorded by one of these playbooks, in one of their stacks. An older
+ * fact that names no playbook passes for every playbook of its stack.
+ */
 export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions): (owned: Owned) => boolean {
   const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
   const stacks = stacksOfPlaybooks(playbooks, options);
@@ -96,19 +112,28 @@ export function invalidPlaybook(error: Diagnostic): Diagnostic {
   return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
 }
 
-/** The playbook that a resource's fact names. If it names none, the stack's alphabetically first playbook. */
+/**
+ * The playbook of this run that the resource's fact names. If there is no such playbook, the alphabetically first
+ * playbook that uses the resource's stack.
+ */
 export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playbook {
   const parts = (playbook.parts ?? []).toSorted((a, b) => compareText(a.name, b.name));
   const named = parts.find(({ name }) => name === owned.playbook);
   return named ?? parts.find((part) => stacksOfPlaybooks([part], options).has(owned.stack)) ?? playbook;
 }
 
-/** The flag decides, else the `defaults.prune` of the resource's playbook. */
+/**
+ * Whether this run may prune the resource. `--prune` or `--no-prune` decides; without either, `defaults.prune` of the
+ * resource's playbook does.
+ */
 export function isPruning(prepared: Prepared, owned: Owned): boolean {
   return prepared.options.prune ?? playbookOf(prepared, owned).prune === true;
 }
 
-/** The stacks of all steps, selected or not, and that of `defaults`, even if no step uses it any more. */
+/**
+ * The names of the stacks that the playbooks' steps use, including steps that `--target` leaves out. The stack in a
+ * playbook's `defaults` counts even if no step uses it any more.
+ */
 export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbOptions): ReadonlySet<string> {
   const stacks = playbooks.flatMap(playbooksIn).flatMap(({ steps, defaults }) => {
     const named = steps.filter(({ skip }) => skip === null).map(({ stack }) => stack);
@@ -118,7 +143,10 @@ export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbO
   return new Set(stacks.map((stack) => stackName(stack ?? options.stack)));
 }
 
-/** Links the playbooks' steps. The valid ones among the skipped steps are included. Throws DiagnosticError. */
+/**
+ * Links the playbooks' steps, and returns them by address. Steps that a condition skips are included if their input is
+ * valid, because they still declare their resources. Throws DiagnosticError.
+ */
 export function linkedSteps(
   { catalogues }: Ports,
   ownership: Ownership,
@@ -128,7 +156,7 @@ export function linkedSteps(
     const runnable = all.filter(({ skip }) => skip === null);
     const { items, diagnostics } = linkSteps({ catalogues, options: query.options, verb: 'plan' }, runnable);
     throwErrors(diagnostics);
-    // Refuses steps that refer to each other in a circle.
+    // Called only for its check: it throws if steps refer to each other in a cycle.
     orderOf([...items.values()].map(({ step, dependsOn }) => ({ step, dependsOn, after: [] })));
     return withLoggedKeys(items, ownership);
   };
@@ -150,7 +178,10 @@ export function linkedSteps(
   return withSkipped(steps.flatMap(({ declares }) => declares ?? []));
 }
 
-/** The resources that ensure steps, delete steps and `was:` name. */
+/**
+ * Collects the `urns` that the playbooks' ensure steps, delete steps and `was:` inputs name. `covers` tells whether an
+ * owned resource is declared, or may be.
+ */
 function declaredBy(ports: Ports, ownership: Ownership, query: UndeclaredQuery) {
   const linked = linkedSteps(ports, ownership, query);
   const resources = new StepResources(ownership, linked);
@@ -173,7 +204,10 @@ function declaredBy(ports: Ports, ownership: Ownership, query: UndeclaredQuery) 
   return { urns, covers };
 }
 
-/** A skipped step may render differently now, or not at all. So the resources that it last declared are kept too. */
+/**
+ * The steps that a condition or `enabled` skips, by playbook and address. A skipped step may now render differently or
+ * not at all, so callers treat every resource that it last applied as still declared.
+ */
 export function skippedSteps(playbooks: readonly Playbook[]) {
   const isSkipped = ({ skip }: Step) => skip !== null && skip.kind !== 'routing' && skip.kind !== 'not_provider';
   return playbooks
@@ -183,22 +217,30 @@ export function skippedSteps(playbooks: readonly Playbook[]) {
     );
 }
 
-/** Only the cloud could resolve this step's parent, so it may mean any resource that agrees with it in everything else. */
+/**
+ * Whether a step whose URN is not known may mean this owned resource. Only the cloud could resolve the step's parent,
+ * so the step matches any resource that agrees with it in the rest of its identity.
+ */
 function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned): boolean {
   const { spec, declaration } = item;
   if (spec.resourceType !== resourceType || !isJsonObject(lastDesired)) return false;
-  // A stand-in has its input as written, which may differ from the fact by its spelling alone.
+  // A step that still waits for a read step has only its raw input, which may be spelled differently from its fact. So
+  // it matches the resource that it applied last.
   if (item.awaitedReads !== undefined && step === localAddress(item.step)) return true;
   const { desired, fields } = declaration;
   const differing = Object.entries(desired).filter(
     ([field, value]) => isKnown(value) && !jsonEquals(value, lastDesired[field]),
   );
   if (isRenamable(declaration)) return differing.every(([field]) => fields[field] === 'movable');
-  // Known inputs without a URN mean that one field is a path of display names. The log has an id there.
+  // If all inputs are known and there is still no URN, one field is a path of display names where the log has an id. So
+  // one identity field may differ.
   return differing.filter(([field]) => fields[field] === 'identity').length <= (isKnown(desired) ? 1 : 0);
 }
 
-/** Asks whether a resource that a step would create is one that it declared under another name. */
+/**
+ * Adds a `MAYBE_RENAMED` note to each step that would create a resource while a resource that the same step declared
+ * earlier is now undeclared. The note's hint has the `was:` line that would rename the old resource instead.
+ */
 export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
   const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;
   const former = groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
@@ -208,7 +250,8 @@ export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[],
   for (const [key, instances] of groupBy(renamable, ({ item }) => `${fullStepName(item)} ${item.spec.resourceType}`)) {
     const created = instances.filter(({ change }) => change === 'create');
     const pairs = likeliestPairs(created, former.get(key) ?? []);
-    // `was:` holds for every element of a loop, so several new elements need a value each.
+    // One `was:` line applies to every element of a loop. So if several elements are new, the line must look up each
+    // element's former value by the element's key.
     const [expression, ...others] = new Set(instances.map(({ item }) => item.step.element?.expression));
     const keyed = expression !== undefined && others.length === 0 ? wasLine(pairs, expression) : null;
     const shared = created.length === 1 ? wasLine(pairs) : keyed;
@@ -231,7 +274,10 @@ function likeliestPairs(created: readonly StepRun[], former: readonly Owned[]): 
   return pairs;
 }
 
-/** Counts the characters that the URNs share at both ends. The same address outweighs that. */
+/**
+ * Scores how likely the step's new resource is the owned resource under a new name: the number of characters that the
+ * two URNs share at their start and end. Having the same step address outweighs any such count.
+ */
 function likeness({ item, urn }: StepRun, owned: Owned): number {
   const shared = (a: readonly string[], b: readonly string[]) =>
     [...a, ''].findIndex((character, index) => character !== b[index]);
@@ -240,7 +286,10 @@ function likeness({ item, urn }: StepRun, owned: Owned): number {
   return sameAddress + shared(now, then) + shared(now.toReversed(), then.toReversed());
 }
 
-/** With the `expression` of a loop's key, each former value is looked up by element. */
+/**
+ * The `was:` line for a step's input, with the former value of each changed field. If `expression` gives the key of a
+ * loop's element, each value becomes a template that looks it up by that key.
+ */
 function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): string {
   const fieldText = (values: Json, field: string) => String(objectOf(values)[field] ?? '');
   const changes = [...pairs].flatMap(([{ desired, item }, { lastDesired }]) =>

@@ -9,9 +9,10 @@ import { stepNameOf } from '../../ownership/selection.ts';
 import type { StepRun } from '../step-run.ts';
 import { type Leaving, successionOf } from './collisions.ts';
 
-// "Created" is not "active": a managed certificate exists long before it serves.
+// Warns of outages when a resource is swapped for a successor that needs time to start serving. For example, a managed
+// certificate exists long before it is active.
 
-/** The rule of a step whose resource, once created, needs time to serve. */
+/** The kind's warm-up rule, if the step's resource will not serve right after it is created. Otherwise null. */
 export function warmUpOf(run: StepRun): WarmUp | null {
   const { warmUp } = successionOf(run);
   return warmUp?.startsIdle(displayObject(run.desired)) ? warmUp : null;
@@ -21,7 +22,7 @@ export function adviseBoth({ useBoth }: WarmUp): string {
   return `To avoid an outage, declare the old and the new resource in a step each, and ${useBoth}. Remove the old one once the new one serves.`;
 }
 
-/** Warns where the plan deletes a resource, or takes it from its user, while its successor does not serve yet. */
+/** Warns on each step that deletes a resource, or stops using it, while the resource's successor does not serve yet. */
 export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   for (const next of runs.filter(({ kind }) => kind === 'ensure')) {
     const warmUp = idleRuleOf(next);
@@ -46,20 +47,26 @@ export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRu
   }
 }
 
-/** A loop's elements may be unrelated, such as two environments. Where the kind can tell, `takesOver` decides for them. */
+/**
+ * Whether `next` is the step that declared the old resource. The elements of a loop may be unrelated, such as two
+ * environments. So if the kind has `takesOver` to match resources by their fields, only the same element counts here.
+ */
 function isOfSameStep(owned: Owned, { stack, item: { step } }: StepRun, { takesOver }: WarmUp): boolean {
   if (owned.stack !== stack) return false;
   return takesOver === undefined ? stepNameOf(owned) === step.name : owned.step === localAddress(step);
 }
 
-/** Null if the step's resource will serve when the step has ended, as far as the cloud tells. */
+/** The kind's warm-up rule, if the step's resource will not be serving yet when the step has ended. Otherwise null. */
 function idleRuleOf(run: StepRun): WarmUp | null {
   if (run.change === 'create' || run.change === 'replace') return hasPendingWrite(run) ? warmUpOf(run) : null;
   const { warmUp } = successionOf(run);
   return run.live !== null && warmUp?.isIdle(objectOf(run.live.resource)) ? warmUp : null;
 }
 
-/** By URN, the resources of the same type that a user of `next` gives up in this plan, each with that user. */
+/**
+ * Finds the resources that `next` supersedes: resources of its type that a step which depends on `next` stops using in
+ * this plan. Maps the URN of each to that step.
+ */
 function droppedFor(ownership: Ownership, runs: readonly StepRun[], next: StepRun): Map<string, StepRun> {
   const { catalogue, spec } = next.item;
   const users = runs.filter(

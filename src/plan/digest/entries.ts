@@ -1,5 +1,6 @@
-// Projects a plan into the form that the releases hashed. A stored plan applies only while its digest is the same, so
-// nothing in this folder may change its result, and a new key may enter only where it is set.
+// Converts a plan into the form that is hashed for its digest. A stored plan applies only while its digest stays the
+// same. So no change in this folder may alter the result for an existing plan, and a new key must be left out wherever
+// it is not set.
 
 import { managedFields, withCleared } from '../../core/changes/diff.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
@@ -18,8 +19,9 @@ import { redactForDigest } from './values.ts';
 import { hashedText } from './words.ts';
 
 /**
- * The `plan_digest` of a delete or an adoption, which the step's `confirm` repeats under `infra exec`. It leaves out
- * address, dry_run, confirm and auth, so that a dry step and the step that confirms it have the same one.
+ * The `plan_digest` of one delete or adopt step, which the user copies into the step's `confirm` under `infra exec`. It
+ * does not cover the step's address, `dry_run`, `confirm` or `auth`, so a dry step and the step that confirms it have
+ * the same digest. Null for any other step.
  */
 export function ownDigest(run: PlannedStep): string | null {
   const { item, live, change } = run;
@@ -87,7 +89,11 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
   };
 }
 
-/** The new resource may equal the old one in every field. The run that recorded it gives each replacement its own digest. */
+/**
+ * The digest's entry for the delete half of a replacement. The new resource may equal the old resource in every field.
+ * So the entry names the run that recorded the old resource, which keeps one digest from confirming a second
+ * replacement.
+ */
 function digestedDeletion({ ownership, urn, live, requests, diagnostics }: PlannedStep): JsonObject {
   const lost = diagnostics.find(({ code }) => code === 'GRANTS_LOST');
   return {

@@ -1,4 +1,6 @@
-// A placeholder has only the start of its expression's hash. The digest has all that decides the expression's value.
+// Digests the template expressions that wait for another step's result. The placeholder that a plan shows for an
+// expression has only the start of its hash, so the digest separately covers everything that decides the expression's
+// value.
 
 import { mapLeaves } from '../../core/paths.ts';
 import {
@@ -16,7 +18,10 @@ import { resultAt } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
 import { hashForDigest } from './values.ts';
 
-/** The expressions that still wait, by fingerprint. Each has the hashes of the results that the plan knows already. */
+/**
+ * The `expressions` key of a step's digest entry: for each expression that still waits, its fingerprint and the hashes
+ * of those of its inputs that the plan already knows. Empty if no expression waits.
+ */
 export function digestedExpressions(run: PlannedStep): JsonObject {
   const waiting = run.change === 'blocked' || run.change === 'none' ? [] : undecidedIn(run.desired);
   if (waiting.length === 0) return {};
@@ -32,7 +37,10 @@ function knownResults({ dependencies }: PlannedStep, { refs }: LateExpression): 
   return Object.fromEntries(known);
 }
 
-/** Whether the step still has each reviewed expression, and the results that the review knew are unchanged. */
+/**
+ * Whether the step still has every expression of the `reviewed` digest entry, and each input that was known at the
+ * review has the same value now.
+ */
 export function hasReviewedExpressions(run: PlannedStep, reviewed: JsonObject): boolean {
   const declared = undecidedIn(run.item.declaration.desired);
   return Object.entries(objectOf(reviewed['expressions'])).every(([fingerprint, then]) => {
@@ -42,7 +50,10 @@ export function hasReviewedExpressions(run: PlannedStep, reviewed: JsonObject): 
   });
 }
 
-/** For a blocked step, which sends nothing. Releases up to 0.4.0 digested an expression as its references. */
+/**
+ * Replaces each waiting expression by the plain references that it uses, as releases up to 0.4.0 digested it. Only a
+ * blocked step is digested this way, which is safe because it sends nothing.
+ */
 export function withoutExpressions(desired: ValueObject): ValueObject {
   return mapLeaves(desired, (leaf) => {
     const value = leaf as Value;

@@ -15,7 +15,10 @@ import { expressionValue, resultAt } from '../prepare/references.ts';
 import { writtenFields } from './references.ts';
 import { hashForDigest } from './values.ts';
 
-/** Each "(known after apply: ...)" text of a step with the value that it has by now, longest text first. */
+/**
+ * Pairs of a "(known after apply: ...)" placeholder and the value that it has by now. The longest placeholder comes
+ * first, so that it is replaced before any placeholder inside it.
+ */
 type LateValues = readonly (readonly [placeholder: string, value: Json])[];
 
 export function lateValues({ steps }: PlanRun, address: string): LateValues {
@@ -47,7 +50,10 @@ function resolvedFields(declared: Value, now: Value | undefined): LateValues {
   ]);
 }
 
-/** A digest has a hash for a field such as `secretKeyRef`, so the hash is the placeholder. */
+/**
+ * A digest has only a hash for a field that is named like a secret, such as `secretKeyRef`. So this pairs the hash of
+ * the field's placeholder with the hash of its present value.
+ */
 function resolvedHash(key: string, declared: Value, now: Value = null): LateValues {
   return isSensitiveKey(key) && !isKnown(declared)
     ? [[hashForDigest(display(declared)), hashForDigest(display(now))]]

@@ -3,7 +3,10 @@ import { type Reference, referencesIn, undecidedIn } from '../../core/values/val
 import { followPath, resultAt } from '../prepare/references.ts';
 import type { DeclaredStep, StepRun } from '../step-run.ts';
 
-/** Releases up to 0.4.0 blocked each step with an expression that waited. Only their digests still need that. */
+/**
+ * Throws DiagnosticError for each expression of the step that waits for the apply, as releases up to 0.4.0 did. It is
+ * used only to reproduce the digests of their plans.
+ */
 export function refuseLateExpressions({ desired }: DeclaredStep, isLate: (ref: Reference) => boolean): void {
   const late = undecidedIn(desired).filter(({ refs }) => refs.some(isLate));
   const hint = 'plan again: this version evaluates it during the apply';
@@ -12,7 +15,10 @@ export function refuseLateExpressions({ desired }: DeclaredStep, isLate: (ref: R
   throwErrors(late.map(({ template }) => diagnostic('TEMPLATE_DECIDES', why(template.text), { hint })));
 }
 
-/** Whether a release up to 0.4.0 may have planned the step in another way, because it knew fewer results. */
+/**
+ * Whether a release up to 0.4.0 may have planned this step differently: the step has a waiting expression, or uses a
+ * result of an updated resource that those releases did not know in the plan.
+ */
 export function dependsOnNewerRules({ item, desired, dependencies }: StepRun): boolean {
   const isStable = ({ address, path, tailOf = path }: Reference) => {
     const result = dependencies.find((other) => other.address === address)?.result;

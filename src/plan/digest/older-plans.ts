@@ -13,9 +13,12 @@ import { dependsOnNewerRules, refuseLateExpressions } from './older-late-values.
 import { hashForDigest } from './values.ts';
 
 /**
- * Releases up to 0.3.0 planned as if only the last stack to write had a claim. Those up to 0.4.0 knew only the
- * identifiers of an updated resource, and blocked each late expression. Returns such a plan if it alone has the confirmed
- * digest, and else today's.
+ * Plans so that a digest from an earlier release can still be confirmed. If today's plan does not have the digest
+ * `confirm`, plans again under the older rules, and returns that plan if its digest matches. Otherwise returns today's
+ * plan.
+ * - Releases up to 0.3.0 counted only the claim of the last stack that wrote a resource.
+ * - Releases up to 0.4.0 knew only the identifiers of an updated resource, and blocked each step with a late
+ *   expression.
  */
 export async function planAsConfirmed(
   confirm: string,
@@ -40,15 +43,16 @@ export async function planAsConfirmed(
 }
 
 /**
- * A plan of release 0.3.0 or before has live variables and headers in clear that are hidden today. Returns it with those
- * hidden too, so that it still applies. Declared values and requests stay as they were reviewed.
+ * Returns the `reviewed` digest input with those live values hidden that today's plan hides. Releases up to 0.3.0
+ * stored live environment variables and headers in clear, and without this their plans would be stale. Declared values
+ * and requests stay as they were reviewed.
  */
 export function withValuesHidden(reviewed: DigestInput, now: PlanRun): DigestInput {
   const entries = new Map(now.digestInput.steps.map((entry) => [entry.address, entry as JsonObject]));
   const steps = reviewed.steps.map((entry) => {
     const [today, run] = [entries.get(entry.address), now.steps.get(entry.address)];
     if (today === undefined || run === undefined) return entry;
-    // The `desired` of a deletion is the log's.
+    // A delete step's `desired` comes from the log and not from the playbook, so it may have such values too.
     const sides = run.kind === 'delete' ? ['actual', 'desired'] : ['actual', 'fields'];
     const members = Object.entries(entry as JsonObject).map(([key, value]) => [
       key,
@@ -59,7 +63,10 @@ export function withValuesHidden(reviewed: DigestInput, now: PlanRun): DigestInp
   return { ...reviewed, steps };
 }
 
-/** A value that a plan would still show stays, so that its change to a hidden one is noticed. */
+/**
+ * Copies today's redactions into the reviewed value `then`, but only for undeclared values and credentials. Any other
+ * value stays in clear, so that the comparison notices if it has become a secret since the review.
+ */
 function hiddenAsToday(then: Json, today: Json, { desired, recorded }: StepRun): Json {
   const undeclared = undeclaredValues(then, displayObject(desired), recorded).map(({ keys }) => keys.join('.'));
   return mapLeaves(then, (leaf, keys) => {

@@ -2,10 +2,13 @@ import { groupBy, topologicalOrder } from '../../core/graph.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
 
-// A digest covers each step's dependencies and the order of the steps. It has the firm dependencies alone, which are
-// those that 0.2.0 knew. So a newly inferred dependency has to be a soft one.
+// A digest covers the order of the steps and each step's dependencies, but only the firm dependencies: the kinds that
+// release 0.2.0 already inferred. So any newly inferred dependency must be soft, or stored plans become stale.
 
-/** Sorts each section of a plan as it would be without its soft dependencies. */
+/**
+ * Sorts the steps for the digest: section by section, in the order that they would have without their soft
+ * dependencies.
+ */
 export function inDigestOrder<T extends { readonly item: PreparedStep }>(
   runs: T[],
   sectionOf: (run: T) => string,

@@ -18,9 +18,11 @@ import { followPath, resolveReferences } from '../prepare/references.ts';
 import { StepRun } from '../step-run.ts';
 
 /**
- * A value that is known beforehand from a step still to be written enters the digest as its reference, as in 0.1.0.
- * The value is confirmed all the same: it is in the entry of the step that declares it.
- * `wasPending` selects the placeholders that an earlier plan had, to compare with that plan.
+ * Returns the step as the digest sees it. If an input refers to a step that is still to be written, the digest has the
+ * reference and not its value, even where the plan knows the value; release 0.1.0 hashed it that way. The digest still
+ * covers the value, in the entry of the step that declares it.
+ * `wasPending` selects further placeholders to put back, so that the step can be compared with an earlier plan that had
+ * them.
  */
 export function asDigested(
   run: StepRun,
@@ -31,7 +33,7 @@ export function asDigested(
   const { step, catalogue, declaration } = run.item;
   const fields = writtenFields(run.item) ?? (wasPending && catalogue.defer ? step.input : null);
   const wasLate = (value: Unknown) => wasPending?.(String(display(value))) === true;
-  // The references of a blocked step may not resolve.
+  // A blocked step is digested as it is, because resolving its references may throw.
   if (fields === null || (run.change === 'blocked' && !isKnown(step.input))) return run;
   const resultOf = (address: string) => steps.get(address)?.result;
   const lookup = (ref: Reference) =>
@@ -58,10 +60,13 @@ export function asDigested(
   return copy;
 }
 
-/** The input fields in which 0.1.0 accepted references, as they are written. Null for a step without such fields. */
+/**
+ * The step's input fields in which release 0.1.0 accepted references to other steps, with those references unresolved.
+ * Null for a step without such fields.
+ */
 export function writtenFields({ step, spec, catalogue }: PreparedStep): ValueObject | null {
   if (step.inputWithReferences === undefined) return null;
-  // A provider that derives fields from its input says itself which of them wait.
+  // A provider with `defer` gets the whole input, and decides itself which of the derived fields wait for a reference.
   if (catalogue.defer !== undefined) return step.inputWithReferences();
   if (spec.converge === 'ensure_project') {
     const { labels = null, displayName = null, display_name = displayName } = step.inputWithReferences();

@@ -24,13 +24,22 @@ import { withValuesHidden } from './older-plans.ts';
 import { asDigested } from './references.ts';
 
 export interface ReviewVerdict {
-  /** Today's plan is the reviewed one, or the rest of it. */
+  /**
+   * True if the confirmed digest allows today's plan: the plan equals the reviewed plan, or is the remainder of it
+   * after an interrupted apply.
+   */
   readonly isCovered: boolean;
-  /** Those that the progress of earlier runs does not explain. */
+  /**
+   * The differences between the reviewed plan and today's, except those that earlier applies of the reviewed plan have
+   * caused.
+   */
   readonly differences: readonly Difference[];
 }
 
-/** `begun` has the steps that earlier runs have logged under the reviewed digest. */
+/**
+ * Compares today's plan with the `stored` plan that the user reviewed. `begun` has the addresses of the steps that
+ * earlier applies of the reviewed digest have started.
+ */
 export function compareWithReview(
   stored: DigestInput,
   plan: PlanRun,
@@ -57,12 +66,12 @@ function fileDifferences({ files: then = {} }: DigestInput, { files: now = {} }:
   return changed.map((path) => ({ address: path, field: 'file', then: shown(then[path]), now: shown(now[path]) }));
 }
 
-/** The work of earlier runs of the reviewed plan. */
+/** How far earlier applies of the reviewed plan have got, together with today's plan. */
 interface Progress {
   readonly plan: PlanRun;
   readonly options: VerbOptions;
   readonly begun: ReadonlySet<string>;
-  /** The begun steps, and all that depend on them. */
+  /** The addresses of the steps that earlier applies have started, and of all the steps that depend on them. */
   readonly affected: ReadonlySet<string>;
 }
 
@@ -72,7 +81,10 @@ function byAddress(entries: readonly DigestEntry[]): Map<string, JsonObject> {
   return new Map(entries.map((entry) => [entry.address, entry as JsonObject]));
 }
 
-/** Of a replacement whose delete is done, only the create is left to compare. */
+/**
+ * The reviewed digest entries by step address. If an earlier apply has already sent the delete of a replacement, that
+ * entry is reduced to its create.
+ */
 function reviewedEntries(reviewed: DigestInput, plan: PlanRun, begun: ReadonlySet<string>): Entries {
   const [before, after] = [byAddress(reviewed.steps), byAddress(plan.digestInput.steps)];
   for (const address of begun) {
@@ -100,22 +112,27 @@ function stepDifferences(
   if (then === undefined) return [{ address, field: 'step', then: '(none)', now: 'planned' }];
   if (now !== undefined) {
     const run = progress.plan.steps.get(address);
-    // An expression leaves the entry once its results are known.
+    // An expression drops out of the step's digest entry once its inputs are known. That alone is no difference.
     const ignored = run !== undefined && hasReviewedExpressions(run, then) ? ['expressions'] : [];
     const [before, after] = [omit(then, ignored), omit(now, ignored)];
     return isExplained(progress, address, before, after)
       ? []
       : fieldDifferences(address, flatten(before), flatten(after));
   }
-  // A pruned resource, whose address is its URN, has no step once it is deleted.
+  // A pruned resource has no step in today's plan once an earlier apply has deleted it. Its reviewed entry has its URN
+  // as the address.
   const wasPruned = then['urn'] === address && progress.begun.has(address);
-  // Nor has a removal that was spared, because a late member turned out to be the grant's.
+  // The removal of a grant also has no step any more if it was spared: a step whose member was unknown at the review
+  // turned out to declare that grant.
   const isLateMember = (other: string) => progress.plan.steps.get(other)?.urn === address;
   const wasSpared = !wasPruned && then['urn'] === address && [...progress.affected].some(isLateMember);
   return wasPruned || wasSpared ? [] : [{ address, field: 'step', then: 'planned', now: '(none)' }];
 }
 
-/** Whether a step's entry differs from the reviewed one only by the progress. */
+/**
+ * Whether the work of earlier applies explains every difference between the step's reviewed digest entry, `then`, and
+ * today's entry, `now`.
+ */
 function isExplained(
   { plan, options, begun, affected }: Progress,
   address: string,
@@ -128,11 +145,13 @@ function isExplained(
   const filled = { ...objectOf(fillIn(then, late)), ...(then['urn'] === null ? { urn: now['urn'] ?? null } : {}) };
   if (jsonEquals(filled, now)) return true;
   if (begun.has(address) && (isHalfDone(filled, now) || isRepairOf(filled, now, plan.steps.get(address)))) return true;
-  if (affected.has(address) && isRestOfIssue(then, now, plan.steps.get(address))) return true;
+  if (affected.has(address) && isRestOfKeyRotation(then, now, plan.steps.get(address))) return true;
   return affected.has(address) && jsonEquals(filled, fillIn(asReviewed(plan, address, then, options), late));
 }
 
-/** The old resource is gone, or the cloud is deleting it. */
+/**
+ * Whether the first half of a replacement has been sent: the old resource is gone, or the cloud is still deleting it.
+ */
 function isPastDelete({ change, deletion }: StepRun): boolean {
   return change === 'create' || deletion?.settlement?.verdict === 'pending';
 }
@@ -144,7 +163,10 @@ function restOfReplacement(then: JsonObject, now: JsonObject): JsonObject {
   return { ...omit(then, OF_OLD_RESOURCE), ...Object.fromEntries(progress) };
 }
 
-/** A step's entry with the references that the reviewed entry had, and without the fields derived from their values. */
+/**
+ * Today's digest entry of a step, rebuilt with the placeholders that the reviewed entry `then` had, so that the two can
+ * be compared. Fields that are derived from the placeholders' values are left out.
+ */
 function asReviewed(plan: PlanRun, address: string, then: JsonObject, options: VerbOptions): Json {
   const run = plan.steps.get(address);
   if (run === undefined) return null;
@@ -153,13 +175,16 @@ function asReviewed(plan: PlanRun, address: string, then: JsonObject, options: V
   return omit(digestEntry(digested, options) as JsonObject, ['expressions']);
 }
 
-/** A step stops depending on an obstacle once that is deleted or renamed. */
+/**
+ * Whether two digest entries differ only in dependencies on steps that earlier applies have affected. A step stops
+ * depending on an obstacle's step once the obstacle is deleted or renamed.
+ */
 function isSameButForDependencies(then: JsonObject, now: JsonObject, affected: ReadonlySet<Value>): boolean {
   const unaffected = (entry: JsonObject) => listAt(entry, 'depends_on').filter((address) => !affected.has(address));
   return jsonEquals({ ...then, depends_on: unaffected(then) }, { ...now, depends_on: unaffected(now) });
 }
 
-/** Nothing is left to do, except perhaps the fact that was reviewed. */
+/** Whether today's entry has nothing left to do, except perhaps to record the same fact as the reviewed entry. */
 function isFinished(then: JsonObject, now: JsonObject): boolean {
   const isSameRecord = then['change'] === 'none' && then['record'] === now['record'] && then['urn'] === now['urn'];
   return now['change'] === 'none' && (now['record'] === null || isSameRecord);
@@ -167,7 +192,10 @@ function isFinished(then: JsonObject, now: JsonObject): boolean {
 
 const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_TRAITS[change].isGradual));
 
-/** Only reviewed requests are left, and each live field has either its reviewed or its desired value. */
+/**
+ * Whether today's entry is the reviewed update, partly carried out: every remaining request was reviewed, and each live
+ * field has either its reviewed or its desired value.
+ */
 function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
   const isExpected = ([field, value]: [string, Json]) =>
@@ -180,24 +208,34 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   );
 }
 
-/** The reviewed write has left a failed resource with the reviewed values, and the update only deploys it again. */
+/**
+ * Whether today's update only deploys the resource again, because the reviewed write set the reviewed values but left
+ * the resource in a failed state.
+ */
 function isRepairOf(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   if (run?.change !== 'update' || run.live?.failure === undefined || Object.keys(run.diff).length > 0) return false;
   const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests', 'replaces'];
   return jsonEquals(omit(then, progress), omit(now, progress));
 }
 
-/** The reviewed run has made a key. It is left to make and store another, or to delete the older ones. */
-function isRestOfIssue(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
+/**
+ * Whether today's update only finishes a key rotation that the reviewed apply began. It may create and store another
+ * key, or delete the older keys.
+ */
+function isRestOfKeyRotation(then: JsonObject, now: JsonObject, run: StepRun | undefined): boolean {
   const keys = run?.owned?.memory?.keys;
-  // No answer says that the run made the key of a lost request, so somebody has to review its deletion.
+  // `keys.before` is set if a create's answer was lost. Nothing then proves that infra made that key, so its deletion
+  // needs a new review.
   const isOwnKey = keys !== undefined && keys.before === undefined && jsonEquals(run?.recorded, now['desired']);
   if (now['change'] !== 'update' || then['change'] === 'none' || !(isOwnKey || run?.storesNewKey)) return false;
   const progress = ['change', 'record', 'id', 'present', 'state', 'actual', 'requests'];
   return jsonEquals(omit(then, progress), omit(now, progress));
 }
 
-/** One field may take several requests: a pool's `config` member by member, a policy's `rules` one by one. */
+/**
+ * Whether a live value is a state on the way from its reviewed value to its desired value. One field may take several
+ * requests, such as a policy's `rules`, which are added one by one.
+ */
 function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: Json | undefined): boolean {
   if (jsonEquals(live ?? null, reviewed ?? null) || jsonEquals(live ?? null, desired ?? null)) return true;
   if (isJsonObject(live)) {
@@ -211,7 +249,10 @@ function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: 
   return !hasForeignElement && !hasLostElement;
 }
 
-/** Requests follow from the other fields, and the etag is named only if nothing else differs. */
+/**
+ * One difference for each field in which two flattened digest entries differ. `requests` is never listed, because it
+ * follows from the other fields. `etag` is listed only if nothing else differs.
+ */
 function fieldDifferences(address: string, then: JsonObject, now: JsonObject): readonly Difference[] {
   const fields = Object.keys({ ...then, ...now }).filter(
     (field) => field !== 'requests' && field !== 'etag' && !jsonEquals(then[field], now[field]),
@@ -222,7 +263,10 @@ function fieldDifferences(address: string, then: JsonObject, now: JsonObject): r
 
 const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces']);
 
-/** People want to read `actual.parent`, not all of `actual`. */
+/**
+ * Flattens a digest entry by one level, so that a difference is reported for `actual.parent` and not for all of
+ * `actual`.
+ */
 function flatten(entry: JsonObject): JsonObject {
   return Object.fromEntries(
     Object.entries(entry).flatMap(([key, value]) =>

@@ -17,16 +17,22 @@ import type { Owned } from '../../core/log/fold.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 import { undeclaredDifferences, withOpenChanges } from './open-changes.ts';
 
-// Only an adoption accepts a change of an undeclared field. Every other fact passes the earlier mark on.
+// Puts the baseline into a step's facts. A baseline records the live fields that no step declares, so that `drift` can
+// report changes to them. Only an adoption accepts such a change; every other fact keeps the earlier record of the
+// changed field, so `drift` still reports it.
 
-/** Stays as it is for a kind that has no undeclared fields. */
+/**
+ * Gives the fact a new baseline that accepts all the live undeclared fields. Without `undeclared`, as for a kind that
+ * has no such fields, the fact is returned unchanged.
+ */
 export function withFreshBaseline(fact: ProviderFact, undeclared: FindUndeclared | undefined): ProviderFact {
   return undeclared === undefined ? fact : withBaseline(fact, baselineOf(undeclared(fact.desired)));
 }
 
 /**
- * `earlier` is the log's newest entry of this very resource. `written` has the resource after the step's write, whose
- * own effects on other fields are no drift.
+ * Gives the fact a baseline that carries on the baseline of `earlier`, the log's newest entry for the resource, without
+ * accepting anybody's change. `written` reads the resource after the step's write; the write's own effects on
+ * undeclared fields are accepted, because they are no drift.
  */
 export function withCarriedBaseline(
   run: DecidedStep,
@@ -38,7 +44,8 @@ export function withCarriedBaseline(
   if (earlier === null || seen === undefined) return withFreshBaseline(fact, written ?? seen);
   const [judge, baseline] = [judgeOf(run), earlier.memory?.baseline];
   const now = (written ?? seen)(fact.desired);
-  // Without a baseline drift warns of a dangerous value, and a first baseline would end that warning.
+  // While a resource has no baseline, `drift` warns of its dangerous undeclared values. Record no first baseline then,
+  // because that would silence the warning.
   if (baseline === undefined && dangerousValues(now, judge).length > 0) return fact;
   const found = seen(earlier.lastDesired);
   const unrecorded = unrecordedKeys(baseline ?? {}, found).map(({ path }) => path);
@@ -57,7 +64,10 @@ export function withCarriedBaseline(
   );
 }
 
-/** An intent's baseline comes from a read before the write. That read still has the dropped fields that the write clears. */
+/**
+ * Removes from the baseline of an intent's fact the fields that the write will clear because they left the playbook.
+ * That baseline comes from a read before the write, which still shows those fields.
+ */
 export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earlier: Owned | null): ProviderFact {
   const [live, baseline] = [run.live, fact.memory?.baseline];
   if (live?.undeclared === undefined || earlier === null || baseline === undefined) return fact;
@@ -68,7 +78,10 @@ export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earli
   return withBaseline(fact, Object.fromEntries(Object.entries(baseline).filter(([path]) => !isCleared(path))));
 }
 
-/** For a fact that repeats the values of `earlier`, whatever the live ones are: its declared fields may differ too. */
+/**
+ * Records in the fact that the resource still has drift. This is for a fact that repeats the values of `earlier`
+ * whatever the live values are, so both declared and undeclared fields may differ.
+ */
 export function withRemainingDrift(run: DecidedStep, fact: ProviderFact, earlier: Owned): ProviderFact {
   const { live, item } = run;
   if (live === null) return fact;
@@ -83,11 +96,15 @@ export function withRemainingDrift(run: DecidedStep, fact: ProviderFact, earlier
 interface Write {
   readonly before: UndeclaredFields;
   readonly after: UndeclaredFields;
-  /** The top-level fields that it changes. */
+  /** The top-level fields that the write changes. */
   readonly fields: readonly string[];
 }
 
-/** A write can take minutes, in which somebody else may open the resource. `pending` differed already before it. */
+/**
+ * The baseline after a write. It accepts the write's effects on undeclared fields, with two exceptions: the `pending`
+ * paths, which had changed before the write, and dangerous changes in fields that the write did not touch. A write can
+ * take minutes, and somebody else may make the resource public meanwhile.
+ */
 export function baselineAfter(write: Write, earlier: Baseline, pending: readonly string[], judge: Judge): Baseline {
   const before = withoutAccepting(pending, earlier, write.before);
   const isEdited = (path: string) => write.fields.some((field) => isAtOrBelow(path, field));
@@ -103,17 +120,22 @@ export function changesToAccept(run: ObservedStep, earlier: Owned | null): reado
   if (seen === undefined || earlier === null || baseline === undefined) return [];
   const now = seen(earlier.lastDesired);
   const changes = changesSince(baseline, now, judgeOf(run));
-  // Unrecorded keys alone are no change, but the adoption's new baseline would have them.
+  // SSH keys that the baseline never recorded are no reason to adopt. But an adoption would record them, so they are
+  // listed with the real changes.
   return changes.length === 0 ? [] : [...changes, ...unrecordedKeys(baseline, now)];
 }
 
-/** The dangerous values that `--baseline` would accept. Null if the entry's baseline is whole, or its kind needs none. */
+/**
+ * The undeclared values that `adopt --baseline` would accept and that a reviewer should see. Null if there is nothing
+ * to record: the baseline is complete, or the kind has no undeclared fields.
+ */
 export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly UnmanagedField[] | null {
   const now = run.live?.undeclared?.(run.recorded);
   if (now === undefined) return null;
   const keys = unrecordedKeys(memory?.baseline ?? {}, now);
   if (memory?.baseline === undefined) return [...dangerousValues(now, judgeOf(run)), ...keys];
-  // The new baseline accepts these changes too, so the review must show them.
+  // Completing the baseline also accepts the changes since the earlier baseline, so the reviewer must see those changes
+  // too.
   return keys.length === 0 ? null : [...changesSince(memory.baseline, now, judgeOf(run)), ...keys];
 }
 

@@ -1,4 +1,5 @@
-// What a fact says about the making of its resource: its creation mark, and whether it is disposable.
+// Sets the keys of a fact that tell how its resource was created: the creation mark, and whether an ephemeral stack
+// made it.
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
@@ -10,10 +11,13 @@ import type { DecidedStep } from '../step-run.ts';
 
 type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade'>;
 
-/** `entries` are the log's entries of the step's resource. Only a create or an adoption records a mark. */
+/**
+ * The creation keys for the step's fact. `entries` are the log's entries for the step's resource. Only a create or an
+ * adoption records a new creation mark; any other fact repeats the logged mark.
+ */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
   if (!isCreate(run))
-    return { ...carried(run, entries), ...marked(run.change === 'adopt' ? run.live?.creationMark : undefined) };
+    return { ...repeatedFromLog(run, entries), ...marked(run.change === 'adopt' ? run.live?.creationMark : undefined) };
   return {
     ...marked(markInside(containersMark(run))),
     ...(isInEphemeralStack(run) && { ephemeral: true }),
@@ -25,7 +29,10 @@ export function isCreate({ change }: DecidedStep): boolean {
   return CHANGE_TRAITS[change].write === 'create';
 }
 
-/** The mark of the data store that the step's resource is created in, if a step of this run has made or read that. */
+/**
+ * The creation mark of the data store in which the step creates its resource, such as a database's instance. Undefined
+ * unless one of the step's dependencies has created or read that store.
+ */
 function containersMark(run: DecidedStep): CreationMark | undefined {
   const stores = run.dependencies.filter(({ item }) => run.ownership.hasTrait(item.spec, 'holdsData'));
   const ids = stores.length === 0 ? [] : markingContainers(run);
@@ -40,8 +47,11 @@ export function markingContainers({ ownership, item, urn, desired }: DecidedStep
   return urn === null ? [] : ownership.markingContainersOf({ ...item.spec, urn, lastDesired: displayObject(desired) });
 }
 
-/** The mark is passed on even if the live resource has another, which so stays a namesake. */
-function carried(run: DecidedStep, entries: readonly Owned[]): Making {
+/**
+ * The creation keys that a new fact repeats from the log's `entries`. The logged mark is repeated even if the live
+ * resource has another mark, so that the live resource still counts as a namesake.
+ */
+function repeatedFromLog(run: DecidedStep, entries: readonly Owned[]): Making {
   const known = entries.filter((entry) => !hasOtherId(entry, run.observation));
   const [first] = [...known.filter(({ urn }) => urn === run.urn), ...known].flatMap((one) => one.creationMark ?? []);
   const staysDisposable = isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entries);
@@ -57,13 +67,19 @@ export function wasMadeWhileEphemeral(run: DecidedStep, entries: readonly Owned[
   return own.flatMap(claimsOn).some(({ stack, isEphemeral }) => stack === run.stack && isEphemeral === true);
 }
 
-/** Completes the fact of a create. Somebody else may have made a resource that no answer names, so it is not disposable. */
+/**
+ * Adds the new resource's creation mark to the fact of a create. If no answer proves that this create made the resource
+ * (`isUnproven`), somebody else may have made it, so the fact does not mark it as disposable.
+ */
 export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Creation): ProviderFact {
   const { ephemeral: _ephemeral, ...lasting } = fact;
   return { ...(isUnproven ? lasting : fact), ...marked(creationMark) };
 }
 
-/** The fact of a create that met an existing resource. That may be the one in the log, or a namesake. */
+/**
+ * Corrects the fact of a create that found its resource already there: removes the keys which say that the step made
+ * it. The creation mark is taken from the log's `entries`, because the live resource may be a namesake.
+ */
 export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = []): ProviderFact {
   const { ephemeral: _ephemeral, remade: _remade, creation_mark: _mark, ...found } = fact;
   return { ...found, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0]) };

@@ -4,20 +4,24 @@ import type { Owned } from '../../core/log/fold.ts';
 import { canonicalJson } from '../../core/values/value.ts';
 import type { ObservedStep } from '../step-run.ts';
 
-// `--who` looks at the time after a resource's last fact. So a fact that leaves a change open says when that was made.
+// `drift --who` searches the audit log from the time of a resource's last fact. A new fact that does not accept or undo
+// a change would hide that change's author. So such a fact records the time span in which the change was made.
 
 const MOST_PER_FIELD = 5;
 
-/** A live value that differs, or may differ, from what a fact records. */
+/** A field whose live value differs, or may differ, from the value that a fact records. */
 export interface Difference {
   readonly path: string;
-  /** Tells this value from a later one. Null if nothing does. */
+  /** A fingerprint of the live value, to notice if the field changes again. Null if there is no fingerprint. */
   readonly mark: string | null;
-  /** It was not there yet when the step read the resource. */
+  /** True if the value appeared only after the step's read, that is, during the step's write. */
   readonly isLate?: boolean;
 }
 
-/** `read` is the resource as the step read it, if `now` is from after its write. */
+/**
+ * The undeclared fields that differ from the baseline, and those that could not be read. If `now` is from after the
+ * step's write, pass the step's earlier read as `read`.
+ */
 export function undeclaredDifferences(
   baseline: Baseline,
   { now, read = now }: { readonly now: UndeclaredFields; readonly read?: UndeclaredFields },
@@ -43,8 +47,8 @@ export function withOpenChanges(
       .filter((change) => change.path === path)
       .map((change) => ({ ...change, until: change.until ?? lastFactAt }));
     if (mark !== null && known.at(-1)?.mark === mark) return known;
-    // The step's own write comes after its read, and must not count as the change.
-    return bounded([...known, { path, mark, after: lastFactAt, until: isLate ? null : observedAt }]);
+    // The time span ends at the step's read, so that `--who` does not blame the step's own write, which came later.
+    return withOldestMerged([...known, { path, mark, after: lastFactAt, until: isLate ? null : observedAt }]);
   });
   if (changes.length > 0) return { ...fact, memory: { ...fact.memory, open_changes: changes } };
   if (fact.memory === undefined) return fact;
@@ -52,8 +56,11 @@ export function withOpenChanges(
   return { ...fact, memory };
 }
 
-/** The two oldest times become one, which then has the write between them too. */
-function bounded(changes: readonly OpenChange[]): readonly OpenChange[] {
+/**
+ * Limits the number of time spans recorded for one field, by merging the two oldest. The merged span then also covers
+ * infra's own write between them.
+ */
+function withOldestMerged(changes: readonly OpenChange[]): readonly OpenChange[] {
   const [first, second, ...rest] = changes;
   return first && second && changes.length > MOST_PER_FIELD ? [{ ...second, after: first.after }, ...rest] : changes;
 }

@@ -3,7 +3,10 @@ import type { Declaration } from '../../core/steps/resource.ts';
 import { type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { ObservedStep } from '../step-run.ts';
 
-/** An adoption's fact keeps each live label that has left the playbook, or the next apply would not remove it. */
+/**
+ * Adds to an adoption's values each live label that has left the playbook. An apply removes only labels that the last
+ * fact has, so without this the label would stay for good.
+ */
 export function withPendingRemovals(adopted: JsonObject, { live }: ObservedStep, { fields }: Declaration): JsonObject {
   const maps = Object.keys(fields).flatMap((field) => {
     const dropped = droppedKeys(fields, field);

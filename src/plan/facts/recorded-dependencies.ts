@@ -1,11 +1,15 @@
 import type { DeclaredStep } from '../step-run.ts';
 
-/** A loop that depends on a loop would otherwise fill the log. */
+/**
+ * The most dependencies that one fact records. Without a limit, a loop of steps that depends on another loop would fill
+ * the log.
+ */
 const MOST_RECORDED = 200;
 
 /**
- * The URNs that a fact lists in `depends_on`, so that `--prune` still knows the order when the steps are gone.
- * Containers are left out, and so is the order among built-in kinds: the providers infer those from any fact.
+ * The URNs that the step's fact lists in `depends_on`, so that `--prune` still knows the order of deletion after the
+ * steps have left the playbook. Dependencies that a provider can infer from any fact are left out: containers, and the
+ * order among the built-in kinds.
  */
 export function recordedDependencies({ kind, item, dependencies }: DeclaredStep): readonly string[] {
   if (kind !== 'ensure' || dependencies.length === 0) return [];
@@ -14,7 +18,8 @@ export function recordedDependencies({ kind, item, dependencies }: DeclaredStep)
   const isRecorded = ({ address, item: { spec } }: DeclaredStep) => {
     if (item.declaration.needs.includes(address)) return false;
     if (isGeneric) return stated.has(address) || spec.waitsLong === true;
-    // A grant that waits can't share its policy's one write, so it waits only for generic kinds.
+    // A pruned grant that has to wait can't share the single write of its IAM policy. So a built-in kind records no
+    // dependency on a grant; only generic kinds do.
     return stated.has(address) && spec.isGrant !== true;
   };
   const found = new Set(dependencies.filter(isRecorded));

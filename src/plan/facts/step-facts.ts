@@ -32,14 +32,15 @@ import {
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
-// Builds the facts that a step leads to. apply/journal.ts adds the run's id and digest, and writes them.
+// Builds the facts that the log records for a step. apply/journal.ts adds the run's id and digest to them, and writes
+// them.
 
 interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'desired'>> {
   readonly resourceId?: string | null;
   readonly origin?: Origin | null;
 }
 
-/** Keys without a value are left out. */
+/** The basic fact for a step with the given outcome. Optional keys that have no value are left out. */
 export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
   const { step, spec, playbook } = run.item;
   const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
@@ -57,7 +58,7 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
     ...(resourceId === null ? {} : { resource_id: resourceId }),
     ...(origin === null ? {} : { origin }),
     ...(step.protect === null || run.kind === 'delete' ? {} : { protect: step.protect }),
-    ...(run.kind === 'delete' ? {} : claimOf(run)),
+    ...(run.kind === 'delete' ? {} : claimKeys(run)),
     step: localAddress(step),
     ...(step.auth?.credential == null ? {} : { credential: step.auth.credential }),
     ...(playbook === '' ? {} : { playbook }),
@@ -66,13 +67,16 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
   };
 }
 
-function claimOf(run: DecidedStep): Partial<ProviderFact> {
+function claimKeys(run: DecidedStep): Partial<ProviderFact> {
   const entries = entriesOfStep(run);
   const shared = isShared(run, entries);
   return { ...(shared && { shared }), ...creationOf(run, entries, shared) };
 }
 
-/** Whether another stack still has, or had, a part in this very resource once the step's take-over is done. */
+/**
+ * Whether the step's fact must say `shared`: another stack claims this resource, or once did. Claims that `--take-over`
+ * ends, and claims on an earlier resource of the same name, don't count.
+ */
 function isShared(run: DecidedStep, all: readonly Owned[]): boolean {
   const entries = all.filter((entry) => !hasOtherId(entry, run.observation));
   const staying = (entry: Owned) => claimsOn(entry).filter((claim) => !run.takenClaims.includes(claim));
@@ -81,7 +85,10 @@ function isShared(run: DecidedStep, all: readonly Owned[]): boolean {
   );
 }
 
-/** The origin that a claim passes on when it ends. Null if neither its stack nor a former one made the resource. */
+/**
+ * The origin, `created` or `adopted`, that the next owner inherits when this claim ends. Null if the resource was only
+ * found, by this claim's stack and by every former owner.
+ */
 function madeOrigin(claim: Owned): Origin | null {
   if (originOf(claim) === 'found' && claim.sharing?.wasMade !== true) return null;
   return claim.origin === 'adopted' ? 'adopted' : 'created';
@@ -91,9 +98,12 @@ function takenOrigin({ takenClaims, observation }: DecidedStep): Origin | null {
   return takenClaims.flatMap((claim) => (namesakeOf(claim, observation) ? [] : (madeOrigin(claim) ?? [])))[0] ?? null;
 }
 
-/** The fact that a write will lead to if it succeeds. Its intent carries it, so that a later run can record it. */
+/**
+ * The fact to record if the step's write succeeds. It is logged in the write's intent, so that a later run can record
+ * it if this run is interrupted.
+ */
 export function intendedFact(run: DecidedStep): ProviderFact {
-  const fact = withoutClearedFields(run, carrying(run, writtenFact(run, run.liveId)), newestEntry(run));
+  const fact = withoutClearedFields(run, withKeptBaseline(run, writtenFact(run, run.liveId)), newestEntry(run));
   if (!run.issuesKey) return fact;
   const seen = run.observation;
   const keys = seen !== null && 'issuing' in seen ? seen.issuing : undefined;
@@ -110,23 +120,33 @@ function originAfterWrite(run: DecidedStep): Origin | null {
   const [taken, ours] = [takenOrigin(run), ownEntry(run)];
   if (taken !== null) return taken;
   if (ours !== null) return originOf(ours);
-  // A step that names an id chose this resource on purpose.
+  // A step with `resource_id` chose this resource on purpose, so the resource counts as adopted and not as merely
+  // found.
   return run.item.step.resourceId === null ? 'found' : 'adopted';
 }
 
-/** The entry by which the step's stack owns this very resource, and not a former one of its name. */
+/**
+ * The log's entry by which the step's stack owns the live resource. Null if another stack owns it, or if the entry is
+ * about an earlier resource of the same name.
+ */
 export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
   return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
 }
 
-/** The log's entry that drift compares the resource with, whichever stack applied it last. */
+/**
+ * The log's entry for the step's resource, whichever stack applied it last. `drift` compares the live resource with
+ * this entry.
+ */
 export function newestEntry(run: DecidedStep): Owned | null {
   const entries = entriesOfStep(run).filter((entry) => !hasOtherId(entry, run.observation));
   return entries.find(({ urn }) => urn === run.urn) ?? entries[0] ?? null;
 }
 
-/** The fact with a baseline that accepts nobody's change. `written` has the resource after the step's write. */
-function carrying(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
+/**
+ * Adds a baseline to the fact, without accepting changes that others made to undeclared fields. `written` reads the
+ * resource after the step's write.
+ */
+function withKeptBaseline(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
   if (run.kind === 'delete') return fact;
   if (run.change === 'create' || run.change === 'replace') return withFreshBaseline(fact, written);
   return withCarriedBaseline(run, fact, newestEntry(run), written);
@@ -142,8 +162,9 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   const learned = result.kind === 'noop' || result.memory === undefined ? {} : { memory: result.memory };
   const hasCreated = isCreate(run) && result.kind !== 'noop';
   const completed = (fact: ProviderFact) =>
-    carrying(run, { ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, result.undeclared);
-  // If only some of a step's requests succeeded, the next run needs their effect to find the resource.
+    withKeptBaseline(run, { ...(hasCreated ? asCreated(fact, result) : fact), ...learned }, result.undeclared);
+  // A write that did not finish may have sent some of its requests. Record their effect, because the next run needs it
+  // to find the resource.
   if (result.kind !== 'done' && result.kind !== 'noop')
     return result.reached === undefined
       ? []
@@ -151,32 +172,40 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   const fact = completed(writtenFact(run, result.id ?? run.liveId));
   if (result.kind === 'done') return withRename(run, fact);
   if (fact.verb === 'delete') return withRename(run, { ...fact, outcome: 'absent' });
-  // An update that turns out needless leaves the resource as much the stack's own as it was.
+  // No request was needed. After an update, or for a resource that came with its container, the planned origin still
+  // holds. Any other create has only found its resource.
   if (!CHANGE_TRAITS[run.change].makesResource || result.cameWithContainer)
     return withRename(run, { ...fact, outcome: 'noop' });
-  // A grant whose member was not known at the plan may turn out to be one that the stack has made before.
+  // A grant whose member was unknown in the plan may turn out to be a grant that this stack made earlier. It then keeps
+  // its origin.
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
   const stays = earlier?.isEphemeral && fact.ephemeral && { ephemeral: true };
   return withRename(run, { ...asNotCreated(fact, entriesOfStep(run)), ...stays, outcome: 'noop', origin });
 }
 
-/** The write did not succeed, so the resource may still use its former dependencies. */
+/**
+ * The fact for a write that did not fully succeed. It keeps the former dependencies beside the new, because the
+ * resource may still use them.
+ */
 function partialFact(run: DecidedStep, id: string | null | undefined): ProviderFact {
   const fact = writtenFact(run, id ?? run.liveId);
   const dependsOn = [...new Set([...(fact.depends_on ?? []), ...(ownEntry(run)?.dependsOn ?? [])])];
   return dependsOn.length === 0 ? fact : { ...fact, depends_on: dependsOn };
 }
 
-/** The facts that need no cloud write: ownership, protection, a tombstone, a new URN, or an adoption. */
+/**
+ * The facts that a step records although it sends no request: a claim on an existing resource, a new `protect`, a
+ * tombstone, a new URN, a claim given up, or an adoption.
+ */
 export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   const { item } = run;
   if (run.urn === null || run.held !== null || item.held !== null) return [];
-  if (run.change === 'adopt') return adoption(run);
+  if (run.change === 'adopt') return adoptionFacts(run);
   if (run.change === 'blocked') return protectionOfFailed(run);
   if (run.change !== 'none') return [];
-  if (item.verdict?.kind === 'shared') return item.verdict.claims.map((claim) => release(run, claim));
-  if (run.kind === 'delete') return tombstone(run);
+  if (item.verdict?.kind === 'shared') return item.verdict.claims.map((claim) => releaseFact(run, claim));
+  if (run.kind === 'delete') return tombstoneFacts(run);
   if (item.reconcile === 'adopt') return newProtection(run);
   const desired = run.live?.asRecorded ?? displayObject(run.desired);
   const fact = stepFact(run, 'noop', {
@@ -184,11 +213,11 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
   });
   const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
-  if (!isNews(run, fact) && !endsDisposability) return [];
-  return [...takeOverFacts(run), ...withRename(run, carrying(run, fact))];
+  if (!addsToLog(run, fact) && !endsDisposability) return [];
+  return [...takeOverFacts(run), ...withRename(run, withKeptBaseline(run, fact))];
 }
 
-function isNews(run: DecidedStep, fact: ProviderFact): boolean {
+function addsToLog(run: DecidedStep, fact: ProviderFact): boolean {
   return run.takenClaims.length > 0 || altersFold(run.ownership.model, fact) || formerEntries(run, fact).length > 0;
 }
 
@@ -197,27 +226,31 @@ export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): Recor
   if (fact === null) return null;
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
-  // A fact that only ends the resource's disposability enters no digest.
-  if (run.change === 'none' && !isNews(run, fact)) return null;
+  // A fact that only records that the resource is no longer disposable is not shown as a record, and so does not enter
+  // the digest.
+  if (run.change === 'none' && !addsToLog(run, fact)) return null;
   const { protect: _protect, ...rest } = fact;
   const isTaking = run.change === 'adopt' || run.takenClaims.length > 0;
   return isTaking || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
 }
 
-/** The fact about the step's own URN, among those that give up a former URN or another stack's claim. */
+/** Picks a step's main fact from all its facts. The other facts only give up a former URN or another stack's claim. */
 export function ownFact(facts: readonly ProviderFact[]): ProviderFact | null {
   return facts.findLast((fact) => fact.renamed_to === undefined && fact.forgotten !== true) ?? facts.at(-1) ?? null;
 }
 
-/** The tombstone keeps the recorded id, because other facts may refer to the resource by it. */
-function tombstone(run: DecidedStep): readonly ProviderFact[] {
+/**
+ * The facts which record that an owned resource is gone. They keep the logged id if the live id is missing or a
+ * namesake's, because other facts may refer to the resource by that id.
+ */
+function tombstoneFacts(run: DecidedStep): readonly ProviderFact[] {
   const { owned, live } = run;
   const liveId = namesakeOf(owned, live) === null ? run.liveId : null;
   const fact = stepFact(run, 'absent', { resourceId: liveId ?? owned?.resourceId ?? null });
   return owned !== undefined || formerEntries(run, fact).length > 0 ? withRename(run, fact) : [];
 }
 
-function adoption(run: DecidedStep): readonly ProviderFact[] {
+function adoptionFacts(run: DecidedStep): readonly ProviderFact[] {
   const ours = ownEntry(run);
   if (ours !== null && run.acceptance !== null && run.acceptance.of !== 'resource')
     return [withRemainingDrift(run, withFreshBaseline(adoptedAgain(run, ours), run.live?.undeclared), ours)];
@@ -226,41 +259,52 @@ function adoption(run: DecidedStep): readonly ProviderFact[] {
     desired: withPendingRemovals(run.edited ?? adoptedDesired(run), run, withDroppedLabels(run)),
     origin: 'adopted',
   });
-  const fact = run.acceptance === null ? carrying(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
+  const fact =
+    run.acceptance === null ? withKeptBaseline(run, adopted) : withFreshBaseline(adopted, run.live?.undeclared);
   return [...takeOverFacts(run), ...withRename(run, fact)];
 }
 
-/** It repeats the entry's values and origin, so a resource that was only found stays undeletable. */
+/**
+ * An adoption fact that repeats the logged values and origin. A resource that the stack only found therefore stays
+ * found, and `destroy` still keeps it.
+ */
 function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
   const { lastDesired, resourceId, memory } = owned;
-  // An older fact may have in clear what the step now has as a secret.
+  // An older fact may have a value in clear that the step now marks as a secret. Hide it before repeating it.
   const desired = hideLike(lastDesired, [displayObject(run.desired)]);
   const fact = stepFact(run, 'adopted', { verb: 'adopt', desired, resourceId, origin: originOf(owned) });
   return memory === undefined ? fact : { ...fact, memory };
 }
 
-/** Under `--take-over`, the other stack gives the resource up first. */
+/**
+ * The facts by which other stacks give up their claims under `--take-over`. They are logged before the step's own fact.
+ */
 function takeOverFacts(run: DecidedStep): readonly ProviderFact[] {
   return run.takenClaims.map((claim) => {
     const desired = claim.urn === run.urn ? displayObject(run.desired) : claim.lastDesired;
     const hasRivals = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
-    return givingUp(run, { ...claim, lastDesired: desired }, hasRivals);
+    return endOfClaim(run, { ...claim, lastDesired: desired }, hasRivals);
   });
 }
 
-/** The stack leaves the resource to the other claimants, and says whether it was made. */
-function release(run: DecidedStep, claim: Owned): ProviderFact {
+/**
+ * The fact by which a stack gives up its claim on a shared resource. It says whether the resource was created or
+ * adopted, so that the last remaining stack may delete it.
+ */
+function releaseFact(run: DecidedStep, claim: Owned): ProviderFact {
   const origin = madeOrigin(claim);
-  return { ...givingUp(run, claim, true), ...(origin && { origin }) };
+  return { ...endOfClaim(run, claim, true), ...(origin && { origin }) };
 }
 
-function givingUp(run: DecidedStep, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {
+function endOfClaim(run: DecidedStep, { urn, stack, resourceId, lastDesired }: Owned, isShared: boolean): ProviderFact {
   const ending = stepFact(run, 'absent', { verb: 'delete', urn, resourceId, desired: lastDesired });
   const { protect: _protect, shared: _shared, ...fact } = ending;
   return { ...fact, stack, forgotten: true, ...(isShared && { shared: true }) };
 }
 
-/** A resource that is adopted already gets a fact only if the step's `protect` is new. */
+/**
+ * The fact that records a changed `protect` for a resource that is already adopted. Empty if `protect` is unchanged.
+ */
 function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
   const { protect } = run.item.step;
@@ -268,15 +312,21 @@ function newProtection(run: DecidedStep): readonly ProviderFact[] {
   return [withRemainingDrift(run, adoptedAgain(run, owned), owned)];
 }
 
-/** A failed resource blocks its step. Its new `protect` is recorded all the same, or it could never be deleted. */
+/**
+ * The fact that records a changed `protect` although the step is blocked by its resource's failed state. Without it, a
+ * protected resource that has failed could never be deleted.
+ */
 function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
   const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
   const { protect } = run.item.step;
   if (ours === null || protect === null || recordedProtection(run.ownership.model, ours.urn) === protect) return [];
-  return [carrying(run, { ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired })];
+  return [withKeptBaseline(run, { ...partialFact(run, ours.resourceId), outcome: 'noop', desired: ours.lastDesired })];
 }
 
-/** Whether the step's stack has adopted the resource with the values that it has now. */
+/**
+ * Whether the log already has the resource for the step's stack with its present live values, so that adopting it again
+ * would record nothing new.
+ */
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
   if (ours === null) return false;
@@ -285,7 +335,10 @@ export function isAdopted(run: DecidedStep): boolean {
   return [...forms, ...kept].some((values) => jsonEquals(ours.lastDesired, values));
 }
 
-/** The identity, and the live values of the fields that the step manages, spelled as declared where they satisfy it. */
+/**
+ * The step's identity fields, and the live values of the other fields that the step declares. A live value that
+ * satisfies the step is given in the step's spelling.
+ */
 export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   const actual = live?.change.normalized ?? {};
   const { fields } = item.declaration;
@@ -293,10 +346,14 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
 }
 
-/** An adoption takes on the declared keys of a merged map, and leaves other people's alone. */
+/**
+ * The values that an adoption records: the live values of the declared fields. Of a merged map such as `labels`, it
+ * records only the declared keys, so that infra never removes other people's keys.
+ */
 function adoptedDesired(run: ObservedStep): JsonObject {
   const { normalized = {}, diff = {} } = run.live?.change ?? {};
-  // A field that the step declares and the resource lacks was never applied, so its absence is no drift.
+  // Leave out each declared field that the live resource lacks. It was never applied, so `drift` must not report it as
+  // missing.
   const unset = Object.keys(run.desired).filter((field) => normalized[field] === null && field in diff);
   const live = omit(liveValues(run), unset);
   if (run.item.catalogue.marks !== undefined) return live;
@@ -305,7 +362,11 @@ function adoptedDesired(run: ObservedStep): JsonObject {
   return { ...live, ...managedFields(Object.fromEntries(maps), live, fields) };
 }
 
-/** The step as `adopt --write` leaves it. A fact in the cloud's spelling would give the next plan something to record. */
+/**
+ * The step's desired values as they will be once `adopt --write` has edited the playbook. Null if there is no edit, or
+ * if some edit is impossible. The adoption records these values, because the cloud's spelling would leave the next plan
+ * something to record.
+ */
 export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
   const leaves = live?.change.leaves ?? [];
   const declared = displayObject(desired);
@@ -314,7 +375,10 @@ export function editedDesired({ desired, live }: ObservedStep): JsonObject | nul
   return objectOf(edited(declared, edits.flat()));
 }
 
-/** The step behind a fact, and the log before it. `recover` gives no catalogue, and goes by ids and URNs alone. */
+/**
+ * The step that a fact is made for, with the log as it was before that fact. `recover` passes no catalogue, so its
+ * resources are matched by id and URN alone.
+ */
 export interface Author {
   readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
   readonly ownership: Ownership;
@@ -325,7 +389,7 @@ export function owningStacks(run: DecidedStep): readonly string[] {
   return entriesOfStep(run).map(({ stack }) => stack);
 }
 
-/** The other stacks' claims on the step's resource, newest first. */
+/** The claims of other stacks on the step's resource, newest first. */
 export function otherClaims(run: DecidedStep): readonly Owned[] {
   return entriesOfStep(run)
     .flatMap((entry) => claimsOn(entry).toReversed())
@@ -345,14 +409,14 @@ function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id 
   return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
 }
 
-/** The entries by which the step's own stack owns the resource under other URNs. */
+/** The log's entries by which the step's own stack owns the fact's resource under a URN other than the fact's. */
 function formerEntries(author: Author, fact: ProviderFact): readonly Owned[] {
   return entriesOf(author, fact).filter(({ urn, stack }) => urn !== fact.urn && stack === stackName(author.item.stack));
 }
 
 /**
- * The fact, with the facts that give up the resource's former URNs. The new URN is written first, so a log that is cut
- * between them still owns the resource.
+ * Returns the fact, together with the facts that give up the resource's former URNs if it was renamed or moved. The
+ * fact with the new URN comes first, so the stack still owns the resource if the run is killed between them.
  */
 export function withRename(author: Author, fact: ProviderFact): readonly ProviderFact[] {
   const former = formerEntries(author, fact);
@@ -360,7 +424,7 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
     return [...former.map(({ urn, lastDesired }) => ({ ...fact, urn, desired: lastDesired })), fact];
   const [first] = former;
   if (first === undefined) return [fact];
-  // If the new URN is owned already, its protection and origin outrank those of the former one.
+  // If the log already owns the new URN, keep that entry's protection and origin instead of those of the former URN.
   const { model } = author.ownership;
   const own = model.owned.get(fact.urn);
   const protect = fact.protect ?? (own === undefined ? undefined : model.protection.get(fact.urn));
@@ -376,19 +440,25 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
   return [renamed, ...former.map((owned) => renamedAway(owned, fact))];
 }
 
-/** If the fact is `shared`, the other stacks' claims stay with the former URN. */
+/**
+ * The tombstone for a resource's former URN, which points to the new URN. If `fact` is `shared`, only this stack's
+ * claim moves, and the other stacks' claims stay under the former URN.
+ */
 function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderFact {
   const { protect: _protect, origin: _origin, ...rest } = fact;
   return { ...rest, urn, verb: 'delete', outcome: 'absent', desired: lastDesired, renamed_to: fact.urn };
 }
 
-/** The declaration, set to remove the labels that its stack applied last and that it no longer has. */
+/**
+ * Returns the step's declaration, set to remove each label that its stack applied last time and that the step no longer
+ * declares.
+ */
 export function withDroppedLabels({ ownership, item: { declaration, catalogue, stack } }: Author): Declaration {
   const owned = declaration.urn === null ? null : ownership.entryOf(declaration.urn, stack);
   if (owned?.stack !== stackName(stack)) return declaration;
-  // An adoption that names no playbook is from a version that recorded other people's labels too.
+  // Remove nothing after an old adoption, which names no playbook: its fact also has other people's labels.
   if (owned.playbook === null && owned.origin === 'adopted') return declaration;
-  // A provider's ownership marks are not the playbook's to remove.
+  // The labels with which a provider marks ownership are in the fact too, but they must never be removed.
   const applied =
     catalogue?.marks === undefined ? owned.lastDesired : (catalogue.withoutMarks?.(owned.lastDesired) ?? {});
   const fields = withDroppedKeys(declaration.fields, applied, declaration.desired);

@@ -1,5 +1,6 @@
-// A provider links a step only once it has the inputs that identify the resource. Where a read step gives such an
-// input, the step has a stand-in until `decide/early-reads.ts` has put the answer into the playbook.
+// A provider can link a step only if it knows the inputs that identify the resource. If a read step supplies such an
+// input, the step gets a stand-in: a placeholder declaration, until decide/early-reads.ts has written the read's answer
+// into the step.
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
@@ -8,14 +9,20 @@ import type { Step } from '../../core/steps/step.ts';
 import { jsonEquals, unknownsIn } from '../../core/values/value.ts';
 import { positionOf } from './references.ts';
 
-/** The cloud must not choose which local file is sent to it. */
+/**
+ * Matches the inputs that name a local file. No read step may supply them, or the cloud could choose which local file
+ * is uploaded.
+ */
 const LOCAL_FILE = /[._]file$|\.source_path$/;
 
 export function isRefusedResult({ code }: Diagnostic): boolean {
   return code === 'STATIC_REQUIRED';
 }
 
-/** By address: the read steps whose answers would give a step all the inputs that its provider has refused as late. */
+/**
+ * Finds the steps whose provider refused an input because the input must be known before planning, and where read steps
+ * could supply all such inputs. Returns the addresses of those read steps, by the address of the waiting step.
+ */
 export function awaitedReads(
   catalogues: Catalogues,
   steps: readonly Step[],
@@ -28,7 +35,8 @@ export function awaitedReads(
   const readsAt = (step: Step, { source }: Diagnostic) => {
     const all = unknownsIn({ input: step.input, ...step.modifiers });
     const refused = all.filter(({ path }) => jsonEquals(positionOf(step, path), source));
-    // A provider may report an input under another name than the written one.
+    // If no input is at the error's position, consider all unknown inputs: the provider may report an input under
+    // another name than the playbook's.
     return (refused.length > 0 ? refused : all)
       .filter(({ path, unknown }) => !LOCAL_FILE.test(path) && unknown.refs.every(({ address }) => reads.has(address)))
       .flatMap(({ unknown }) => unknown.refs.map(({ address }) => address));
@@ -41,7 +49,11 @@ export function awaitedReads(
   return awaited;
 }
 
-/** It has the input as written, which its catalogue never hands to the kind. `linked` is what the provider could tell. */
+/**
+ * Builds the placeholder declaration for a step that waits for an identifying read. It holds the raw input, and comes
+ * with a catalogue that never passes that input to the provider. `linked` is the partial declaration, if the provider
+ * could make one.
+ */
 export function standIn(step: Step, action: ActionSpec, real: ProviderCatalogue, linked: Declaration | undefined) {
   const { address, input } = step;
   const fields = real.declarationOf(action.resourceType, '', {})?.fields ?? {};

@@ -19,13 +19,13 @@ import {
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import { pathKeys, positionOf } from './references.ts';
 
-// Mistakes that involve several steps of a playbook. All are found before any request is sent.
+// Finds the mistakes that involve several steps of a playbook, such as dependency cycles. These checks send no request.
 
 export function cycles(ordering: Ordering, nodes: readonly { readonly step: Step }[]): readonly Diagnostic[] {
   if (ordering.kind === 'ordered') return [];
   const sources = new Map(nodes.map(({ step }) => [step.address, step.source]));
   return ordering.cycles.map((cycle) => {
-    const path = cycle.map((address) => `${address} (${place(sources.get(address))})`).join(' -> ');
+    const path = cycle.map((address) => `${address} (${positionText(sources.get(address))})`).join(' -> ');
     const detail = `each of these steps waits for the next one: ${path}. Remove one of the dependencies.`;
     return diagnostic('CYCLE', detail, { source: sources.get(cycle[0] ?? '') ?? null });
   });
@@ -38,7 +38,7 @@ interface Managed {
   readonly futureUrn?: string | null;
 }
 
-/** A resource may have only one step that is not held. */
+/** An error for each step that manages the same resource as an earlier step. Held steps don't count. */
 export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] {
   const first = new Map<string, Step>();
   const found: Diagnostic[] = [];
@@ -48,24 +48,31 @@ export function duplicateUrns(steps: readonly Managed[]): readonly Diagnostic[] 
     const other = first.get(name);
     if (other === undefined) first.set(name, step);
     else {
-      const detail = `${other.address} at ${place(other.source)} and ${step.address} at ${place(step.source)} both manage ${name}. Keep one, or hold one with dry_run: true.`;
+      const detail = `${other.address} at ${positionText(other.source)} and ${step.address} at ${positionText(step.source)} both manage ${name}. Keep one, or hold one with dry_run: true.`;
       found.push(diagnostic('DUPLICATE_URN', detail, { address: step.address, urn, source: step.source }));
     }
   }
   return found;
 }
 
-/** The URN of a grant whose member waits for a result, with "(known after apply: ...)" in that place. */
+/**
+ * For a grant whose member waits for another step's result: its URN with "(known after apply: ...)" in the member's
+ * place. It lets two such steps be recognised as duplicates. Null for any other step.
+ */
 export function futureGrantUrn({ catalogue, declaration }: LinkedStep, desired: ValueObject): string | null {
   const { member } = desired;
   if (!isUnknown(member) || member.parts === null) return null;
   const urn = catalogue.urnOf(declaration, displayObject(desired));
   if (urn === null) return null;
-  // A URN has its member in lower case, but the addresses of two steps may differ by case alone.
+  // The URN has the member in lower case. Restore the placeholder's case, because two step addresses may differ only by
+  // case.
   return member.refs.map(knownAfterApply).reduce((text, late) => text.replace(late.toLowerCase(), () => late), urn);
 }
 
-/** `exec` confirms no plan, so nobody would have reviewed the removals. */
+/**
+ * An error for each authoritative step under `exec`. That verb confirms no plan, so nobody would review the grants that
+ * the step removes.
+ */
 export function refusedAuthorities(items: readonly LinkedStep[]): readonly Diagnostic[] {
   const steps = items.filter(({ declaration }) => declaration.authority !== undefined).map(({ step }) => step);
   const detail = `exec does not take "${AUTHORITATIVE}": its removals need a reviewed plan.`;
@@ -79,14 +86,14 @@ export function refusedAuthorities(items: readonly LinkedStep[]): readonly Diagn
   );
 }
 
-function place(source: SourcePosition | undefined): string {
+function positionText(source: SourcePosition | undefined): string {
   return source === undefined ? 'unknown' : `${source.file}:${source.line}:${source.column}`;
 }
 
-/** Every result has these keys, beside `resource`. */
+/** The keys that every step's result has, in addition to `resource`. */
 const RESULT_KEYS = { provider: 'value', action: 'value', backend: 'value', urn: 'value' } as const;
 
-/** The keys that lines of `infra exec` add. */
+/** The further keys that a step's result has under `infra exec`. */
 const EXEC_KEYS = [
   'dry_run',
   'changed',
@@ -112,8 +119,9 @@ const EXEC_KEYS = [
 ];
 
 /**
- * References to keys that a result never has, which would stop an apply half-way. A reference that a `default` or a
- * condition guards is left to the evaluator.
+ * An error for each reference to a key that the other step's result can never have, such as a misspelt
+ * `resource.emial`. Such a reference would otherwise stop an apply half-way. A reference that a `default` or a
+ * condition guards is not checked.
  */
 export function impossibleReferences(
   catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,
@@ -122,7 +130,7 @@ export function impossibleReferences(
 ): readonly Diagnostic[] {
   const byAddress = new Map(steps.map((step) => [step.address, step]));
   const found: Diagnostic[] = [];
-  // Every reference is a dependency too.
+  // A step that refers to another step also depends on it, so steps without dependencies need no check.
   for (const step of steps.filter(({ dependsOn }) => dependsOn.length > 0))
     for (const [path, required] of requiredByPath(step))
       for (const ref of required) {
@@ -137,7 +145,10 @@ export function impossibleReferences(
   return found;
 }
 
-/** By the path in the step's input. A payload is read apart, so no result has it. */
+/**
+ * The references that the step can't do without, by their path in its input. References to a secret's payload are left
+ * out, because a payload is read separately and is in no result.
+ */
 function requiredByPath({ input, secrets }: Step): readonly (readonly [string, readonly Reference[]])[] {
   return [
     ...unknownsIn(input).map(({ path, unknown }) => [path, requiredBy(unknown)] as const),
@@ -161,10 +172,10 @@ function misfitHint({ before, key, within }: Misfit): Hint {
   if (within === 'value') return `${before.join('.')} is one plain value: refer to it as a whole`;
   if ('items' in within) return `${before.join('.')} is a list: choose an item, such as [0]`;
   const known = Object.keys(within.keys);
-  // Terraform's service accounts have this attribute.
+  // Terraform's service accounts have a `member` attribute, so its users are likely to try that key.
   if (key === 'member' && known.includes('email'))
     return 'write the type before the address: serviceAccount:{{ steps.<step>.resource.email }}';
-  // Terraform's Redis instances have this attribute.
+  // Terraform's Redis instances have an `auth_string` attribute, so its users are likely to try that key.
   if (/^auth_?string$/i.test(key) && known.includes('authEnabled'))
     return advice`no step reads this secret; let the client run: ${harmless('gcloud redis instances get-auth-string <instance> --region <region>')}`;
   return didYouMean(key, known) ?? `it has ${known.join(', ')}`;

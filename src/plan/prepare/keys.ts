@@ -11,8 +11,9 @@ interface LinkedItem extends LinkedStep {
 }
 
 /**
- * Ties each key to the version steps that store its secret, and refuses any other use of that secret. A key waits for
- * all that its version steps wait for, so that they can follow it at once. Returns only the changed steps.
+ * Tells each key's step which secret-version steps store the key's secret, and reports an error for any other use of
+ * that secret. The key's step also waits for all the dependencies of those version steps, so that the secret can be
+ * stored right after the key is made. Returns only the changed key steps.
  */
 export function linkKeys<T extends LinkedItem>(items: ReadonlyMap<string, T>) {
   const storing = new Map<string, T[]>();

@@ -18,42 +18,59 @@ import { cycles } from './checks.ts';
 import { linkKeys } from './keys.ts';
 import { withSoftDependencies } from './soft-dependencies.ts';
 
-/** A step with all that is known about it before anything is read. */
+/** A step with everything that is known about it before the cloud is read. */
 export interface PreparedStep extends LinkedStep {
   readonly catalogue: ProviderCatalogue;
-  /** `metadata.name` of its playbook. */
+  /** The `metadata.name` of the step's playbook. */
   readonly playbook: string;
-  /** After flags and defaults; null for reads and deletes. */
+  /** The step's reconcile mode, after applying the flag and the defaults. Null for read and delete steps. */
   readonly reconcile: Reconcile | null;
-  /** Why it is held whatever the cloud says. */
+  /** A reason to hold the step that is known before any read, such as `dry_run`. Null if there is none. */
   readonly held: Hold | null;
-  /** Steps that must succeed first, sorted. */
+  /** The addresses of the steps that must succeed before this step runs, sorted. */
   readonly dependsOn: readonly string[];
-  /** The part of `dependsOn` that is soft; see soft-dependencies.ts. */
+  /**
+   * The addresses in `dependsOn` that are soft dependencies, which the digest does not cover; see soft-dependencies.ts.
+   */
   readonly soft?: readonly string[];
-  /** Steps that must only have ended first, sorted. */
+  /** The addresses of the steps that must have ended before this step runs, even if they failed, sorted. */
   readonly after: readonly string[];
-  /** The part of `after` that a deletion needs to have succeeded: the writes to its users and its contents. */
+  /**
+   * For a delete: the addresses in `after` that must also have succeeded. They are the writes to the resource's users
+   * and contents.
+   */
   readonly awaits?: readonly string[];
   readonly verdict: IntendedVerdict | null;
-  /** The owned resources that a read has shown to be gone. A deletion does not take them along. */
+  /**
+   * For a delete: the owned resources that a read has shown to be gone, so that they are not listed as contents that
+   * the delete takes along.
+   */
   readonly gone?: ReadonlySet<ResourceKey>;
-  /** No playbook has it: `--prune` or an authoritative step added it for a resource that is not declared. */
+  /**
+   * True for a delete step that is in no playbook: `--prune` or an authoritative step added it for an undeclared
+   * resource.
+   */
   readonly isPruned?: true;
 }
 
-/** A decision about a deletion that `destroy` or `--prune` made beforehand. */
+/** What `destroy` or `--prune` has decided about a delete step before the planner sees the step. */
 export type IntendedVerdict =
-  /** It stays: it is protected, was only found, or is needed by a resource that stays. */
+  /** The resource stays: it is protected, the stack only found it, or a resource that stays needs it. */
   | { readonly kind: 'kept'; readonly why?: Diagnostic }
   | { readonly kind: 'blocked'; readonly why: Diagnostic }
-  /** The stack does not own it. If it exists, `why` blocks the step. `wasOurs`: the log has its tombstone. */
+  /**
+   * The stack does not own the resource. If the resource exists, `why` blocks the step. `wasOurs` is true if the log
+   * has the resource's tombstone.
+   */
   | { readonly kind: 'unowned'; readonly why: Diagnostic; readonly wasOurs: boolean }
-  /** It would be kept, but a read has shown that it no longer exists. */
+  /** The resource would have been kept, but a read has shown that it no longer exists. */
   | { readonly kind: 'gone' }
-  /** It stays for another stack. `claims` has the one to give up under each URN of the resource; none if the stack has done so. */
+  /**
+   * The resource stays for another stack, and this stack only gives up its claim. `claims` has that claim once for each
+   * URN of the resource, and is empty if the stack has given it up already.
+   */
   | { readonly kind: 'shared'; readonly claims: readonly Owned[]; readonly text: string }
-  /** It is deleted together with its container. */
+  /** The resource needs no request, because the delete of `container` deletes it too. */
   | { readonly kind: 'within'; readonly container: string };
 
 export interface LinkRequest {
@@ -63,12 +80,15 @@ export interface LinkRequest {
 }
 
 export interface Linked {
-  /** By address. A step whose input is wrong may be missing. */
+  /** The linked steps by address. A step whose input is invalid may be missing. */
   readonly items: ReadonlyMap<string, PreparedStep>;
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Has each provider check its steps' inputs and turn them into declarations. */
+/**
+ * Links the steps: each provider checks its steps' inputs, and turns them into declarations with their URNs and
+ * dependencies.
+ */
 export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: readonly Step[], playbook = ''): Linked {
   const isDry = (step: Step) => verb === 'exec' && step.dryRun !== false;
   const stackOf = (step: Step) => step.stack ?? options.stack;
@@ -82,7 +102,7 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
   const addresses = new Set(steps.map(({ address }) => address));
   const items = new Map<string, PreparedStep>();
   const found = [...linked.values()].flatMap(({ diagnostics }) => diagnostics);
-  // `exec` makes no plan, so nothing is read before its first step.
+  // Under `exec` no step may wait for an identifying read, because `exec` makes no plan before which to send that read.
   const awaited = awaitedReads(catalogues, steps, verb === 'exec' ? [] : found);
   for (const step of steps) {
     const reads = awaited.get(step.address);
@@ -125,61 +145,76 @@ export function reconcileOf(step: Step, { reconcile: flag }: VerbOptions): Recon
   return flag === 'report' ? flag : (step.reconcile ?? flag ?? 'report');
 }
 
-/** Whether it is a removal by an authoritative step. It goes out in the write that adds its policy's new grants. */
+/**
+ * Whether the step removes a grant on behalf of an authoritative step. Such a removal is sent in the same request that
+ * adds the IAM policy's new grants.
+ */
 export function isByAuthority({ declaration }: PreparedStep): boolean {
   return declaration.removedWith !== undefined;
 }
 
-/** Equal for all instances of one written step, and different between playbooks. */
+/** `playbook/step`: a name that all the elements of one step's loop share, and that differs between playbooks. */
 export function fullStepName({ playbook, step }: PreparedStep): string {
   return `${playbook}/${step.name}`;
 }
 
-/** The step, to run only after the other one has succeeded. Unlike a dependency, this enters no digest and no plan. */
+/**
+ * Returns the step, set to run only after the step at `address` has succeeded. Unlike a dependency, this order is not
+ * shown in the plan and does not enter the digest.
+ */
 export function awaiting(item: PreparedStep, address: string): PreparedStep {
   const { after, awaits = [] } = item;
   return { ...item, after: after.includes(address) ? after : [...after, address], awaits: [...awaits, address] };
 }
 
-/** A step's place in the dependency graph. */
+/** A step as a node of the dependency graph, with its edges. */
 export type StepNode = Pick<PreparedStep, 'step' | 'dependsOn' | 'after'>;
 
-/** Joins the dependencies that the playbook states with those that the provider found, within `addresses`. */
+/**
+ * The step's graph node, with both the dependencies that the playbook states and those that the provider inferred.
+ * Dependencies that are not in `addresses` are dropped.
+ */
 export function nodeOf(step: Step, declaration: Declaration | undefined, addresses: ReadonlySet<string>): StepNode {
   const needed = new Set([...step.dependsOn, ...(declaration?.dependsOn ?? [])]);
   const after = (declaration?.after ?? []).filter((other) => addresses.has(other) && !needed.has(other));
   return { step, dependsOn: [...needed].filter((other) => addresses.has(other)).sort(), after: after.sort() };
 }
 
-/** For each of these steps, the others among them that it waits for. */
+/** The dependency graph of these steps: for each address, the addresses among them that the step waits for. */
 export function graphOf(nodes: readonly StepNode[]): Map<string, string[]> {
   const addresses = new Set(nodes.map(({ step }) => step.address));
   const earlier = ({ dependsOn, after }: StepNode) => [...dependsOn, ...after].filter((other) => addresses.has(other));
   return new Map(nodes.map((node) => [node.step.address, earlier(node)]));
 }
 
-/** The addresses, dependencies first. Throws DiagnosticError if steps wait for each other in a circle. */
+/**
+ * The steps' addresses, sorted so that each step comes after its dependencies. Throws DiagnosticError if steps wait for
+ * each other in a cycle.
+ */
 export function orderOf(nodes: readonly StepNode[], edges: Edges = graphOf(nodes)): readonly string[] {
   const ordering = topologicalOrder(edges);
   if (ordering.kind === 'ordered') return ordering.order;
   throw new DiagnosticError(cycles(ordering, nodes));
 }
 
-/** The delete step for an owned resource that no playbook has a step for. Its address is the resource's URN. */
+/** The delete step for an owned resource that no playbook declares. The step's address is the resource's URN. */
 export interface Removal {
   readonly owned: Owned;
   readonly item: PreparedStep;
-  /** The step's `tool`, as a playbook would have it. */
+  /** The `tool` block with which a playbook would write this delete step. */
   readonly tool: JsonObject;
 }
 
-/** Builds and links delete steps from facts. `accessOf` gives auth, endpoint and guard, which no fact may decide. */
+/**
+ * Builds and links a delete step for each resource, from its fact in the log. `accessOf` supplies each step's auth,
+ * endpoint and guard, because the log must never decide where a credential is sent.
+ */
 export function linkRemovals(
   request: LinkRequest,
   resources: readonly Owned[],
   accessOf: (owned: Owned) => Partial<Step>,
 ) {
-  /** Why a resource has no usable step, by URN. */
+  /** By URN, the reason why a resource has no usable delete step. */
   const undeletable = new Map<string | null, Phrase>();
   const drafts = resources.flatMap((owned, index) => {
     const draft = draftRemoval(request.catalogues, owned, { index, ...accessOf(owned) });

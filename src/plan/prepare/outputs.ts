@@ -5,7 +5,10 @@ import { display, type JsonObject, OMITTED, referencesIn, type Value } from '../
 import type { LinkRequest } from './link.ts';
 import { type Results, resolveReferences, type StepResult } from './references.ts';
 
-/** An output refers to results as a step's input does, so the same checks and lookups serve both. */
+/**
+ * Wraps a playbook's output in a step. An output refers to results just as a step's input does, so the code that checks
+ * and resolves references can then serve both.
+ */
 export function outputAsStep({ name, value, source }: Output): Step {
   const dependsOn = referencesIn(value).map(({ address }) => address);
   return {
@@ -20,7 +23,10 @@ export function outputAsStep({ name, value, source }: Output): Step {
   };
 }
 
-/** Fills in the results that are known by now. An output with an error is null. */
+/**
+ * The output's value, with the results filled in that are known by now. If resolving fails, the value is null and
+ * `errors` says why. A secret is redacted.
+ */
 export function resolveOutput(output: Output, results: Results): { value: Value; errors: readonly Diagnostic[] } {
   try {
     const value = resolveReferences(outputAsStep(output), output.value, results);
@@ -33,8 +39,9 @@ export function resolveOutput(output: Output, results: Results): { value: Value;
 }
 
 /**
- * The `outputs` of a plan or an apply. They enter no digest, and one that fails stops nothing.
- * One that needs a step outside the targets is left out, because this apply will not know it either.
+ * The `outputs` of a plan or an apply. They do not enter the digest, and an output that fails is only a warning. An
+ * output that refers to a step which `--target` leaves out is omitted, because this apply will not know its value
+ * either.
  */
 export function showOutputs(
   { playbook, verb }: { readonly playbook: Playbook; readonly verb: LinkRequest['verb'] },

@@ -34,21 +34,27 @@ import { inputDiagnostic } from './references.ts';
 
 export interface Prepared extends LinkRequest {
   readonly playbook: Playbook;
-  /** `cloud`, `emulator`, or the origins of the steps' endpoints. */
+  /**
+   * Where the run sends its requests: `cloud`, `emulator`, or the origins of the steps' endpoints. It is unrelated to
+   * `--target`.
+   */
   readonly target: string;
-  /** The named stacks of the selected steps, sorted. */
+  /** The names of the selected steps' stacks, sorted. A step without a stack adds no name. */
   readonly stacks: readonly string[];
-  /** The selected steps, by address. */
+  /** The steps that `--target` and `--exclude` select, by address. */
   readonly steps: ReadonlyMap<string, PreparedStep>;
-  /** The same, with those that `--target` and `--exclude` leave out. */
+  /** All the steps by address, including those that `--target` and `--exclude` leave out. */
   readonly declared: ReadonlyMap<string, PreparedStep>;
-  /** The selected addresses: dependencies first, ties by address. */
+  /** The addresses of the selected steps, with each step after its dependencies, and otherwise sorted by address. */
   readonly order: readonly string[];
   readonly skipped: readonly { readonly step: Step; readonly why: Skip }[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Links, checks, orders and selects a playbook's steps. Offline. Throws DiagnosticError with every mistake. */
+/**
+ * Links, checks, orders and selects a playbook's steps, without any request. Throws one DiagnosticError that lists all
+ * the mistakes.
+ */
 export function prepare(
   { catalogues }: Pick<EnginePorts, 'catalogues'>,
   playbook: Playbook,
@@ -75,7 +81,8 @@ export function prepare(
     ...cycles(ordering, nodes),
     ...(verb === 'exec' ? refusedAuthorities([...declared.values()]) : []),
   ];
-  // A plan may also target a step that has left the playbook. The planner checks that against the log.
+  // In a plan or a prune, `--target` may also name a resource whose step has left the playbook. Those targets are
+  // checked later, against the log.
   if (hasErrors(mistakes) || !(isConverging(request) || prunesUndeclared({ ...request, playbook })))
     mistakes.push(...unknownTargets(nodes, [...options.targets, ...options.excludes]));
   if (ordering.kind === 'cycles' || hasErrors(mistakes))
@@ -86,7 +93,7 @@ export function prepare(
   return {
     ...request,
     playbook,
-    target: targetOf(steps.size === 0 ? declared : steps, playbook, options),
+    target: destinationOf(steps.size === 0 ? declared : steps, playbook, options),
     stacks: [...new Set([...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
     steps,
     declared,
@@ -102,21 +109,27 @@ export function prepare(
   };
 }
 
-/** Gives each key's step the URN under which the log has its key. */
+/**
+ * Gives each step that manages a key, such as a service account's key, the URN under which the log already has that
+ * key.
+ */
 export function withKeysOf(ownership: Ownership, prepared: Prepared): Prepared {
   const declared = withLoggedKeys(prepared.declared, ownership);
   if (declared === prepared.declared) return prepared;
   return { ...prepared, declared, steps: new Map([...declared].filter(([address]) => prepared.steps.has(address))) };
 }
 
-/** Further errors in a playbook that failed to load, so that one run reports them all. */
+/**
+ * Checks the steps that did load from a playbook with load errors, and returns their errors, so that one run reports
+ * all the mistakes.
+ */
 export function partialErrors(request: LinkRequest, { steps, sound }: PartialPlaybook): readonly Diagnostic[] {
   const loaded = steps.filter(({ address }) => sound.has(address));
   const linked = linkSteps(request, loaded);
   const addresses = new Set(steps.map(({ address }) => address));
   const nodes = steps.map((step) => nodeOf(step, linked.items.get(step.address)?.declaration, addresses));
   return [
-    // A step that seems to be missing may be one that failed to load.
+    // Drop `UNKNOWN_STEP`: the step that seems to be missing may only have failed to load.
     ...linked.diagnostics.filter((item) => isError(item) && item.code !== 'UNKNOWN_STEP'),
     ...badReferences(request, steps),
     ...cycles(topologicalOrder(graphOf(nodes)), nodes),
@@ -124,7 +137,10 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
   ];
 }
 
-/** A held step runs under `exec` or not at all, so it may refer to the keys of `exec`. */
+/**
+ * The errors for references to keys that a result never has. A held step runs under `exec` or not at all, so it may
+ * also use the keys that only `exec` adds.
+ */
 function badReferences({ catalogues, options, verb }: LinkRequest, steps: readonly Step[]): readonly Diagnostic[] {
   return impossibleReferences(catalogues, steps, (step) => {
     const spec = catalogues.get(step.provider)?.findAction(step.action, null);
@@ -132,28 +148,41 @@ function badReferences({ catalogues, options, verb }: LinkRequest, steps: readon
   });
 }
 
-/** Under `exec`, a dry step and the step that confirms it name one resource on purpose. */
+/**
+ * The errors for steps that manage the same resource. There are none under `exec`, where a dry step and the step that
+ * confirms it name one resource on purpose.
+ */
 function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): readonly Diagnostic[] {
   if (verb === 'exec') return [];
   const broken = new Set(diagnostics.filter(isError).map(({ address }) => address));
-  // Only the log tells keys apart, so the planner checks those.
+  // Steps for keys without a logical id are left out: only the log tells such keys apart, so the planner checks them
+  // later.
   const sound = [...items.values()].filter((item) => !broken.has(item.step.address) && !lacksLogicalId(item));
   return duplicateUrns(sound.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn })));
 }
 
-/** `plan` and `apply` take the steps as written, and share one digest. */
+/**
+ * Whether the verb is `plan` or `apply`. These two carry out the steps as written and share one digest, whereas `adopt`
+ * and `destroy` derive other steps from them.
+ */
 export function isConverging({ verb }: LinkRequest): boolean {
   return verb === 'plan' || verb === 'apply';
 }
 
-/** Whether the run may delete resources that no step declares. `defaults.prune` never makes a destroy do so. */
+/**
+ * Whether the run may delete resources that no step declares. For `destroy` that takes `--prune` or a destroy from the
+ * log; `defaults.prune` is not enough.
+ */
 export function prunesUndeclared(run: LinkRequest & Pick<Prepared, 'playbook'>): boolean {
   const { verb, options, playbook } = run;
   if (verb === 'destroy') return playbook.isFromLog === true || options.prune === true;
   return isConverging(run) && (options.prune ?? playbook.prune) === true;
 }
 
-/** Checks what the selected steps need on this machine. Returns warnings, and throws DiagnosticError on errors. */
+/**
+ * Checks that this machine has what the selected steps need, such as the files that they upload. Returns the warnings,
+ * and throws DiagnosticError if there are errors.
+ */
 export async function checkLocally(ports: EnginePorts, { steps, verb }: Prepared): Promise<readonly Diagnostic[]> {
   if (ports.checkLocally === undefined || verb === 'destroy') return [];
   const found: Diagnostic[] = [];
@@ -164,15 +193,16 @@ export async function checkLocally(ports: EnginePorts, { steps, verb }: Prepared
   return found;
 }
 
-/** The guard's offline pass, over the known part of a step's input. */
+/** Checks the step's guard against the inputs that are known so far, without any request. Returns the violations. */
 export function checkGuardOffline({ step, catalogue, declaration }: PreparedStep, desired = declaration.desired) {
   if (step.guard === null) return [];
   return catalogue.checkGuard(step.guard, declaration, desired).map((problem) => inputDiagnostic(step, problem));
 }
 
-function targetOf(items: Prepared['steps'], { defaults = [], isFromLog }: Playbook, options: VerbOptions): string {
+function destinationOf(items: Prepared['steps'], { defaults = [], isFromLog }: Playbook, options: VerbOptions): string {
   if (options.emulator) return 'emulator';
-  // The `defaults` of a destroy from the log are real steps, for the providers that the checkout uses.
+  // A destroy from the log has no steps of its own. Its `defaults` hold one real step for each provider that the
+  // playbooks on disk use, so those give the destination.
   const real = isFromLog ? defaults.filter(({ action }) => action !== '') : [...items.values()].map(({ step }) => step);
   const steps = real.length === 0 ? defaults.slice(0, 1) : real;
   return [...new Set(steps.flatMap(targetsOfStep))].sort().join(' ') || 'cloud';
@@ -184,18 +214,23 @@ export function targetsOfStep({ endpoint }: Step): readonly string[] {
   return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
 }
 
-/** A step whose input is wrong has no declaration. */
+/** A step as `--target` and `--exclude` see it. `declaration` is missing if the step's input is invalid. */
 type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };
 
-/** The targets with their dependencies, without the excluded steps and their dependants. */
+/**
+ * The addresses of the selected steps: the steps that `--target` names and their dependencies, minus the steps that
+ * `--exclude` names and their dependants. Without `--target`, it starts from all steps.
+ */
 function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
   const { targets, excludes } = options;
   const dependencies = new Map(steps.map(({ step, dependsOn }) => [step.address, dependsOn]));
-  // A deletion waits for the resource's dependants, so targeting it selects them too.
+  // `destroy` reverses the edges: a resource's dependants must be deleted first, so targeting the resource selects them
+  // too.
   const edges = verb === 'destroy' ? reversed(dependencies) : dependencies;
   const named = (words: readonly string[]) =>
     steps.filter((item) => words.some((word) => isNamed(item, word))).map(({ step }) => step.address);
-  // The grants on a replaced resource go with it, so they have to be in the plan that makes them again.
+  // Replacing a resource deletes the grants on it. So their steps are selected too, and the same plan creates them
+  // again.
   const replaced = named(options.replaces ?? []);
   const grants = steps
     .filter(({ declaration }) => declaration?.action.isGrant && declaration.needs.some((one) => replaced.includes(one)))
@@ -216,7 +251,10 @@ export function unknownTargets(steps: readonly Selectable[], words: readonly str
   });
 }
 
-/** A word of `--target` or `--exclude` is an address, a step's name (all its instances) or a URN. */
+/**
+ * Whether a value of `--target`, `--exclude` or `--replace` names this step: by its address, by its URN, or by its
+ * name, which covers all the elements of its loop.
+ */
 export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
   if ([step.address, step.name, declaration?.urn].includes(word)) return true;
   return localWords(word, playbook).some((local) => isMeantBy(step.segments, local));

@@ -26,9 +26,12 @@ import {
 /** The data that other steps can refer to as `steps.<address>`. */
 export interface StepResult {
   readonly data: JsonObject;
-  /** False while a write or a read is still to come, which may add to `data`. */
+  /** False while the step's write or read is still to come. Until then, a key that `data` lacks may yet appear. */
   readonly complete: boolean;
-  /** Of a step that will be updated: the live value at these keys of its resource, if the update can't change it. */
+  /**
+   * Set for a step that will be updated. Returns the live value at these keys of the resource if the update can't
+   * change that value, else undefined.
+   */
   readonly stable?: (keys: readonly string[]) => Json | undefined;
 }
 
@@ -36,7 +39,10 @@ export const NO_RESULT: StepResult = { data: {}, complete: false };
 
 export type Results = (address: string) => StepResult | undefined;
 
-/** Fills in the results that are known by now. Throws DiagnosticError, at the position of the reference. */
+/**
+ * Fills in each reference in `value` whose result is known by now, and leaves the others unknown. Throws
+ * DiagnosticError, with the reference's position, if a reference can't be resolved.
+ */
 export function resolveReferences(step: Step, value: Value, results: Results): Value {
   const lookup = (ref: Reference) => lookUp(results(ref.address), ref);
   const resolve = (part: Reference | DeferredTemplate) => {
@@ -59,7 +65,10 @@ function positionOfPart(step: Step, part: Reference | DeferredTemplate): SourceP
   return positionOf(step, found?.path ?? '');
 }
 
-/** Undefined while the value is not known. Throws if it never will be. */
+/**
+ * The value that a reference points to, or undefined while it is not known yet. Throws DiagnosticError if the value is
+ * a secret, or if the complete result lacks it.
+ */
 function lookUp(result: StepResult | undefined, { address, path }: Reference): Json | undefined {
   if (result === undefined) return undefined;
   const keys = pathKeys(path);
@@ -76,14 +85,19 @@ function lookUp(result: StepResult | undefined, { address, path }: Reference): J
   throw failure('TEMPLATE_UNDEFINED', `the result of step ${address} has no ${JSON.stringify(path)}.`, hint);
 }
 
-/** Undefined if the result lacks the path, for now or for good. */
+/**
+ * The value at `path` in a step's result. Undefined if the result lacks that path, whether or not it may appear later.
+ */
 export function resultAt(result: StepResult | undefined, path: string): Json | undefined {
   const keys = pathKeys(path);
   const found = result && memberAt(result.data, keys);
   return found === undefined && keys[0] === 'resource' ? result?.stable?.(keys.slice(1)) : found;
 }
 
-/** The value of a late expression. Undefined while it waits, or if it fails: its own step reports that. */
+/**
+ * Evaluates an expression that uses other steps' results. Undefined while a result is missing, and also if the
+ * expression fails: the step that has the expression reports that error.
+ */
 export function expressionValue({ template }: LateExpression, results: Results): Json | undefined {
   try {
     return template.evaluate((ref) => lookUp(results(ref.address), ref));
@@ -93,7 +107,7 @@ export function expressionValue({ template }: LateExpression, results: Results):
   }
 }
 
-/** Follows a path such as `resource.items[0].name`. */
+/** The value at a path such as `resource.items[0].name`, or undefined if there is none. */
 export function followPath(data: Json, path: string): Json | undefined {
   return memberAt(data, pathKeys(path));
 }
@@ -109,7 +123,10 @@ export function inputDiagnostic(step: Step, { code, detail, hint, path }: InputP
   return diagnostic(code, detail, { address: step.address, source, hint: hint ?? null });
 }
 
-/** The position of a key of the step's tool (`input.parent`), else of the nearest key above it, else of the step. */
+/**
+ * The file position of a key in the step's `tool` block, such as `input.parent`. If the playbook lacks that key, the
+ * position of its nearest parent key, else of the step.
+ */
 export function positionOf(step: Step, path: string): SourcePosition {
   for (let key = path; key !== ''; key = key.slice(0, Math.max(0, key.lastIndexOf('.')))) {
     const found = step.positions.get(key);

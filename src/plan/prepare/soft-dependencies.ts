@@ -1,7 +1,8 @@
 import { closureOf } from '../../core/graph.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 
-// A dependency is firm or soft. A circle of firm ones is an error. A soft one gives way to avoid a circle.
+// A dependency is firm or soft. A cycle of firm dependencies is an error, whereas a soft dependency is dropped if it
+// would form a cycle. The digest covers only firm dependencies.
 
 interface Dependant {
   readonly declaration: Declaration;
@@ -10,7 +11,9 @@ interface Dependant {
   readonly soft?: readonly string[];
 }
 
-/** Adds soft dependencies among these steps. One that would close a circle is left out. */
+/**
+ * Adds to each step the soft dependencies that `wantedBy` names among these steps, except any that would form a cycle.
+ */
 export function withSoftDependencies<T extends Dependant>(
   items: readonly T[],
   wantedBy: (item: T) => readonly string[] = ({ declaration }) => declaration.softDependsOn ?? [],

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { CHANGES, type Plan } from '../../core/documents/plan.ts';
 import { digestOf, type Json } from '../../core/values/value.ts';
 
-/** The values come from `JSON.parse`, so any that is there is JSON. */
+/** Accepts any value but undefined. The input comes from `JSON.parse`, so every value in it is already valid JSON. */
 const json = z.custom<Json>((value) => value !== undefined);
 const nullableText = z.nullable(z.string());
 const texts = z.array(z.string());
@@ -25,7 +25,7 @@ const options = z.object({
   emulator: z.boolean(),
   guard: z.nullable(guard),
   allowSelfLockout: z.boolean(),
-  // Older plans lack this key.
+  // Older stored plans lack this key, so it has a default.
   allowUsedServices: z._default(z.boolean(), false),
   takeOver: nullableText,
   includeFound: z.boolean(),
@@ -35,7 +35,7 @@ const options = z.object({
   baseline: z.optional(z.boolean()),
 });
 
-/** Other keys are kept unchecked. */
+/** The keys of a stored plan's step that are checked. Any other key is kept without a check. */
 const step = z.looseObject({
   address: z.string(),
   step: z.string(),
@@ -95,7 +95,7 @@ const storedPlan = z.object({
     ...playbookFile,
     sets: texts,
     workloads: z._default(z.array(z.object({ path: z.string(), text: nullableText })), []),
-    // Up to 0.2.0, a plan had one workload file and did not keep its path.
+    // Releases up to 0.2.0 stored the text of a single workload file under this key, without its path.
     workload: z.optional(nullableText),
     secret_at: z.optional(z.object({ path: z.string(), line: z.optional(z.number()) })),
     others: z.optional(z.array(z.object(playbookFile))),
@@ -105,7 +105,7 @@ const storedPlan = z.object({
   digest_input: digestInput,
 });
 
-/** Null if the text is not the plan of that digest. */
+/** Parses the text of a stored plan. Null if the text is malformed, or if its content does not hash to `digest`. */
 export function parseStoredPlan(text: string, digest: string) {
   const { data: file } = storedPlan.safeParse(parseJson(text));
   if (file?.plan.digest !== digest || digestOf(file.digest_input) !== digest) return null;
@@ -113,7 +113,7 @@ export function parseStoredPlan(text: string, digest: string) {
   const { sets, workload, workloads: listed, others = [], secret_at: secretAt, ...first } = file.source;
   const workloads = typeof workload === 'string' ? [{ path: '<workload file>', text: workload }] : listed;
   const files = [first, ...others].map(({ full_path, ...rest }) => ({ ...rest, fullPath: full_path }));
-  // The plan's unchecked keys are only printed.
+  // The cast to `Plan` is safe enough, because the keys that the schema does not check are only printed.
   return {
     verb,
     options,

@@ -8,19 +8,26 @@ import type { PlanToShare, SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { PlanResult, VerbOptions } from '../ports.ts';
 
-/** Nothing trusts a stored plan: `apply` always plans again and compares digests. */
+/**
+ * A plan as it is saved for a later `apply`. It is never trusted: `apply` always plans again and compares the digests.
+ */
 export interface StoredPlan extends PlanResult {
   readonly verb: PlanVerb;
   readonly options: VerbOptions;
   readonly source: PlanSource;
-  /** RFC 3339. */
+  /** When the plan was saved, as an RFC 3339 timestamp. */
   readonly savedAt: string;
 }
 
-/** No stored plan of a playbook within the limits comes near this. */
+/**
+ * The size above which a file is refused unread. A playbook within infra's limits never gives a plan nearly this large.
+ */
 const LARGEST_BYTES = 1024 * 1024 * 1024;
 
-/** Stores a plan under its digest, atomically and readable only by its owner. */
+/**
+ * Saves a plan in `folder` under its digest. The write is atomic, and only the file's owner can read the file. A plan
+ * without a digest is not saved.
+ */
 export function savePlan(folder: string, stored: StoredPlan): void {
   if (stored.plan.digest === null) return;
   const path = planPath(folder, stored.plan.digest);
@@ -35,7 +42,10 @@ export function savePlan(folder: string, stored: StoredPlan): void {
   }
 }
 
-/** Null if no such plan is stored. Throws DiagnosticError if the file does not match the digest. */
+/**
+ * Loads the plan with this digest from `folder`, or returns null if there is none. Throws DiagnosticError if the file's
+ * content does not match the digest.
+ */
 export async function loadPlan(folder: string, digest: string): Promise<StoredPlan | null> {
   const path = planPath(folder, digest);
   const text = readText(path);
@@ -50,7 +60,10 @@ export async function loadPlan(folder: string, digest: string): Promise<StoredPl
   );
 }
 
-/** Stores a plan beside a shared log. Its paths become relative to `root`, because every machine has its own checkout. */
+/**
+ * Saves a plan beside a shared log, so that another machine can apply it. File paths in the plan are made relative to
+ * `root`, because each machine has its checkout in another place.
+ */
 export async function sharePlan(
   plans: SharedPlans,
   root: string,
@@ -71,7 +84,10 @@ export async function sharePlan(
   await plans.save({ digest, savedAt: stored.savedAt, by, document });
 }
 
-/** The newest whole copy, or null. A plan is at least as old as the store says, whatever its writer's clock said. */
+/**
+ * Loads the newest valid copy of a plan from beside the shared log, or returns null. If the store says that the copy is
+ * older than its `savedAt`, the store's age wins, because the writer's clock may have been wrong.
+ */
 export async function loadSharedPlan(
   plans: SharedPlans,
   root: string,
