@@ -81,16 +81,16 @@ function errorsPage({ CODES, REMEDIES, RETIRED_CODES, EXIT }) {
     bug: 'Bugs',
   };
   const exitMeanings = {
-    done: 'Success. A plan with changes or blocked steps succeeds too.',
+    done: 'The command succeeded. A plan also exits 0 if it has changes or blocked steps.',
     bug: 'A [bug](../guides/troubleshooting.md) in `infra`.',
     pending:
-      'Something is left to do: changes under `--detailed-exitcode`, a held change after an apply, drift, orphans, or files under `fmt --check`.',
+      'Something is left to do: a plan with `--detailed-exitcode` has changes, an apply left a held change, `destroy` left a resource, `drift` or `orphans` found something, or `fmt --check` found a file to format.',
     usage: 'The command line, playbook or configuration is not valid.',
     auth: 'Authentication failed, or a permission is missing.',
-    refused: '`infra` refused: for example a stale digest, a guard, a lock or a blocked step.',
-    provider: 'The cloud or the log failed.',
-    uncertain: 'The apply is partly done, or the outcome of a request is not known. Run it again.',
-    declined: 'You declined at a prompt.',
+    refused: '`infra` refused to go on, for example because of a stale digest, a guard, a lock or a blocked step.',
+    provider: 'A request to the cloud failed, or the event log could not be read or written.',
+    uncertain: 'The apply is partly done, or the outcome of a request is not known. Run the same apply again.',
+    declined: 'You did not answer `yes` when `infra` asked whether to go on.',
     sigint: 'Interrupted by SIGINT.',
     sigterm: 'Interrupted by SIGTERM.',
   };
@@ -107,14 +107,14 @@ function errorsPage({ CODES, REMEDIES, RETIRED_CODES, EXIT }) {
     ].join('\n\n');
   });
   const intro = [
-    'Every diagnostic has one of these codes. `infra explain CODE` prints its entry, and `--format json` has the code in `diagnostics[].code`.',
-    'An error code appears as a warning or a note when the run can continue.',
+    'Every error, warning and note has one of these codes. `infra explain CODE` prints the entry for a code, and `--format json` has each code in `diagnostics[].code`.',
+    'A code that is listed as an error appears as a warning or a note if the run can go on in spite of the problem.',
     '## Exit codes',
     table(
       ['exit', 'meaning'],
       Object.entries(EXIT).map(([name, exit]) => [exit, exitMeanings[name]]),
     ),
-    'If several apply, the first of these wins: 1, 7, 130/143, 5, 4, 6, 3, 8, 2, 0.',
+    'If several exit codes fit a run, `infra` exits with the code that comes first in this order: 1, 7, 130/143, 5, 4, 6, 3, 8, 2, 0.',
   ];
   const retired = ['## Codes of earlier releases', ...Object.entries(RETIRED_CODES).map(codeText)].join('\n\n');
   return page('Error codes', intro, [...sections, ...milder, retired]);

@@ -4,73 +4,76 @@ export const LOG = {
   LOG_INVALID: entry(
     'provider',
     "The event log can't be read",
-    'A line is broken, the file is not a whole log, or the server refused.',
+    "A line of the log is broken, the file holds only a part of a log, or the log's server refused the read.",
   ),
   LOG_WRITE: entry(
     'provider',
     "The event log can't be written",
-    'infra logs each request before sending it, so it sends nothing more. Check disk space and permissions.',
+    'infra logs each request before it sends the request. It could not append to the log, so it sends nothing more. The usual causes are a full disk and missing permissions.',
   ),
   LOG_DENIED: entry(
     'auth',
     "The shared log's store refused",
-    'The store does not accept the identity, or does not let it do this. The message says whether the cause is roles, billing, a key, a quota or the clock.',
+    "The bucket or database of the shared log does not accept your identity, or does not allow this access. The message says whether the cause is a missing role, billing, an encryption key, a quota or your machine's clock.",
   ),
   LOG_UNAVAILABLE: entry(
     'provider',
     "The shared log's store can't be used",
-    'The bucket or database is missing or full, its key is disabled, TLS failed, conditional writes are ignored, or the store kept failing for half of INFRA_LEASE_TTL.',
+    'The bucket or database of the shared log is missing or full, its encryption key is disabled, TLS failed, or the store ignores conditional writes. A store that keeps failing for half of INFRA_LEASE_TTL (30 s by default) gets this code too.',
   ),
   LOG_SPLIT: warn(
     'The database has more than one log',
-    'Each schema with a table `infra_objects` is a log of its own, with its own ownership and leases. Name the right one with `?schema=`.',
+    'Several schemas of the PostgreSQL database have a table `infra_objects`. Each such table is a separate log, with its own ownership and leases. Choose the log with `?schema=` in the URL.',
   ),
   LOG_DIVERGED: entry(
     'refused',
     'The target log has other rows',
-    '`log copy` never merges or overwrites. Its target must be empty or a beginning of its source.',
+    '`log copy` never merges or overwrites rows. The log that you copy to must be empty, or hold exactly the first rows of the log that you copy from.',
   ),
   LEASE_LOST: entry(
     'refused',
     'The run lost its lease',
-    'Another run broke the lease after it expired, or somebody ran `infra unlock --force`. The next apply settles the open requests.',
+    "This run no longer holds the lock on its stacks, so it starts no further write. Its lease expired and another run took over, or somebody ran `infra unlock --force`. The next apply finds out what the run's unanswered requests did.",
   ),
   LEASE_EXPIRED: warn(
     'A lease has expired',
-    'Its holder died, slept or lost the network. The next apply of the stack breaks the lease and settles the open requests.',
+    "A run locked the stack and did not renew its lease, because the run died, its machine slept, or it lost the network. The next apply of the stack takes over the lock, and finds out what that run's unanswered requests did.",
   ),
-  LOG_SKIPPED: note('The shared log was skipped', '`--offline` and `--untrusted` use no network and no credentials.'),
+  LOG_SKIPPED: note(
+    'The shared log was skipped',
+    '`--offline` and `--untrusted` use no network and no credentials, so the plan did not read the shared log, and does not know what the stack owns.',
+  ),
   LOG_HAS_SECRETS: warn(
     'Older rows of the log hold secrets',
-    'Earlier releases and other tools recorded some secrets. `log copy` copies byte for byte, so every reader of the copy can see them.',
+    'Earlier releases of infra and other tools wrote some secrets into the log. `log copy` copies rows byte for byte, so everybody who can read the copy can see those secrets.',
   ),
   OUTPUT_WRITE: entry(
     'provider',
     "The result can't be written",
-    'An output file or the stored plan could not be written: check disk space and permissions. Changes that the run made remain.',
+    'infra could not write an `--out` file or the stored plan. Any changes that the run made in the cloud remain.',
   ),
   LOG_NOT_KEPT: warn(
     'The event log is local in CI',
-    'The working folder of a CI job is thrown away, and ownership with it. Use a shared log.',
+    "The run writes the event log into the CI job's working folder, which is thrown away after the job. The next job would not know what the stack owns. Use a shared log.",
   ),
   LOG_INCOMPLETE: warn(
     'The event log may be incomplete',
-    'Resources that only the missing rows record look unowned and unprotected. Read the whole log before you delete anything.',
+    'infra could not read all rows of the log. A resource that only the missing rows record looks unowned and unprotected. Get the whole log before you delete anything.',
   ),
   FACT_INVALID: warn(
     'A fact in the log has a missing or invalid field',
-    'A fact without a stack counts for `<unscoped>`. Any other invalid fact is ignored, so its resource may look unowned.',
+    "infra gives a fact without a stack to the stack `<unscoped>`. It ignores a fact that is invalid in any other way, so that fact's resource may look unowned.",
   ),
   LOG_TORN: note(
     'The last line of the log is unfinished',
-    'A crash cut the line short, so it is ignored. The next write moves it to a file beside the log.',
+    "A crash cut the log's last line short, so infra ignores that line. The next write to the log moves the line to a file beside the log.",
   ),
   NAMESAKE: warn(
     'Another resource has the name',
-    'The owned resource is gone, and another one now has its name. infra does not count the new one as made by the stack until you adopt it.',
+    'The resource that the stack owned is gone, and a new resource has its name. infra does not treat the new resource as made by the stack, and does not delete it, until you adopt it.',
   ),
   FOREIGN_KEYS: note(
     'The log has fields that this version does not know',
-    'Another tool recorded desired fields that infra does not manage for this kind of resource. They are ignored.',
+    'Another tool recorded fields that infra does not manage for this kind of resource. infra ignores those fields.',
   ),
 } as const satisfies Record<string, CodeEntry>;

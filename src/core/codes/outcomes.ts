@@ -5,35 +5,35 @@ export const OUTCOMES = {
   OPERATION_PENDING: entry(
     'uncertain',
     'The operation is still running',
-    'infra stopped waiting at the `poll` limit or the timeout. The next run picks the operation up.',
+    "infra stopped waiting for the cloud's operation, because the step reached its `poll` limit or a timeout. The operation goes on in the cloud, and the next apply checks how it ended.",
   ),
   KEY_UNUSED: entry(
     'provider',
     'The new key was made, but its secret was not stored',
-    'Nobody has the secret of such a key, so `infra` deletes the key again, at once or in the next apply. The old key stays.',
+    "The cloud returns a key's secret only once, and storing that secret failed. Nobody can use such a key, so infra deletes the new key, at once or in the next apply. The old key stays.",
   ),
   PARTLY_DONE: entry(
     'uncertain',
     'The step is partly done',
-    'The step needs several requests, and one failed after others succeeded. Run the same apply again to send the rest.',
+    'The step needs several requests, and a later request failed after an earlier request had succeeded. Run the same apply again to send the remaining requests.',
   ),
   OUTCOME_UNKNOWN: entry(
     'uncertain',
     'It is not known whether the write happened',
-    'The request was sent, and its answer was lost, or was an error that does not rule out an effect. The next run, or `infra recover`, reads the resource to find out.',
+    'infra sent the request, and either got no answer, or got an error after which the write may still have happened. The next apply, or `infra recover`, reads the resource to find out.',
   ),
   NOT_APPLIED: entry(
     'provider',
     'The interrupted write did not happen',
-    'A later read shows that an interrupted request had no effect.',
+    'An earlier run was interrupted during a request. A later read of the resource shows that the request had no effect.',
   ),
   OPEN_INTENT: note(
     'An interrupted request is open',
-    'An earlier run ended before it recorded the outcome of a request. The next apply reads the resource and records the result.',
+    'An earlier run ended before it recorded the outcome of a request. The next apply reads the resource, and records whether the request took effect.',
   ),
   INTERRUPTED: entry(
     'uncertain',
     'Interrupted',
-    'The run was stopped. Requests in flight either finished or are recorded as uncertain.',
+    'The run was stopped before its end, for example by Ctrl-C. Each request that was under way has either finished, or is recorded in the log as uncertain.',
   ),
 } as const satisfies Record<string, CodeEntry>;

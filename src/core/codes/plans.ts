@@ -3,78 +3,78 @@ import { type CodeEntry, entry, note, warn } from './entry.ts';
 export const PLANS = {
   CONTENTS_GO: note(
     'Its contents are deleted too',
-    'Deleting this resource also deletes the data or resources inside it, which have no steps in the plan.',
+    'Deleting this resource also deletes the data or resources inside it, such as the databases of an instance. The plan has no separate steps for those contents.',
   ),
   GRANTS_LOST: warn(
     'Grants are lost with the old resource',
-    'A replacement starts with an empty IAM policy. Only the grants that the plan declares are made again.',
+    'The resource that replaces the old resource starts with an empty IAM policy. `apply` grants again only the roles that the playbook declares.',
   ),
   REMOVALS_UNKNOWN: warn(
     "An authoritative step's removals are not known",
-    'The plan has not read the policy, or the resource does not exist yet. A later plan may remove grants.',
+    "An authoritative step removes the grants that no step declares. This plan can't list those grants, because it did not read the IAM policy, or the resource does not exist yet. A later plan may remove grants.",
   ),
   GRANT_SPARED: note(
     'The grant may be that of a late member',
-    'A member that is known only after apply may have the role already. The apply then leaves that grant in place.',
+    'The plan removes this grant, but another step grants the role to a member that is known only after apply. If that member turns out to be the member of this grant, `apply` leaves the grant in place.',
   ),
   DELETES_FIRST: warn(
     'The old resource is deleted first',
-    "The old and the new resource can't exist together, so there is a short time without either.",
+    'The cloud does not allow the old and the new resource at the same time, as with two subnets of the same range. So `apply` deletes the old resource first, and for a short time neither exists.',
   ),
   SUCCESSOR_NOT_READY: warn(
     'The new resource does not serve yet',
-    'Some resources need time after their create, as a managed certificate does. The plan deletes the old resource, or takes it from its user, before the new one serves.',
+    "Some new resources don't work at once: a managed certificate, for example, must be issued first. This plan deletes the old resource, or stops using it, before the new resource works.",
   ),
   EDIT_NOT_SENT: warn(
     'An edit has no effect on the resource',
-    'The step differs from the last applied one, and the plan sends nothing for that difference. The input is used only at creation, is an option without a request, or left the playbook. An apply records the edit, which ends the warning.',
+    'You have edited the step since its last apply, but the plan sends nothing to the cloud for that edit. For example, the edited input is used only at creation, no request takes the edited option, or you only removed a line. An apply records the edit in the log, which ends the warning.',
   ),
   PROTECTION_UNCHANGED: warn(
     'The protection stays as last applied',
-    'The log keeps the last applied `protect`. Removing the line changes nothing, and neither does a step that is held. It is a note where `protect: false` equals the default, or where the setting may come from another stack.',
+    'The last applied value of `protect` stays in force until you apply another value. Removing the `protect` line changes nothing, and neither does editing it in a held step. This is only a note if the applied `protect: false` is the default anyway, or if the value may come from another stack.',
   ),
   UNDECIDED: note(
     'Planned without reading the cloud',
-    'The run is offline or the step has no usable auth, so its change is unknown.',
+    "The run is offline, or the step has no usable `auth`. So the plan has not read the resource, and can't tell whether the step changes anything.",
   ),
   PREFLIGHT_REFUSED: entry(
     'auth',
     'The preflight says no',
-    'The write would fail: a permission is missing, an API is off, billing is closed, or the cloud refuses the request. With `--preflight`, an apply then writes nothing at all.',
+    '`--preflight` found that a write would fail: a permission is missing, an API is disabled, the billing account is closed, or the cloud refuses the request. An apply with `--preflight` then sends no write at all.',
   ),
   PREFLIGHT_UNKNOWN: warn(
     "The preflight can't tell",
-    'The cloud could not be asked, or the answer depends on earlier steps. An apply goes ahead, and the write may still fail.',
+    '`--preflight` could not ask the cloud about this write, or the answer depends on earlier steps of the plan. `apply` goes ahead, and the write may still fail.',
   ),
   PLAYBOOK_CHANGED: warn(
     'The playbook has changed since this plan',
-    'Without a playbook, `apply --confirm` applies the texts that the plan stored. A playbook, module, data file or workload file on disk now differs from them, is gone or is new. A terminal asks whether to go on, and a script goes on.',
+    '`apply --confirm` without a playbook applies the files as they were when the plan was made. Since then a playbook, module, data file or workload file on disk was edited, deleted or added. On a terminal, `apply` asks whether to go on; in a script, it goes on with the stored files.',
   ),
   RECORD_MISMATCH: note(
     'The log decided the change',
-    'The change depends on facts in the event log. A different log would give a different plan.',
+    'The confirmed plan no longer holds, and the reason is the event log. The log of this run has other facts about these steps than the log of the reviewed plan: it is another log, or it has new rows.',
   ),
   ROLLBACK_ON_FAILURE: note(
     'A failure is rolled back',
-    'On Yandex Cloud, a write that definitely fails stops its stack. infra then deletes the resources that the run created there, newest first. `--no-rollback` keeps them. So does a step that fails before its write, such as for an invalid value.',
+    'On Yandex Cloud, if a write fails for certain, `apply` starts no further step of that stack. It then deletes the resources that the run created in the stack, newest first, unless you pass `--no-rollback`. A step that fails before its write, for example on an invalid value, starts no rollback.',
   ),
   ROLLBACK_INCOMPLETE: entry(
     'uncertain',
     'The rollback is incomplete',
-    'The rollback could not delete a resource: it is in use, it is protected, its labels changed, or the run was stopped. The stack still owns it.',
+    'The rollback could not delete a resource that the run created. The resource is in use, is protected or has other labels now, or the run was stopped. The stack still owns the resource.',
     'warning',
   ),
   ROLLED_BACK: note(
     'The run was rolled back',
-    'After a definite failure, infra deleted the resources that the run created in that stack, and checked that they are gone.',
+    'A write failed for certain, so infra deleted the resources that the run had created in that stack, and checked that they are gone.',
   ),
   NOTHING_TO_ROLL_BACK: note(
     'No interrupted run is open',
-    'A rollback only undoes runs that still have an open request. Once a run is settled, its resources belong to the stack: use `infra destroy`.',
+    "`recover --rollback` undoes only a run that still has a request without a recorded outcome. Once all outcomes are recorded, the run's resources belong to the stack, and `infra destroy` deletes them.",
   ),
   DANGEROUS_VALUE: warn(
     'An undeclared field has a dangerous value',
-    "The resource's last fact has no baseline, so `drift` can't tell whether the value is new. `infra adopt --baseline` accepts it. To undo it, declare the field.",
+    "A field that no step declares has a dangerous live value, such as an open source range. The log has no baseline of the resource's undeclared fields, so `drift` can't tell whether the value is new.",
   ),
-  BUG: entry('bug', 'A bug in infra', 'infra hit an internal error. Please report it.'),
+  BUG: entry('bug', 'A bug in infra', 'infra hit an internal error. Please report the bug.'),
 } as const satisfies Record<string, CodeEntry>;

@@ -1,38 +1,50 @@
 import { type CodeEntry, entry, note, warn } from './entry.ts';
 
 export const PLAYBOOK = {
-  YAML_INVALID: entry('usage', 'The YAML is not valid', 'The file must be exactly one valid YAML document.'),
+  YAML_INVALID: entry(
+    'usage',
+    'The YAML is not valid',
+    'The file has a YAML syntax error, or does not consist of exactly one YAML document.',
+  ),
   LOOK_ALIKE: warn(
     'A character looks like another one',
-    'The text has a no-break space, an invisible character, a typographic quote or dash, or a letter of another alphabet inside a Latin word. Type it again. If you mean it, write it as an escape in double quotes, such as "\\u00a0".',
+    'The text has a no-break space, an invisible character, a typographic quote or dash, or a letter of another alphabet inside a Latin word. Such characters mostly come from copying. If you mean the character, write it as an escape in double quotes, such as "\\u00a0".',
   ),
   YAML_LIMIT: entry(
     'usage',
     'The YAML exceeds a limit',
     'The file is too large, nests too deeply, or has too many aliases or steps. The limits keep a file from hanging infra.',
   ),
-  DUPLICATE_KEY: entry('usage', 'A key appears twice', 'A mapping has the same key twice. Remove one of them.'),
+  DUPLICATE_KEY: entry(
+    'usage',
+    'A key appears twice',
+    'A YAML map has the same key twice. infra does not guess which of the two values you mean.',
+  ),
   UNKNOWN_KEY: entry(
     'usage',
     'The key is unknown',
-    'The key has no meaning here. The hint names the nearest known one.',
+    "infra knows no such key at this place of the file. If a known key is spelled similarly, the error's hint names that key.",
   ),
-  MISSING_KEY: entry('usage', 'A required key is missing', 'The mapping lacks a key that it must have.'),
-  INVALID_VALUE: entry('usage', 'A value is not valid', 'The value is of the wrong type or outside what is accepted.'),
+  MISSING_KEY: entry('usage', 'A required key is missing', 'A map in the file lacks a key that infra needs there.'),
+  INVALID_VALUE: entry(
+    'usage',
+    'A value is not valid',
+    'The value has the wrong type or form, or is outside the allowed range.',
+  ),
   UNKNOWN_ACTION: entry(
     'usage',
     'The action is unknown',
-    'The provider has no such action. docs/reference/actions.md lists the actions.',
+    "infra has no action of this name for the step's cloud. docs/reference/actions.md lists the actions.",
   ),
   UNKNOWN_PROVIDER: entry(
     'usage',
     'The provider is unknown',
-    'Providers are google and yandex; aws and azure are reserved.',
+    'infra supports the providers `google` and `yandex`. The step names another provider.',
   ),
   PROVIDER_NOT_IMPLEMENTED: entry(
     'usage',
     'The provider is not implemented',
-    'aws and azure are reserved names without a backend.',
+    "infra reserves the provider names `aws` and `azure`, but can't manage resources in those clouds.",
   ),
   DUPLICATE_STEP: entry(
     'usage',
@@ -42,95 +54,98 @@ export const PLAYBOOK = {
   DUPLICATE_URN: entry(
     'usage',
     'Two steps manage the same resource',
-    "Only one step may manage a resource. Held steps don't count.",
+    'Only one step may manage a resource. A held step, such as a step with `dry_run: true`, does not count as managing the resource.',
   ),
   UNKNOWN_STEP: entry(
     'usage',
     'A reference to an unknown step',
-    'depends_on, next, a target or a template names a step that is not in the playbook.',
+    '`depends_on`, `next`, `--target` or a template names a step that is not in the playbook.',
   ),
   CYCLE: entry(
     'usage',
     'The steps form a dependency cycle',
-    'No order can satisfy these dependencies. The detail shows the cycle.',
+    'Some steps wait for each other, so none of them can run first. The message shows the steps of the cycle.',
   ),
   TEMPLATE_INVALID: entry(
     'usage',
     'A template is not valid',
-    'Only expressions with the allowed filters and tests are accepted, without statements. The only calls are dict() and range(). docs/reference/values.md lists them.',
+    'A template must be a Jinja expression that uses only the filters and tests of docs/reference/values.md. Statements (`{% %}`) are not allowed, and the only functions are `dict()` and `range()`.',
   ),
   TEMPLATE_UNDEFINED: entry(
     'usage',
     'A template uses something undefined',
-    'Unknown variables and attributes are errors. Use `| default(...)` for optional values.',
+    'The template reads a variable or an attribute that does not exist. For a value that may be missing, write `| default(...)`.',
   ),
   ATTRIBUTE_UNKNOWN: warn(
     'A filter reads an attribute that no item has',
-    'The attribute may be misspelt. selectattr and rejectattr then keep every item or none, and map gives its default for each.',
+    'No item of the list has the attribute, so its name may be misspelt. `selectattr` and `rejectattr` then keep either every item or none, and `map` gives its default for every item.',
   ),
   TEMPLATE_LIMIT: entry(
     'usage',
     'A template exceeds its budget',
-    'Expressions are bounded in length, steps and output.',
+    'An expression is too long, takes too many operations, or produces too much text. docs/reference/limits.md lists the limits.',
   ),
   TEMPLATE_DECIDES: entry(
     'usage',
     'A template decides on something known only after apply',
-    'A plan must know which resource a step means. An expression in its name or key needs results that the plan has already.',
+    "A plan must know which resource each step means. The name or key of this step's resource depends on a result of another step, and the plan does not know that result yet.",
   ),
   STATIC_REQUIRED: entry(
     'usage',
     'A value must be known before anything runs',
-    'Loop lists come from literals, workload, data, env, or the projectId and displayName that another step declares. An input that identifies a resource may also come from a describe step.',
+    "This value can't wait for the result of another step. The list of a loop may come from literals, `workload`, `data`, `env`, or the `projectId` and `displayName` that another step declares. An input that identifies a resource may also come from a `describe` step.",
   ),
   CONDITIONAL_ROUTE: entry(
     'usage',
     "A condition can't be evaluated",
-    'infra decides which steps run before it runs any. So `when` and admission rules may use `workload`, `data`, `files` and `env`, but not a result from the cloud, `ctx` or `event`.',
+    "infra decides which steps run before it runs any step. So `when` and NoETL's admission rules may use `workload`, `data`, `files` and `env`, but not another step's result, `ctx` or `event`.",
   ),
   GUARD_CONTRADICTION: entry(
     'usage',
     'Guards contradict each other',
-    'The step, defaults, infra.yaml and the caller pin different targets. A playbook can only tighten a guard.',
+    'A guard can be set on a step, in `defaults`, in infra.yaml, in your config.yaml or by a flag, and all of these guards must hold. Two of them name different organisations, billing accounts or folders.',
   ),
   INPUT_CONFLICT: entry(
     'usage',
     'Two spellings of one input differ',
-    'The step sets one input under two names, with different values. Keep one.',
+    'The step sets one input under two of its names, such as `role` and `roles`, with different values.',
   ),
   SECRET_MISPLACED: entry(
     'usage',
     'A secret stands where it would be shown',
-    'Names, conditions, loops and the keys beside `input` are shown and recorded, and the inputs of Yandex steps reach a command line. docs/reference/secrets.md says which values are secret.',
+    "Plans and the log show resource names, conditions, loops and a step's keys outside `input`, so none of these may hold a secret. Nor may most inputs of a Yandex step, which become arguments of `yc`. docs/reference/secrets.md says which values are secret.",
   ),
   SECRET_USED: note(
     'A step uses a secret',
-    'The plan names where each secret comes from and where it goes, never its value.',
+    "For each secret, the plan names where it comes from and which field gets it. The plan never shows the secret's value.",
   ),
   SECRET_NOT_COMPARED: note(
     'A secret is not compared',
-    'The log holds no secret. `drift` compares one only if it is given the playbook and the variable, and the cloud answers the value.',
+    "The event log holds no secret values. So `drift` can compare a secret only if you give it the playbook, the secret's environment variable is set, and the cloud returns the live value.",
   ),
   STEP_SKIPPED: note(
     'A step is skipped',
-    "The step is not run by infra: it is not a provider step, can't be reached, or was not selected.",
+    'infra does not run this step. Its condition is false, no `next` leads to it, `--target` or `--exclude` leaves it out, or it belongs to another tool of NoETL.',
   ),
-  KEY_IGNORED: note('A key is accepted and ignored', 'The key belongs to NoETL and has no effect here.'),
+  KEY_IGNORED: note(
+    'A key is accepted and ignored',
+    'infra accepts this key so that playbooks of NoETL load, but the key has no effect in infra.',
+  ),
   CREDENTIAL_NAME_UNUSED: note(
     'A credential name is not configured',
-    'You have configured no credentials, so infra ignores the name and uses the auth type.',
+    "The step's `auth` names a credential, but your config.yaml has no credentials at all. So infra ignores the name, and signs in by the `type` of the `auth`.",
   ),
   MODULE_OVERRULED: note(
     "The caller's setting overrules a module's",
-    'A module can only tighten dry_run, reconcile and protect. To loosen one, set it in the defaults of the playbook that you run, or on its step that uses the module.',
+    "A module may make `dry_run`, `reconcile` and `protect` stricter than the playbook that uses the module, but not looser. For example, a module's `protect: false` has no effect if that playbook says `protect: true`.",
   ),
   UNUSED_VARIABLE: warn(
     'The playbook never mentions a given key',
-    'A key of --set or --workload has no effect, and may be misspelt. A playbook with `inputs` refuses such a key.',
+    '`--set` or `--workload` gives a variable that the playbook never reads, so its name may be misspelt. If the playbook declares `inputs`, such a variable is an error.',
   ),
   INLINE_TOKEN: warn(
     'The playbook contains a token',
-    'A playbook is no place for a secret. Use token_env or a named credential.',
+    "The step's `auth` has a token written out, so everybody who can read the playbook can use that token. Use `token_env`, or a credential of your config.yaml.",
   ),
   ID_AS_LINK: warn(
     'A Compute id stands where a link is wanted',
@@ -138,6 +153,6 @@ export const PLAYBOOK = {
   ),
   FORMAT_WARNING: warn(
     'Google would refuse this value',
-    'The value breaks a format rule of Google. With an endpoint override or in a dry run this is a warning.',
+    "The value breaks one of Google's rules of form, such as the length of a project id. That is normally an error. It is only a warning here, because the step has an `endpoint` or is a dry run.",
   ),
 } as const satisfies Record<string, CodeEntry>;

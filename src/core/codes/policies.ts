@@ -4,28 +4,28 @@ export const POLICIES = {
   POLICY_VIOLATED: entry(
     'refused',
     'A policy forbids this',
-    'The step breaks a policy of infra.yaml or --policy, so `apply` sends nothing. Change the step, or exempt the resource in infra.yaml.',
+    'The step breaks a policy that infra.yaml or `--policy` names, so `apply` sends nothing.',
   ),
   POLICY_UNDECIDED: entry(
     'refused',
     "A policy can't be decided",
-    'Its condition failed, read a field that the kind lacks, or needed too much work. That counts as a violation.',
+    "The policy's condition failed, read a field that this kind of resource lacks, or needed too much work. infra treats a policy that it can't decide as violated.",
   ),
   POLICY_INVALID: entry(
     'usage',
     'A policy is not valid',
-    'Its file, a key or its condition is wrong, or it names a kind or a field that does not exist. Nothing was planned.',
+    "The policy's file, one of its keys or its condition has a mistake, or the policy names a kind or a field that does not exist. infra made no plan.",
   ),
   POLICY_EXEMPTED: warn(
     'The resource is exempt from a policy',
-    'It breaks the policy, and `exempt` in infra.yaml allows that.',
+    'The resource breaks the policy, but an entry of `exempt` in infra.yaml allows that.',
   ),
   POLICY_DEFERRED: note(
     'A policy is checked later',
-    'Its condition needs a value that only the apply knows. `apply` checks it just before the write, and refuses the step then.',
+    "The policy's condition needs a value that is known only after apply. `apply` checks the policy just before the step's write, and refuses the step if it breaks the policy.",
   ),
   POLICY_UNUSED: warn(
     'A policy or an exemption has no effect',
-    "The policy names a resource type of Google's that infra does not know, or it governs tags. Or a file of policies is not read, or an exemption has ended or names no policy.",
+    'A policy names a Google resource type that infra does not know, or applies only to tags (`GOVERN_TAGS`). The code is also given if infra does not read a file of policies, or if an exemption has expired or names no policy.',
   ),
 } as const satisfies Record<string, CodeEntry>;

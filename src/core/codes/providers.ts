@@ -2,117 +2,121 @@ import { type CodeEntry, entry, warn } from './entry.ts';
 
 /** Codes that all providers share. */
 export const PROVIDERS = {
-  NOT_FOUND: entry('provider', 'Not found', 'The resource does not exist.'),
+  NOT_FOUND: entry('provider', 'Not found', 'The cloud answered that the resource does not exist.'),
   NOT_VISIBLE: entry(
     'auth',
     'Not visible',
-    'The cloud answers 403 both when a resource does not exist and when you may not see it.',
+    'The cloud answered a read with 403. That can mean that the resource does not exist, or that you have no permission to see it.',
   ),
   TIMEOUT: entry('provider', 'The call timed out', 'The cloud did not answer before the timeout.'),
   THROTTLED: entry(
     'provider',
     'The cloud is rate limiting requests',
-    'A rate limit was hit and did not clear before the timeout.',
+    'The cloud kept refusing requests because of a rate limit, until the timeout ended the retries.',
   ),
   CONFLICT: entry(
     'provider',
     'The cloud reports a conflict',
-    'Another change is under way or the resource already exists.',
+    'The cloud refuses the write because of another resource or operation. For example, another change of the resource is under way, or the resource exists already.',
   ),
-  COMMAND_FAILED: entry('provider', 'The command failed', "The vendor's command line ended with an error."),
+  COMMAND_FAILED: entry('provider', 'The command failed', "Yandex Cloud's command-line tool `yc` ended with an error."),
   INVALID_RESPONSE: entry(
     'provider',
     'The answer is not valid',
-    "The cloud's answer does not have the documented shape.",
+    "The cloud's answer does not have the form that the cloud's documents describe.",
   ),
   INCOMPLETE_INVENTORY: entry(
     'provider',
     'The inventory may be incomplete',
-    'A list reached its row limit, so resources may be missing from it.',
+    'A list of resources reached the greatest number of rows that infra reads, so some resources may be missing from the list.',
   ),
   PARTIAL_SEARCH: warn(
     'The search is partial',
-    "Cloud Asset Inventory is off or refused, so only the kinds that `infra` knows in depth were listed. Or a resource that the inventory has can't be read, and may be gone.",
+    "Cloud Asset Inventory is disabled or refused the search, so infra listed only the kinds for which it has rules of its own. The code is also given if the inventory lists a resource that infra can't read, and that may be gone.",
   ),
   AUTHORS_UNREAD: warn(
     "The authors can't be read",
-    "`--who` needs Google's Admin Activity log (`roles/logging.viewer`), or a Yandex resource's operations (`auditor`). Without them `changed_by` is null, and the exit code is the same.",
+    "`--who` reads Google's Admin Activity log, which needs `roles/logging.viewer`, or a Yandex resource's operations, which need the role `auditor`. If that read fails, the finding has no author (`changed_by` is null), and the exit code does not change.",
   ),
   GRANTS_UNCHECKED: warn(
     "A resource's grants are unchecked",
-    "`--grants` can't read the resource's IAM policy. `roles/iam.securityReviewer` reads every policy on Google, and `auditor` on Yandex.",
+    "`--grants` could not read the resource's IAM policy. On Google, `roles/iam.securityReviewer` allows reading every policy; on Yandex, the role `auditor` does.",
   ),
   METADATA_UNCHECKED: warn(
     "A machine's metadata is unchecked",
-    '`yc compute instance get --full` failed, so `infra` would not see a further SSH key or an open serial console.',
+    "infra could not read the Yandex machine's metadata with `yc compute instance get --full`. So it would not notice an added SSH key or an opened serial console.",
   ),
   SCOPE_MISMATCH: entry(
     'provider',
     'The answer belongs to another scope',
-    'The cloud returned a resource of another folder, project or provider.',
+    'The cloud returned a resource of another folder, project or provider than infra asked for.',
   ),
   UNAVAILABLE: entry(
     'provider',
     'The cloud is not available',
-    'The service could not be reached or answered with a server error.',
+    "infra could not reach the cloud's API, or the API answered with a server error.",
   ),
-  UNSUPPORTED: entry('provider', 'Not supported', "The provider can't do this."),
+  UNSUPPORTED: entry(
+    'provider',
+    'Not supported',
+    'The cloud or infra has no way to do what the step asks, such as changing a fixed field in place.',
+  ),
   NOT_EMPTY: entry(
     'provider',
     'The resource is not empty',
-    'The cloud deletes it only when it has no contents. Contents that the same plan deletes do not count.',
+    'The cloud deletes this resource only if it has no contents, as a bucket must have no objects. Contents that the same plan deletes are no obstacle.',
   ),
   IN_USE: entry(
     'provider',
     'The resource is in use',
-    'The cloud deletes it only when nothing uses it. Users that the same plan deletes or changes do not count.',
+    'The cloud deletes this resource only if no other resource uses it, as a network must have no machines. A resource that the same plan deletes, or points elsewhere, is no obstacle.',
   ),
   DELETE_UNCHECKED: warn(
     'The delete may be refused',
-    'The cloud deletes the resource only without contents or users, and the plan could not list them.',
+    'The cloud deletes this resource only if it is empty and no other resource uses it. The plan could not check that.',
   ),
   ADDRESS_LOST: warn(
     'The machine has lost its public address',
-    'Yandex Cloud releases a dynamic address when its machine stops. DNS records and allow lists that have it are out of date.',
+    "Yandex Cloud releases a machine's dynamic public address when the machine stops. DNS records and allow lists that contain the old address are now out of date.",
   ),
   ENTRY_LOST: warn(
     "A secret's current version lacks an entry",
-    "Somebody has added a Lockbox version without the entry, has rolled the secret back, or has destroyed the current version; or another step has written the entry. Readers that name no version do not get the step's value. Drift reports the step as modified.",
+    "The current version of the Lockbox secret no longer has the value that this step wrote. Somebody added a version without the entry, rolled the secret back or destroyed the current version, or another step overwrote the entry. An application that reads the current version does not get the step's value. `drift` reports the step as modified.",
   ),
   ENTRY_TAKEN: warn(
     "The step replaces another step's entry",
-    'An entry of a Lockbox secret holds one value. Another step of the stack wrote this entry, and this run does not declare it there. Readers that name no version get the new value.',
+    "Another step of the stack wrote this entry of the Lockbox secret earlier, and this step will overwrite the entry's value. An application that reads the secret's current version then gets the new value.",
   ),
   ENTRY_STAYS: warn(
     'The entries of a deleted key stay',
-    'A Yandex key is deleted, and its Lockbox secret keeps the entries that hold it. Their readers get a key that no longer works.',
+    'The plan deletes a Yandex key, but the Lockbox secret that stores the key keeps its entries. An application that reads those entries gets a key that no longer works.',
   ),
   STILL_HELD: warn(
     'The cloud may hold the network for up to a day',
-    'Yandex Cloud deletes a network only 15 minutes to 24 hours after its last container, function or API gateway.',
+    'After the last container, function or API gateway on a network is deleted, Yandex Cloud refuses to delete the network for 15 minutes to 24 hours.',
   ),
   SETTINGS_LOST: warn(
     'The update loses settings',
-    'The live resource has settings that no input declares. The update replaces them, and `yc` has no way to send them again.',
+    "The live resource has settings that the step can't declare. The update resets those settings, and `yc` has no way to send them again.",
   ),
   INTERRUPTS: warn(
     'The update interrupts work',
-    "The cloud recreates a node group's nodes, or restarts a database cluster's hosts, to make the change.",
+    'To make this change, Yandex Cloud recreates the nodes of a node group, or restarts the hosts of a database cluster.',
   ),
   BUILT_IN_PARTS: warn(
     'The create makes further parts',
-    "Yandex's documents create a PostgreSQL cluster only together with a user and a database. infra passes a pair that nothing uses.",
+    'By its documents, Yandex Cloud creates a PostgreSQL cluster only together with a user and a database. So infra creates the cluster with an extra user and an empty database, which nothing uses.',
   ),
   OUT_OF_SERVICE: warn(
     'The resource is stopped or disabled',
-    'Its fields may be as declared, but it does no work. People stop resources on purpose, so this changes no exit code.',
+    "The resource's fields may be as declared, but the resource is not running. People stop resources on purpose, so this warning does not change the exit code.",
   ),
   VALUE_REMAINS: warn(
     'The value stays readable',
-    'A Lockbox version copies the entries of the one before it. A deleted entry can still be read from such a version, by its id.',
+    "Each new version of a Lockbox secret copies the entries of the version before it. So after infra deletes an entry, its value can still be read from a version that somebody or another step added, by that version's id.",
   ),
   SSH_LOGIN: warn(
     'The SSH login may not work as declared',
-    'Public images of Yandex Cloud give `ssh_public_key` to their default user and ignore `ssh_username`; `users` in the user data replaces that default user. `ssh_public_keys` has neither problem: cloud-init creates the user with those keys.',
+    "Yandex Cloud's public images give `ssh_public_key` to their default user, and ignore `ssh_username`. If the user data has `users`, that default user is not created at all. `ssh_public_keys` has neither problem, because cloud-init then creates the user with those keys.",
   ),
 } as const satisfies Record<string, CodeEntry>;
