@@ -3,16 +3,19 @@ metadata:
   name: gke-cluster
   description: >-
     A GKE Standard cluster with private, shielded nodes, Workload Identity and a small pool `system`. Sign in with
-    `gcloud container clusters get-credentials --dns-endpoint`. Needs the APIs container and iam, and the network's
-    `nat` for images from outside Google.
+    `gcloud container clusters get-credentials --dns-endpoint`. The project needs the APIs container and iam. To pull
+    images from outside Google, the nodes also need `nat: true` in infra/network.
 inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The region of the cluster and its subnet. }
-  zone: { type: string, default: null, description: Keeps the cluster in one zone of the region. }
+  zone:
+    type: string
+    default: null
+    description: A zone of the region, for a cluster in that zone alone. Without it, the cluster is regional.
   name:
     type: string
     default: main
-    description: "The cluster's name, of up to 24 characters. Its nodes run as `<name>-nodes`."
+    description: The cluster's name, of up to 24 characters. Its nodes run as the service account `<name>-nodes`.
   network:
     type: string
     default: null
@@ -22,25 +25,37 @@ inputs:
     type: string
     enum: [RAPID, REGULAR, STABLE]
     default: REGULAR
-    description: How soon GKE upgrades.
+    description: GKE's release channel, which decides how soon the cluster gets new versions.
   authorized_networks:
     type: array
     items: { type: string }
     default: []
-    description: The ranges that may reach the control plane's IP address.
+    description: The IP ranges that may reach the control plane's IP address.
   pools:
     type: array
     default: [{ name: workers }]
-    description: Node pools that scale by themselves.
+    description: The cluster's node pools beside `system`. Each pool has autoscaling.
     items:
       type: object
       properties:
         name: { type: string, description: The pool's name. }
-        machine_type: { type: string, default: e2-standard-2, description: A change replaces the nodes. }
-        disk_gb: { type: integer, minimum: 20, default: 50, description: A node's boot disk. }
-        min_nodes: { type: integer, minimum: 0, default: 1, description: In each zone. }
-        max_nodes: { type: integer, minimum: 1, default: 3, description: In each zone. It can't be below `min_nodes`. }
-        spot: { type: boolean, default: false, description: Cheaper nodes that Google may stop. It can't change later. }
+        machine_type:
+          type: string
+          default: e2-standard-2
+          description: The machine type of the pool's nodes. If you change it, GKE replaces the nodes.
+        disk_gb: { type: integer, minimum: 20, default: 50, description: "The size of each node's boot disk, in GB." }
+        min_nodes: { type: integer, minimum: 0, default: 1, description: The least number of nodes in each zone. }
+        max_nodes:
+          type: integer
+          minimum: 1
+          default: 3
+          description: The greatest number of nodes in each zone. It can't be below `min_nodes`.
+        spot:
+          type: boolean
+          default: false
+          description: >-
+            With `true`, the pool uses Spot VMs, which are cheaper and which Google may stop. You can't change this for
+            an existing pool.
 workload:
   parent: projects/{{ workload.project }}
   location: "{{ workload.zone or workload.region }}"

@@ -3,23 +3,34 @@ metadata:
   name: https-load-balancer
   description: >-
     A global load balancer for a Cloud Run service, with managed certificates, TLS 1.2 or later and a redirect from
-    HTTP. Google issues a certificate once its domain points at the address. Needs the API compute, and dns for records.
+    HTTP. Google issues a certificate once its domain points at the load balancer's address. The project needs the API
+    compute, and the API dns if the module writes DNS records.
 inputs:
   project: { type: string, description: The project's id. }
-  region: { type: string, description: The service's region. }
+  region: { type: string, description: The region of the Cloud Run service. }
   service: { type: string, description: The name of the Cloud Run service. }
   name: { type: string, default: web, description: The name of the load balancer's resources. }
-  domain: { type: string, description: The public name. }
-  aliases: { type: array, items: { type: string }, default: [], description: Up to 14 more public names. }
+  domain:
+    type: string
+    description: The domain name under which the load balancer serves, such as `shop.acme.example`.
+  aliases:
+    type: array
+    items: { type: string }
+    default: []
+    description: Up to 14 more domain names for the same service.
   create_dns_zone:
     type: boolean
     default: false
-    description: Creates a zone for `domain` and the aliases below it. Delegate it to the output `name_servers`.
+    description: >-
+      With `true`, the module creates a Cloud DNS zone with records for `domain` and for the aliases below `domain`. At
+      your registrar, delegate the domain to the servers in the output `name_servers`.
   dns_zone:
     type: string
     default: null
-    description: The Cloud DNS zone for the A records. A new one is called `name` by default.
-  dns_project: { type: string, default: null, description: "The zone's project, if it is another one." }
+    description: >-
+      The name of the Cloud DNS zone that gets the A records. With `create_dns_zone`, the default is the value of
+      `name`.
+  dns_project: { type: string, default: null, description: "The project of the DNS zone, if that is not `project`." }
 workload:
   global: projects/{{ workload.project }}/global
   endpoints: projects/{{ workload.project }}/regions/{{ workload.region }}/networkEndpointGroups/{{ workload.name }}-{{ workload.service }}

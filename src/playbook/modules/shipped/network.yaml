@@ -2,18 +2,23 @@ apiVersion: infra/v1
 metadata:
   name: network
   description: >-
-    A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default.
-    Needs the APIs compute and servicenetworking.
+    A VPC network with one subnet, and private access to services such as Cloud SQL. No port is open by default. The
+    project needs the APIs compute and servicenetworking.
 inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The region of the subnet. }
   name: { type: string, default: main, description: The name of the network and of its subnet. }
-  cidr: { type: string, default: 10.0.0.0/20, description: The subnet's range. It can grow later. }
+  cidr: { type: string, default: 10.0.0.0/20, description: The subnet's IP range. You can widen the range later. }
   private_services:
     type: boolean
     default: true
-    description: Reserves a range for Cloud SQL and Redis and peers with it.
-  nat: { type: boolean, default: false, description: Lets machines without a public address reach the internet. }
+    description: >-
+      With `true`, the module sets up private services access, which Cloud SQL and Redis need for private addresses.
+  nat:
+    type: boolean
+    default: false
+    description: >-
+      With `true`, the module adds Cloud NAT, so that machines without a public address can reach the internet.
   allow:
     type: array
     default: []
@@ -21,15 +26,18 @@ inputs:
     items:
       type: object
       properties:
-        name: { type: string, description: The end of the rule's name. }
-        from: { type: string, description: The source range. }
-        ports: { type: array, description: Ports or ranges such as `8000-8099`. An empty list gives no rule. }
+        name: { type: string, description: The last part of the firewall rule's name. }
+        from: { type: string, description: The IP range from which the rule allows traffic. }
+        ports:
+          type: array
+          description: >-
+            The ports to open, or ranges of ports such as `8000-8099`. With an empty list, the module makes no rule.
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
         tags:
           type: array
           items: { type: string }
           default: []
-          description: Limits the rule to machines with these tags.
+          description: Limits the rule to machines with these network tags.
 workload:
   global: projects/{{ workload.project }}/global
   regional: projects/{{ workload.project }}/regions/{{ workload.region }}

@@ -2,8 +2,8 @@ apiVersion: infra/v1
 metadata:
   name: postgres
   description: >-
-    Cloud SQL for PostgreSQL with a private address, TLS and backups. Its password is generated, and kept only in
-    Secret Manager, in the same region. Needs the APIs sqladmin and secretmanager.
+    Cloud SQL for PostgreSQL with a private address, TLS and backups. Its password is generated, and kept only in Secret
+    Manager, in the same region. The project needs the APIs sqladmin and secretmanager.
 inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The instance's region. }
@@ -12,31 +12,50 @@ inputs:
     type: string
     default: null
     description: The full name of a network with private services access. By default the project's network `main`.
-  version: { type: integer, minimum: 13, default: 16, description: The major version. It can only rise. }
-  tier: { type: string, default: db-custom-1-3840, description: The machine type. A change restarts the instance. }
-  disk_gb: { type: integer, minimum: 10, default: 20, description: The least size. Google grows a full disk. }
-  high_availability: { type: boolean, default: false, description: Keeps a standby in another zone. }
+  version:
+    type: integer
+    minimum: 13
+    default: 16
+    description: The major version of PostgreSQL. You can raise it later, but not lower it.
+  tier:
+    type: string
+    default: db-custom-1-3840
+    description: The instance's machine type. Changing it restarts the instance.
+  disk_gb:
+    type: integer
+    minimum: 10
+    default: 20
+    description: The disk's least size, in GB. Google enlarges the disk when it fills up.
+  high_availability:
+    type: boolean
+    default: false
+    description: With `true`, Cloud SQL keeps a standby instance in another zone.
   databases:
     type: array
     items: { type: string }
     default: [app]
-    description: The output `connection` names the first.
-  user: { type: string, default: app, description: The application's user. Google makes it a `cloudsqlsuperuser`. }
+    description: The databases to create. The output `connection` names the first database of the list.
+  user:
+    type: string
+    default: app
+    description: The database user for your application. Google gives this user the role `cloudsqlsuperuser`.
   rotation:
     type: integer
     minimum: 1
     default: 1
-    description: Raise it to generate a new password. The old one stops working at once.
+    description: Raise this number to generate a new password. The old password stops working at once.
   flags: { type: object, default: {}, description: "Database flags: `{ max_connections: 200 }`." }
   deletion_protection:
     type: boolean
     default: true
-    description: Google refuses to delete the instance. It is off for one that an ephemeral stack makes.
+    description: >-
+      With `true`, Google refuses to delete the instance. An instance that an ephemeral stack creates does not get this
+      protection.
   alert_channels:
     type: array
     items: { type: string }
     default: []
-    description: Are told when the disk is 90% full.
+    description: The notification channels that get an alert when the disk is 90% full.
 workload:
   parent: projects/{{ workload.project }}
   instance: "{{ workload.parent }}/instances/{{ workload.name }}"

@@ -4,8 +4,11 @@ metadata:
   description: A Google project with its billing, APIs, grants, budget and alert channels.
 inputs:
   project: { type: string, description: The project's id. }
-  parent: { type: string, description: "`organizations/<id>`, `folders/<id>` or a folder path." }
-  display_name: { type: string, default: null, description: The name that the console shows. }
+  parent:
+    type: string
+    description: >-
+      The project's parent: `organizations/<id>`, `folders/<id>`, or a path such as `folders/by-display-name/web`.
+  display_name: { type: string, default: null, description: The project's name in Google's console. }
   labels: { type: object, default: {}, description: The project's labels. }
   billing_account: { type: string, description: The billing account's id. }
   services:
@@ -13,17 +16,25 @@ inputs:
     items: { type: string }
     default: []
     description: The APIs to enable. `run` is short for `run.googleapis.com`.
-  grants: { type: object, default: {}, description: 'Members by role: `{ roles/viewer: ["group:web@acme.example"] }`.' }
+  grants:
+    type: object
+    default: {}
+    description: >-
+      The roles to grant on the project, each with its members: `{ roles/viewer: ["group:web@acme.example"] }`.
   budget:
     type: integer
     minimum: 1
     default: null
-    description: A month's amount in the currency of `billing_account`. Google warns at 50, 90 and 100%, and stops nothing.
+    description: >-
+      A monthly budget, in the currency of `billing_account`. Google sends a warning at 50, 90 and 100% of the budget,
+      but does not limit spending.
   alert_emails:
     type: array
     items: { type: string }
     default: []
-    description: Each address becomes one of the output `alert_channels`. The first five get the budget's warnings.
+    description: >-
+      E-mail addresses for alerts. Each address gets a notification channel, which the output `alert_channels` lists.
+      The first five addresses also get the budget's warnings.
 # An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.
 workflow:
   - step: project

@@ -1,63 +1,92 @@
 apiVersion: infra/v1
 metadata:
   name: run-service
-  description: A Cloud Run service with an account of its own. Callers must sign in by default. Needs the APIs run and iam.
+  description: >-
+    A Cloud Run service with a service account of its own. By default, only signed-in `invokers` may call the service.
+    The project needs the APIs run and iam.
 inputs:
   project: { type: string, description: The project's id. }
   region: { type: string, description: The service's region. }
   name:
     type: string
     default: app
-    description: "The service's name, of 2 to 26 characters. Its account is `<name>-run`."
+    description: The service's name, of 2 to 26 characters. The service runs as the service account `<name>-run`.
   image: { type: string, description: The container image. }
   deployed_elsewhere:
     type: boolean
     default: false
-    description: "A pipeline deploys, so `image` is only the first image."
+    description: >-
+      Set it to `true` if another pipeline deploys new images. infra then uses `image` only to create the service.
   access:
     type: string
     enum: [private, internal, public, load-balancer]
     default: private
-    description: "Who may call: the `invokers`, the `invokers` from your networks only, everybody, or everybody through a load balancer."
+    description: >-
+      Who may call the service. `private` admits the `invokers`, and `internal` admits them only from your own networks.
+      `public` admits everybody, and `load-balancer` admits everybody who comes through a load balancer.
   invokers:
     type: array
     items: { type: string }
     default: []
     description: The members who may call a private or internal service.
-  roles: { type: array, items: { type: string }, default: [], description: The roles of its account in the project. }
+  roles:
+    type: array
+    items: { type: string }
+    default: []
+    description: The roles that the service's own account gets on the project.
   port: { type: integer, minimum: 1, maximum: 65535, default: 8080, description: The container's port. }
-  cpu: { type: integer, enum: [1, 2, 4, 6, 8], default: 1, description: CPUs of an instance. }
+  cpu: { type: integer, enum: [1, 2, 4, 6, 8], default: 1, description: The number of CPUs of each instance. }
   memory:
     type: string
     default: null
-    description: Memory of an instance, up to 4Gi for each CPU. By default 512Mi, 2Gi with 4 CPUs, and 4Gi with more.
-  min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm. }
+    description: >-
+      The memory of each instance, up to 4Gi for each CPU. The default is 512Mi with 1 or 2 CPUs, 2Gi with 4 CPUs, and
+      4Gi with more CPUs.
+  min_instances:
+    type: integer
+    minimum: 0
+    default: 0
+    description: The number of instances that keep running without traffic.
   max_instances:
-    { type: integer, minimum: 1, default: 10, description: Limits the cost. It can't be below `min_instances`. }
+    type: integer
+    minimum: 1
+    default: 10
+    description: The greatest number of instances, which limits the cost. It can't be below `min_instances`.
   env: { type: object, default: {}, description: Environment variables by name. }
   env_from:
     type: object
     default: {}
-    description: "Variables from the latest version of the project's secrets, by id: `{ STRIPE: stripe-key }`. Grants the access."
+    description: >-
+      Environment variables from Secret Manager: `{ STRIPE: stripe-key }` sets `STRIPE` to the latest version of the
+      project's secret `stripe-key`. The module lets the service's account read those secrets.
   database:
     type: object
     default: null
-    description: The output `connection` of infra/postgres. Sets `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. The client must use TLS.
+    description: >-
+      Pass the output `connection` of infra/postgres here. The service then gets the variables `DB_HOST`, `DB_NAME`,
+      `DB_USER` and `DB_PASSWORD`. Your application must connect with TLS.
     properties:
-      host: { type: string, description: The private address. }
-      name: { type: string, description: The database. }
-      user: { type: string, description: The user. }
+      host: { type: string, description: The database's private IP address. }
+      name: { type: string, description: The database's name. }
+      user: { type: string, description: The database user. }
       secret_name: { type: string, description: The full name of the password's secret in this project. }
-      version: { type: string, default: latest, description: "With a number, a rotation starts a new revision." }
+      version:
+        type: string
+        default: latest
+        description: >-
+          The version of the password's secret. With a number in place of `latest`, a new password also deploys a new
+          revision of the service.
   subnet:
     type: string
     default: null
-    description: The full name of the subnet for private traffic. With a `database`, by default the subnet `main`.
+    description: >-
+      The full name of the subnet through which the service reaches private addresses. If `database` is set, the default
+      is the subnet `main`.
   alert_channels:
     type: array
     items: { type: string }
     default: []
-    description: Are told of more than one 5xx answer a second.
+    description: The notification channels that get an alert when the service gives more than one 5xx answer a second.
 workload:
   parent: projects/{{ workload.project }}
   service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"

@@ -3,42 +3,74 @@ metadata:
   name: yandex-container
   description: >-
     A serverless container in Yandex Cloud with a service account of its own. By default only callers with a role may
-    invoke it. The caller's `defaults` give `settings`, `identity` and `auth`.
+    invoke it. Set `settings`, `identity` and `auth` in the `defaults` of the playbook that uses the module.
 inputs:
   name: { type: string, description: The name of the container and of its service account. }
-  image: { type: string, description: The image. A private one needs `registry_id` or `registry_folder_id`. }
+  image:
+    type: string
+    description: The container image. A private image also needs `registry_id` or `registry_folder_id`.
   registry_id:
     type: string
     default: null
-    description: The Cloud Registry that has the image. The account may pull from it.
+    description: >-
+      The id of the Cloud Registry that has the image. The module lets the container's service account pull from that
+      registry.
   registry_folder_id:
     type: string
     default: null
-    description: The folder whose Container Registry (`cr.yandex`) has the image. The account may pull from it.
-  memory_mib: { type: integer, minimum: 128, default: 512, description: A multiple of 128. }
-  timeout_seconds: { type: integer, minimum: 1, default: 30, description: The longest request. }
-  concurrency: { type: integer, minimum: 1, default: 8, description: Requests for each instance at one time. }
-  min_instances: { type: integer, minimum: 0, default: 0, description: Instances that are kept warm and billed. }
-  env: { type: object, default: {}, description: "Variables that are no secrets: `{ LOG_LEVEL: info }`." }
+    description: >-
+      The id of the folder whose Container Registry (`cr.yandex`) has the image. The module lets the container's service
+      account pull images in that folder.
+  memory_mib:
+    type: integer
+    minimum: 128
+    default: 512
+    description: The memory of each instance in MiB, a multiple of 128.
+  timeout_seconds:
+    type: integer
+    minimum: 1
+    default: 30
+    description: The longest time that a request may take, in seconds.
+  concurrency:
+    type: integer
+    minimum: 1
+    default: 8
+    description: The number of requests that one instance handles at the same time.
+  min_instances:
+    type: integer
+    minimum: 0
+    default: 0
+    description: The number of instances that keep running, and are billed, without traffic.
+  env:
+    type: object
+    default: {}
+    description: "Environment variables, which must not be secrets: `{ LOG_LEVEL: info }`."
   network_id:
     type: string
     default: null
     description: >-
-      A network to reach, which needs a subnet in every zone. A private database needs it. The container's traffic
-      comes from 198.19.0.0/16.
+      The id of a network that the container must reach, such as that of a private database. The network needs a subnet
+      in every zone. In that network, the container's traffic comes from 198.19.0.0/16.
   database:
     type: object
     default: null
     description: >-
-      The output `connection` of infra/yandex-postgres. Sets `DB_HOST`, `DB_PORT`, `DB_NAME`, `DB_USER` and
-      `DB_PASSWORD`.
+      Pass the output `connection` of infra/yandex-postgres here. The container then gets the variables `DB_HOST`,
+      `DB_PORT`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`.
     properties:
-      host: { type: string, description: The host name. }
-      name: { type: string, description: The database. }
-      user: { type: string, description: The user. }
-      lockbox_id: { type: string, description: The Lockbox secret with the entry `password`. }
-      version_id: { type: string, description: Its version. A new one deploys a revision. }
-  public: { type: boolean, default: false, description: Anybody may invoke the container. }
+      host: { type: string, description: The database's host name. }
+      name: { type: string, description: The database's name. }
+      user: { type: string, description: The database user. }
+      lockbox_id:
+        type: string
+        description: The id of the Lockbox secret whose entry `password` holds the user's password.
+      version_id:
+        type: string
+        description: The id of that secret's version. A new version deploys a new revision of the container.
+  public:
+    type: boolean
+    default: false
+    description: With `true`, anybody may invoke the container without signing in.
 workload:
   connection:
     DB_HOST: "{{ workload.database.host }}"

@@ -2,40 +2,57 @@ apiVersion: infra/v1
 metadata:
   name: yandex-machine
   description: >-
-    A machine in Yandex Cloud with its own network, security group and disk. By default it has no public address and
-    no open port. The caller's `defaults` give `settings`, `identity` and `auth`.
+    A machine in Yandex Cloud with its own network, security group and disk. By default it has no public address and no
+    open port. Set `settings`, `identity` and `auth` in the `defaults` of the playbook that uses the module.
 inputs:
   name: { type: string, description: The name of the machine and of its other resources. }
   zone: { type: string, default: ru-central1-a, description: The availability zone. }
   ssh_public_keys:
     type: array
     items: { type: string }
-    description: For the image's default user. Used only at creation.
-  image_family: { type: string, default: ubuntu-2404-lts, description: A public image family. Used only at creation. }
-  cores: { type: integer, minimum: 2, default: 2, description: A change needs `--replace`. }
+    description: The public SSH keys for the image's default user. They are used only when the machine is created.
+  image_family:
+    type: string
+    default: ubuntu-2404-lts
+    description: The public image family for the boot disk. It is used only when the disk is created.
+  cores:
+    type: integer
+    minimum: 2
+    default: 2
+    description: The number of CPU cores. To change it, create the machine again with `--replace`.
   memory_gib:
     type: integer
     minimum: 2
     default: null
-    description: A multiple of `cores`; by default 1 GiB for each. A change needs `--replace`.
-  disk_gib: { type: integer, minimum: 5, default: 20, description: The boot disk. It can only grow. }
+    description: >-
+      The memory in GiB, a multiple of `cores`. The default is 1 GiB for each core. To change it, create the machine
+      again with `--replace`.
+  disk_gib:
+    type: integer
+    minimum: 5
+    default: 20
+    description: The size of the boot disk, in GiB. You can enlarge the disk later, but not shrink it.
   protect_disk:
     type: boolean
     default: true
-    description: "To delete the disk, apply `false` together with `protect: false` beside `use`."
-  cidr: { type: string, default: 10.0.0.0/24, description: The subnet's range. }
+    description: >-
+      With `true`, infra refuses to delete the boot disk. To delete the disk, first apply `false` here together with
+      `protect: false` on the step that has `use`.
+  cidr: { type: string, default: 10.0.0.0/24, description: The subnet's IP range. }
   public:
     type: boolean
     default: false
-    description: "Reserves a public address, without which the machine can't reach the internet. A change needs `--replace`."
+    description: >-
+      With `true`, the machine gets a reserved public address, without which it can't reach the internet. To change
+      this, create the machine again with `--replace`.
   allow:
     type: array
     default: []
-    description: Rules for incoming traffic.
+    description: The security group's rules for incoming traffic.
     items:
       type: object
       properties:
-        from: { type: string, description: The source range. }
+        from: { type: string, description: The IP range from which the rule allows traffic. }
         ports: { type: array, items: { type: integer, minimum: 1, maximum: 65535 }, description: The ports to open. }
         protocol: { type: string, enum: [tcp, udp], default: tcp, description: The ports' protocol. }
 # An optional step loops once or never. With `when`, it would still declare its resource, and --prune would keep that.

@@ -3,38 +3,56 @@ metadata:
   name: yandex-postgres
   description: >-
     Managed PostgreSQL in Yandex Cloud without a public address, with one user and one database. The password is
-    generated, and kept only in Lockbox. The caller's `defaults` give `settings`, `identity` and `auth`.
+    generated, and kept only in Lockbox. Set `settings`, `identity` and `auth` in the `defaults` of the playbook that
+    uses the module.
 inputs:
-  name: { type: string, description: The name of the cluster. The secret is `<name>-password`. }
+  name:
+    type: string
+    description: The cluster's name. The Lockbox secret with the password is named `<name>-password`.
   network_id: { type: string, description: The network's id. }
   hosts:
     type: array
-    description: One entry for each host. Two or more zones give high availability. A change is made by hand.
+    description: >-
+      One entry for each host. Hosts in two or more zones give high availability. infra can't change the hosts of an
+      existing cluster, so change them by hand.
     items:
       type: object
       properties:
         zone_id: { type: string, description: The host's zone. }
-        subnet_id: { type: string, description: A subnet in that zone. }
+        subnet_id: { type: string, description: The id of a subnet in the host's zone. }
   security_group_id:
     type: string
     default: null
     description: >-
-      A group that lets the clients reach port 6432. By default the network's own group applies, which does not admit
-      serverless containers (198.19.0.0/16).
-  version: { type: integer, minimum: 14, default: 17, description: The major version. It can only rise. }
-  resource_preset_id: { type: string, default: s3-c2-m8, description: The host class. A change restarts the hosts. }
-  disk_gib: { type: integer, minimum: 10, default: 20, description: Each host's SSD. It can only grow. }
-  database: { type: string, default: app, description: The database. }
-  user: { type: string, default: app, description: The database's owner. }
+      The id of a security group that lets the clients reach port 6432. Without it, the network's default group applies,
+      which does not admit serverless containers (198.19.0.0/16).
+  version:
+    type: integer
+    minimum: 14
+    default: 17
+    description: The major version of PostgreSQL. You can raise it later, but not lower it.
+  resource_preset_id:
+    type: string
+    default: s3-c2-m8
+    description: The host class, which sets CPUs and memory. Changing it restarts the hosts.
+  disk_gib:
+    type: integer
+    minimum: 10
+    default: 20
+    description: The size of each host's SSD, in GiB. You can enlarge the disks later, but not shrink them.
+  database: { type: string, default: app, description: The name of the database to create. }
+  user: { type: string, default: app, description: The name of the user who owns the database. }
   rotation:
     type: integer
     minimum: 1
     default: 1
-    description: Raise it to generate a new password. The old one stops working at once.
+    description: Raise this number to generate a new password. The old password stops working at once.
   deletion_protection:
     type: boolean
     default: true
-    description: Yandex Cloud refuses to delete the cluster. It is off for one that an ephemeral stack makes.
+    description: >-
+      With `true`, Yandex Cloud refuses to delete the cluster. A cluster that an ephemeral stack creates does not get
+      this protection.
 workflow:
   - step: cluster
     action: yandex.postgresql.cluster.ensure
