@@ -47,7 +47,7 @@ export function playbookPage(code, page) {
       ['syntax', 'example', 'value'],
       EXPRESSIONS.map(([syntax, text]) => [syntax, ...example(text)]),
     ),
-    FILTERS: `${table(['filter', 'example', 'value'], filters)}\n\nA \`test\` is one of ${tests}.`,
+    FILTERS: `${table(['filter', 'example', 'value'], filters)}\n\nThe \`test\` of \`select\`, \`reject\`, \`selectattr\` and \`rejectattr\` is one of ${tests}.`,
   };
   return page.replace(
     /(<!-- generated: (\w+) -->\n)[\s\S]*?(<!-- end -->)/g,
@@ -59,7 +59,10 @@ function keysText(keys) {
   const rows = Object.entries(keys).map(([name, key]) => [codeSpan(name), key?.description ?? null]);
   const used = rows.filter(([, description]) => description !== null);
   const ignored = rows.filter(([, description]) => description === null).map(([key]) => key);
-  const note = ignored.length === 0 ? '' : `\n\nNoETL's ${ignored.join(', ')} are accepted and have no effect.`;
+  const note =
+    ignored.length === 0
+      ? ''
+      : `\n\nSo that playbooks of NoETL load, \`infra\` also accepts these keys here, and ignores them: ${ignored.join(', ')}.`;
   return table(['key', 'meaning'], used) + note;
 }
 

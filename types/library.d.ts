@@ -53,7 +53,7 @@ interface CallOptions {
 export interface OpenOptions {
   /** Paths start here. Default: the current folder. */
   readonly cwd?: string | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
   readonly set?: string | readonly string[] | undefined;
@@ -102,7 +102,7 @@ export interface PlanOptions extends CallOptions {
   readonly readEventlog?: string | readonly string[] | undefined;
   /** `--skip-invalid`: skip broken lines of the event log instead of failing */
   readonly skipInvalid?: boolean | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--reconcile <mode>`: the mode for steps that set none; report holds every ensure step */
   readonly reconcile?: 'report' | 'enforce' | 'adopt' | undefined;
@@ -128,9 +128,9 @@ export interface PlanOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** The opposite of `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** The opposite of `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly rollback?: boolean | undefined;
-  /** `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly noRollback?: boolean | undefined;
   /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
   readonly allowEndpoint?: string | readonly string[] | undefined;
@@ -187,7 +187,7 @@ export interface ApplyOptions extends CallOptions {
   readonly readEventlog?: string | readonly string[] | undefined;
   /** `--skip-invalid`: skip broken lines of the event log instead of failing */
   readonly skipInvalid?: boolean | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--reconcile <mode>`: the mode for steps that set none; report holds every ensure step */
   readonly reconcile?: 'report' | 'enforce' | 'adopt' | undefined;
@@ -213,9 +213,9 @@ export interface ApplyOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** The opposite of `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** The opposite of `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly rollback?: boolean | undefined;
-  /** `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly noRollback?: boolean | undefined;
   /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
   readonly allowEndpoint?: string | readonly string[] | undefined;
@@ -262,7 +262,7 @@ export interface AdoptOptions extends CallOptions {
   readonly readEventlog?: string | readonly string[] | undefined;
   /** `--skip-invalid`: skip broken lines of the event log instead of failing */
   readonly skipInvalid?: boolean | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--reconcile <mode>`: the mode for steps that set none; report holds every ensure step */
   readonly reconcile?: 'report' | 'enforce' | 'adopt' | undefined;
@@ -288,9 +288,9 @@ export interface AdoptOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** The opposite of `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** The opposite of `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly rollback?: boolean | undefined;
-  /** `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly noRollback?: boolean | undefined;
   /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
   readonly allowEndpoint?: string | readonly string[] | undefined;
@@ -337,7 +337,7 @@ export interface DestroyOptions extends CallOptions {
   readonly readEventlog?: string | readonly string[] | undefined;
   /** `--skip-invalid`: skip broken lines of the event log instead of failing */
   readonly skipInvalid?: boolean | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--reconcile <mode>`: the mode for steps that set none; report holds every ensure step */
   readonly reconcile?: 'report' | 'enforce' | 'adopt' | undefined;
@@ -363,9 +363,9 @@ export interface DestroyOptions extends CallOptions {
   readonly lockTimeout?: string | undefined;
   /** `--actor <name>`: the name to record in the log */
   readonly actor?: string | undefined;
-  /** The opposite of `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** The opposite of `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly rollback?: boolean | undefined;
-  /** `--no-rollback`: Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay) */
+  /** `--no-rollback`: keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay) */
   readonly noRollback?: boolean | undefined;
   /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
   readonly allowEndpoint?: string | readonly string[] | undefined;
@@ -528,7 +528,7 @@ export interface OutputOptions extends CallOptions {
   readonly readEventlog?: string | readonly string[] | undefined;
   /** `--skip-invalid`: skip broken lines of the event log instead of failing */
   readonly skipInvalid?: boolean | undefined;
-  /** `--stack <stack>`: this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack */
+  /** `--stack <stack>`: the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml */
   readonly stack?: string | undefined;
   /** `--config <file>`: use this infra.yaml instead of the nearest one */
   readonly config?: string | undefined;
@@ -1316,24 +1316,24 @@ export type InfraEvent = {
 
 /** A playbook whose keys, actions and inputs the compiler checks. */
 export interface TypedPlaybook {
-  /** Required: `infra/v1` or `noetl.io/v2`. */
+  /** Required: `infra/v1`, or `noetl.io/v2` for a playbook of NoETL. */
   apiVersion: 'noetl.io/v2' | 'infra/v1';
-  /** `Playbook`. Required with `noetl.io/v2`. */
+  /** Always `Playbook`. The key is required only with `apiVersion: noetl.io/v2`. */
   kind?: 'Playbook';
-  /** Required: `{ name: org }`. The event log knows the playbook by this name. */
+  /** Required: the name under which the event log knows the playbook, as `{ name: org }`. */
   metadata: {
     name: string | number | boolean;
     [key: string]: unknown;
   };
-  /** Checked keys of the workload: `{ tier: { type: string, default: dev } }`. */
+  /** Declares variables with a type and a default, and has their values checked: `{ tier: { type: string, default: dev } }`. */
   inputs?: Mapping<InputDeclaration> | null;
-  /** YAML or JSON files for templates: `{ projects: data/projects/*.yaml }`. */
+  /** YAML or JSON files that templates read as `data.<name>`: `{ projects: data/projects/*.yaml }`. */
   data?: Mapping<string | ReadonlyArray<string>> | null;
-  /** Text files for templates: `{ startup: scripts/startup.sh }`. */
+  /** Text files that templates read as `files.<name>`: `{ startup: scripts/startup.sh }`. */
   files?: Mapping<string | ReadonlyArray<string>> | null;
-  /** Your variables: `{ org: "123456789012" }`. */
+  /** Your variables, which templates read as `workload.<name>`: `{ org: "123456789012" }`. */
   workload?: Mapping<unknown> | null;
-  /** Tool keys for every step: `{ stack: prod, reconcile: enforce }`. */
+  /** Settings that every step gets unless it has its own: `{ stack: prod, reconcile: enforce }`. */
   defaults?: Defaults | null;
   /** Belongs to NoETL and has no effect. */
   keychain?: unknown;
@@ -1349,7 +1349,7 @@ export interface TypedPlaybook {
   tracing?: unknown;
   /** Required: the list of steps. */
   workflow: ReadonlyArray<TypedStep>;
-  /** Values for `infra output` and for callers: `{ url: "{{ steps.web.resource.uri }}" }`. */
+  /** Values that `infra output` prints, and that a playbook which uses this module can read: `{ url: "{{ steps.web.resource.uri }}" }`. */
   outputs?: Mapping<unknown> | null;
   [key: `x-${string}`]: unknown;
 }
@@ -1431,25 +1431,25 @@ interface OwnModuleCall {
 }
 
 interface Defaults {
-  /** `google` or `yandex`. A full action name implies it. */
+  /** The cloud: `google` or `yandex`. Not needed if `action` starts with the name of the cloud. */
   provider?: 'google' | 'yandex' | Open;
-  /** Google: `rest`. NoETL's `rust-sdk` means the same. */
+  /** Google: accepted for NoETL's playbooks. Both values, `rest` and `rust-sdk`, make infra call Google's REST APIs. */
   runtime?: 'rest' | 'rust-sdk' | Open;
-  /** Google: allows a short action. `cloudresourcemanager.googleapis.com` goes with `projects.ensure`. */
+  /** Google: the API, so that `action` can be short. With `cloudresourcemanager.googleapis.com`, the action may be just `projects.ensure`. */
   service?: Scalar;
-  /** Required, here or in `defaults`: `google.cloudresourcemanager.projects.ensure`. */
+  /** The kind of resource, and what to do with it. Required, in the step or in `defaults`: `google.cloudresourcemanager.projects.ensure`. */
   action?: ActionName;
-  /** The stack that owns the resource: `prod`. */
+  /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
-  /** `report` (the default), `enforce` or `adopt`. */
+  /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
-  /** `true` holds the step: it is planned but not applied. */
+  /** With `true`, plans show the step, but `apply` does not carry it out. */
   dry_run?: Scalar;
-  /** `true` refuses to delete the resource. */
+  /** With `true`, infra refuses to delete the resource until you have applied `false`. */
   protect?: Scalar;
-  /** `true` deletes the resource and creates it again when the playbook changes a fixed field. */
+  /** With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again. */
   replace?: Scalar;
-  /** How to sign in: `{ type: gcp_adc }`, or a credential's name. */
+  /** How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml. */
   auth?: string | {
     type?: 'gcp_adc' | 'bearer' | 'yc_profile' | Open;
     credential?: string | Open;
@@ -1457,7 +1457,7 @@ interface Defaults {
     token?: string | Open;
     token_env?: string | Open;
   } | Open;
-  /** Pins the target: `{ require_org: "123456789012" }`. */
+  /** Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`. */
   guard?: {
     /** Refuses any other target: an organisation number, with or without organizations/. */
     require_org?: string | number | boolean;
@@ -1470,14 +1470,14 @@ interface Defaults {
     /** Refuses any other target: a folder id. */
     require_folder?: string | number | boolean;
   };
-  /** Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`. */
+  /** Google: a base URL that gets the requests in place of Google, such as `http://127.0.0.1:8089`. The run must allow the URL with `--allow-endpoint`. */
   endpoint?: string | {
     crm?: string | Open;
     billing?: string | Open;
     serviceusage?: string | Open;
     [key: string]: unknown;
   } | Open;
-  /** Yandex: `{ folder_id: b1gexample }`. */
+  /** Yandex: the folder of the resource and other settings for `yc`, as `{ folder_id: b1gexample }`. */
   settings?: {
     /** Required. */
     folder_id?: Scalar;
@@ -1485,28 +1485,28 @@ interface Defaults {
     mutation_timeout?: number | Numeral | Open;
     inventory_limit?: number | Numeral | Open;
   } | Open;
-  /** Yandex: the ownership labels, `{ project: acme, owner: platform }`. */
+  /** Yandex: the values of the labels by which infra recognises its own resources, as `{ project: acme, owner: platform }`. */
   identity?: {
     /** Required. */
     project?: Scalar;
     /** Required. */
     owner?: Scalar;
   } | Open;
-  /** Yandex, and keys that Google names: the resource's name within the stack. Derived from the address by default. */
+  /** For Yandex resources and Google's service account and HMAC keys: the name by which the stack knows the resource. By default it is made from the step's address. */
   logical_id?: Scalar;
-  /** Yandex: the id of a live resource to adopt. */
+  /** Yandex: the id of an existing resource that the step should adopt. */
   resource_id?: Scalar;
-  /** The time limit of the step: `30s`, `5m`. */
+  /** The time limit of the step, such as `30s` or `5m`. */
   timeout?: Scalar;
-  /** Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
+  /** How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
   poll?: {
     max_attempts?: number | Open;
     interval_ms?: number | Open;
     max_wait_secs?: number | Open;
   } | Open;
-  /** `infra exec`: the digest that confirms a delete or an adoption. */
+  /** Only for `infra exec`: the digest that confirms this step's delete or adoption. */
   confirm?: unknown;
-  /** `infra exec`: the recorded state that a report compares with. */
+  /** Only for `infra exec`: the last applied values, with which `reconcile: report` compares the live resource. */
   known_desired?: unknown;
   /** Belongs to NoETL and has no effect. */
   name?: unknown;
@@ -1524,7 +1524,7 @@ interface Defaults {
   args?: unknown;
   /** Belongs to NoETL and has no effect. */
   output?: unknown;
-  /** The action's input: `{ project_id: acme-web }`. */
+  /** The fields of the resource, or the other input of the action: `{ project_id: acme-web }`. */
   input?: Mapping<unknown> | Open;
   /** `true` deletes the resources that the stack owns and no playbook declares any more. */
   prune?: Scalar;
@@ -1533,19 +1533,19 @@ interface Defaults {
 interface StepKeys {
   /** Required: a name that is unique in the playbook. */
   step: string | number | boolean;
-  /** A description for the plan. */
+  /** A description that the plan shows with the step. */
   desc?: unknown;
-  /** Skips the step unless it is true: `"{{ workload.env == 'prod' }}"`. */
+  /** A condition. If it is false, the step is skipped, and its resources stay as they are: `"{{ workload.env == 'prod' }}"`. */
   when?: unknown;
-  /** `false` declares nothing, so a prune removes its resources: `"{{ not infra.ephemeral }}"`. */
+  /** With `false`, the step declares nothing, so `--prune` deletes the resources that it made: `"{{ not infra.ephemeral }}"`. */
   enabled?: unknown;
-  /** Steps or addresses that run first: `[folders, "projects[web]"]`. */
+  /** The steps that must run before this step, by name or address: `[folders, "projects[web]"]`. */
   depends_on?: Scalar | List<string | number | boolean>;
-  /** One loop, or a list of nested loops. */
+  /** Repeats the step for each element of a list or map. A list of loops nests them. */
   loop?: Loop;
-  /** Used if the tool has no `timeout`. */
+  /** The time limit of the step. A `timeout` under `tool` wins over it. */
   timeout?: Scalar;
-  /** NoETL's admission rules (`policy.admit`) and `next_mode`. */
+  /** For NoETL's playbooks: `policy.admit` has rules that decide whether the step runs, and `next_mode` says whether one or all steps of `next` follow. */
   spec?: Mapping<unknown> | Open;
   /** Belongs to NoETL and has no effect. */
   args?: unknown;
@@ -1555,7 +1555,7 @@ interface StepKeys {
   vars?: unknown;
   /** Belongs to NoETL and has no effect. */
   retry?: unknown;
-  /** NoETL's arcs to the following steps: `[{ step: projects }]`. */
+  /** For NoETL's playbooks: the steps that follow this step, as in `[{ step: projects }]`. */
   next?: Scalar | {
     /** Required: the following step. */
     step: string | number | boolean;
@@ -1608,21 +1608,21 @@ interface StepKeys {
 }
 
 interface ActionStep extends StepKeys {
-  /** `google` or `yandex`. A full action name implies it. */
+  /** The cloud: `google` or `yandex`. Not needed if `action` starts with the name of the cloud. */
   provider?: 'google' | 'yandex' | Open;
-  /** Google: `rest`. NoETL's `rust-sdk` means the same. */
+  /** Google: accepted for NoETL's playbooks. Both values, `rest` and `rust-sdk`, make infra call Google's REST APIs. */
   runtime?: 'rest' | 'rust-sdk' | Open;
-  /** The stack that owns the resource: `prod`. */
+  /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
-  /** `report` (the default), `enforce` or `adopt`. */
+  /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
-  /** `true` holds the step: it is planned but not applied. */
+  /** With `true`, plans show the step, but `apply` does not carry it out. */
   dry_run?: Scalar;
-  /** `true` refuses to delete the resource. */
+  /** With `true`, infra refuses to delete the resource until you have applied `false`. */
   protect?: Scalar;
-  /** `true` deletes the resource and creates it again when the playbook changes a fixed field. */
+  /** With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again. */
   replace?: Scalar;
-  /** How to sign in: `{ type: gcp_adc }`, or a credential's name. */
+  /** How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml. */
   auth?: string | {
     type?: 'gcp_adc' | 'bearer' | 'yc_profile' | Open;
     credential?: string | Open;
@@ -1630,7 +1630,7 @@ interface ActionStep extends StepKeys {
     token?: string | Open;
     token_env?: string | Open;
   } | Open;
-  /** Pins the target: `{ require_org: "123456789012" }`. */
+  /** Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`. */
   guard?: {
     /** Refuses any other target: an organisation number, with or without organizations/. */
     require_org?: string | number | boolean;
@@ -1643,14 +1643,14 @@ interface ActionStep extends StepKeys {
     /** Refuses any other target: a folder id. */
     require_folder?: string | number | boolean;
   };
-  /** Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`. */
+  /** Google: a base URL that gets the requests in place of Google, such as `http://127.0.0.1:8089`. The run must allow the URL with `--allow-endpoint`. */
   endpoint?: string | {
     crm?: string | Open;
     billing?: string | Open;
     serviceusage?: string | Open;
     [key: string]: unknown;
   } | Open;
-  /** Yandex: `{ folder_id: b1gexample }`. */
+  /** Yandex: the folder of the resource and other settings for `yc`, as `{ folder_id: b1gexample }`. */
   settings?: {
     /** Required. */
     folder_id?: Scalar;
@@ -1658,26 +1658,26 @@ interface ActionStep extends StepKeys {
     mutation_timeout?: number | Numeral | Open;
     inventory_limit?: number | Numeral | Open;
   } | Open;
-  /** Yandex: the ownership labels, `{ project: acme, owner: platform }`. */
+  /** Yandex: the values of the labels by which infra recognises its own resources, as `{ project: acme, owner: platform }`. */
   identity?: {
     /** Required. */
     project?: Scalar;
     /** Required. */
     owner?: Scalar;
   } | Open;
-  /** Yandex, and keys that Google names: the resource's name within the stack. Derived from the address by default. */
+  /** For Yandex resources and Google's service account and HMAC keys: the name by which the stack knows the resource. By default it is made from the step's address. */
   logical_id?: Scalar;
-  /** Yandex: the id of a live resource to adopt. */
+  /** Yandex: the id of an existing resource that the step should adopt. */
   resource_id?: Scalar;
-  /** Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
+  /** How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
   poll?: {
     max_attempts?: number | Open;
     interval_ms?: number | Open;
     max_wait_secs?: number | Open;
   } | Open;
-  /** `infra exec`: the digest that confirms a delete or an adoption. */
+  /** Only for `infra exec`: the digest that confirms this step's delete or adoption. */
   confirm?: unknown;
-  /** `infra exec`: the recorded state that a report compares with. */
+  /** Only for `infra exec`: the last applied values, with which `reconcile: report` compares the live resource. */
   known_desired?: unknown;
   /** Belongs to NoETL and has no effect. */
   name?: unknown;
@@ -1685,30 +1685,30 @@ interface ActionStep extends StepKeys {
   output?: unknown;
   /** Generic Google kinds: the API version, such as `v1beta1`. */
   version?: Scalar;
-  /** Generic Google kinds: query parameters, such as `{ project: acme-logs }`. */
+  /** Generic Google kinds: query parameters for the API's requests, such as `{ project: acme-logs }`. */
   options?: Mapping<unknown> | Open;
   /** Compute instances: `true` lets an update stop the machine and start it again. */
   allow_restart?: boolean | Open;
-  /** Generic Google kinds: fields that are sent at create and never compared, such as `[settings.tier]`. */
+  /** Generic Google kinds: fields that are sent only when the resource is created, and whose later changes are ignored, such as `[settings.tier]`. */
   create_only?: List<string | number | boolean>;
-  /** A new value sends the write-only fields again, or makes a new secret version or key. */
+  /** Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
   revision?: Scalar;
   use?: never;
   tool?: never;
 }
 
 interface ModuleStep extends StepKeys {
-  /** The stack that owns the resource: `prod`. */
+  /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
-  /** `report` (the default), `enforce` or `adopt`. */
+  /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
-  /** `true` holds the step: it is planned but not applied. */
+  /** With `true`, plans show the step, but `apply` does not carry it out. */
   dry_run?: Scalar;
-  /** `true` refuses to delete the resource. */
+  /** With `true`, infra refuses to delete the resource until you have applied `false`. */
   protect?: Scalar;
-  /** `true` deletes the resource and creates it again when the playbook changes a fixed field. */
+  /** With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again. */
   replace?: Scalar;
-  /** How to sign in: `{ type: gcp_adc }`, or a credential's name. */
+  /** How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml. */
   auth?: string | {
     type?: 'gcp_adc' | 'bearer' | 'yc_profile' | Open;
     credential?: string | Open;
@@ -1716,7 +1716,7 @@ interface ModuleStep extends StepKeys {
     token?: string | Open;
     token_env?: string | Open;
   } | Open;
-  /** Pins the target: `{ require_org: "123456789012" }`. */
+  /** Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`. */
   guard?: {
     /** Refuses any other target: an organisation number, with or without organizations/. */
     require_org?: string | number | boolean;
@@ -1729,14 +1729,14 @@ interface ModuleStep extends StepKeys {
     /** Refuses any other target: a folder id. */
     require_folder?: string | number | boolean;
   };
-  /** Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`. */
+  /** Google: a base URL that gets the requests in place of Google, such as `http://127.0.0.1:8089`. The run must allow the URL with `--allow-endpoint`. */
   endpoint?: string | {
     crm?: string | Open;
     billing?: string | Open;
     serviceusage?: string | Open;
     [key: string]: unknown;
   } | Open;
-  /** Yandex: `{ folder_id: b1gexample }`. */
+  /** Yandex: the folder of the resource and other settings for `yc`, as `{ folder_id: b1gexample }`. */
   settings?: {
     /** Required. */
     folder_id?: Scalar;
@@ -1744,16 +1744,16 @@ interface ModuleStep extends StepKeys {
     mutation_timeout?: number | Numeral | Open;
     inventory_limit?: number | Numeral | Open;
   } | Open;
-  /** Yandex: the ownership labels, `{ project: acme, owner: platform }`. */
+  /** Yandex: the values of the labels by which infra recognises its own resources, as `{ project: acme, owner: platform }`. */
   identity?: {
     /** Required. */
     project?: Scalar;
     /** Required. */
     owner?: Scalar;
   } | Open;
-  /** Yandex, and keys that Google names: the resource's name within the stack. Derived from the address by default. */
+  /** For Yandex resources and Google's service account and HMAC keys: the name by which the stack knows the resource. By default it is made from the step's address. */
   logical_id?: Scalar;
-  /** Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
+  /** How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
   poll?: {
     max_attempts?: number | Open;
     interval_ms?: number | Open;
@@ -1764,21 +1764,21 @@ interface ModuleStep extends StepKeys {
 }
 
 interface ToolKeys {
-  /** `google` or `yandex`. A full action name implies it. */
+  /** The cloud: `google` or `yandex`. Not needed if `action` starts with the name of the cloud. */
   provider?: 'google' | 'yandex' | Open;
-  /** Google: `rest`. NoETL's `rust-sdk` means the same. */
+  /** Google: accepted for NoETL's playbooks. Both values, `rest` and `rust-sdk`, make infra call Google's REST APIs. */
   runtime?: 'rest' | 'rust-sdk' | Open;
-  /** The stack that owns the resource: `prod`. */
+  /** The stack that owns the resource, such as `prod`. */
   stack?: Scalar;
-  /** `report` (the default), `enforce` or `adopt`. */
+  /** What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values. */
   reconcile?: 'report' | 'enforce' | 'adopt' | Open;
-  /** `true` holds the step: it is planned but not applied. */
+  /** With `true`, plans show the step, but `apply` does not carry it out. */
   dry_run?: Scalar;
-  /** `true` refuses to delete the resource. */
+  /** With `true`, infra refuses to delete the resource until you have applied `false`. */
   protect?: Scalar;
-  /** `true` deletes the resource and creates it again when the playbook changes a fixed field. */
+  /** With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again. */
   replace?: Scalar;
-  /** How to sign in: `{ type: gcp_adc }`, or a credential's name. */
+  /** How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml. */
   auth?: string | {
     type?: 'gcp_adc' | 'bearer' | 'yc_profile' | Open;
     credential?: string | Open;
@@ -1786,7 +1786,7 @@ interface ToolKeys {
     token?: string | Open;
     token_env?: string | Open;
   } | Open;
-  /** Pins the target: `{ require_org: "123456789012" }`. */
+  /** Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`. */
   guard?: {
     /** Refuses any other target: an organisation number, with or without organizations/. */
     require_org?: string | number | boolean;
@@ -1799,14 +1799,14 @@ interface ToolKeys {
     /** Refuses any other target: a folder id. */
     require_folder?: string | number | boolean;
   };
-  /** Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`. */
+  /** Google: a base URL that gets the requests in place of Google, such as `http://127.0.0.1:8089`. The run must allow the URL with `--allow-endpoint`. */
   endpoint?: string | {
     crm?: string | Open;
     billing?: string | Open;
     serviceusage?: string | Open;
     [key: string]: unknown;
   } | Open;
-  /** Yandex: `{ folder_id: b1gexample }`. */
+  /** Yandex: the folder of the resource and other settings for `yc`, as `{ folder_id: b1gexample }`. */
   settings?: {
     /** Required. */
     folder_id?: Scalar;
@@ -1814,28 +1814,28 @@ interface ToolKeys {
     mutation_timeout?: number | Numeral | Open;
     inventory_limit?: number | Numeral | Open;
   } | Open;
-  /** Yandex: the ownership labels, `{ project: acme, owner: platform }`. */
+  /** Yandex: the values of the labels by which infra recognises its own resources, as `{ project: acme, owner: platform }`. */
   identity?: {
     /** Required. */
     project?: Scalar;
     /** Required. */
     owner?: Scalar;
   } | Open;
-  /** Yandex, and keys that Google names: the resource's name within the stack. Derived from the address by default. */
+  /** For Yandex resources and Google's service account and HMAC keys: the name by which the stack knows the resource. By default it is made from the step's address. */
   logical_id?: Scalar;
-  /** Yandex: the id of a live resource to adopt. */
+  /** Yandex: the id of an existing resource that the step should adopt. */
   resource_id?: Scalar;
-  /** The time limit of the step: `30s`, `5m`. */
+  /** The time limit of the step, such as `30s` or `5m`. */
   timeout?: Scalar;
-  /** Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
+  /** How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
   poll?: {
     max_attempts?: number | Open;
     interval_ms?: number | Open;
     max_wait_secs?: number | Open;
   } | Open;
-  /** `infra exec`: the digest that confirms a delete or an adoption. */
+  /** Only for `infra exec`: the digest that confirms this step's delete or adoption. */
   confirm?: unknown;
-  /** `infra exec`: the recorded state that a report compares with. */
+  /** Only for `infra exec`: the last applied values, with which `reconcile: report` compares the live resource. */
   known_desired?: unknown;
   /** Belongs to NoETL and has no effect. */
   name?: unknown;
@@ -1855,13 +1855,13 @@ interface ToolKeys {
   output?: unknown;
   /** Generic Google kinds: the API version, such as `v1beta1`. */
   version?: Scalar;
-  /** Generic Google kinds: query parameters, such as `{ project: acme-logs }`. */
+  /** Generic Google kinds: query parameters for the API's requests, such as `{ project: acme-logs }`. */
   options?: Mapping<unknown> | Open;
   /** Compute instances: `true` lets an update stop the machine and start it again. */
   allow_restart?: boolean | Open;
-  /** Generic Google kinds: fields that are sent at create and never compared, such as `[settings.tier]`. */
+  /** Generic Google kinds: fields that are sent only when the resource is created, and whose later changes are ignored, such as `[settings.tier]`. */
   create_only?: List<string | number | boolean>;
-  /** A new value sends the write-only fields again, or makes a new secret version or key. */
+  /** Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
   revision?: Scalar;
   kind?: 'provider';
 }
@@ -4557,31 +4557,31 @@ interface InfraGkeClusterCall {
     project?: Scalar;
     /** The region of the cluster and its subnet. */
     region?: Scalar;
-    /** Keeps the cluster in one zone of the region. */
+    /** A zone of the region, for a cluster in that zone alone. Without it, the cluster is regional. */
     zone?: Scalar;
-    /** The cluster's name, of up to 24 characters. Its nodes run as `<name>-nodes`. */
+    /** The cluster's name, of up to 24 characters. Its nodes run as the service account `<name>-nodes`. */
     name?: Scalar;
     /** The network's full name. By default the project's network `main`. */
     network?: Scalar;
     /** The subnet's full name. By default the region's subnet `main`. */
     subnet?: Scalar;
-    /** How soon GKE upgrades. */
+    /** GKE's release channel, which decides how soon the cluster gets new versions. */
     release_channel?: 'RAPID' | 'REGULAR' | 'STABLE' | Open;
-    /** The ranges that may reach the control plane's IP address. */
+    /** The IP ranges that may reach the control plane's IP address. */
     authorized_networks?: List<Scalar>;
-    /** Node pools that scale by themselves. */
+    /** The cluster's node pools beside `system`. Each pool has autoscaling. */
     pools?: List<{
       /** The pool's name. */
       name?: Scalar;
-      /** A change replaces the nodes. */
+      /** The machine type of the pool's nodes. If you change it, GKE replaces the nodes. */
       machine_type?: Scalar;
-      /** A node's boot disk. */
+      /** The size of each node's boot disk, in GB. */
       disk_gb?: number | Open;
-      /** In each zone. */
+      /** The least number of nodes in each zone. */
       min_nodes?: number | Open;
-      /** In each zone. It can't be below `min_nodes`. */
+      /** The greatest number of nodes in each zone. It can't be below `min_nodes`. */
       max_nodes?: number | Open;
-      /** Cheaper nodes that Google may stop. It can't change later. */
+      /** With `true`, the pool uses Spot VMs, which are cheaper and which Google may stop. You can't change this for an existing pool. */
       spot?: Flag;
     }>;
   } | Open;
@@ -4592,21 +4592,21 @@ interface InfraHttpsLoadBalancerCall {
   with?: {
     /** The project's id. */
     project?: Scalar;
-    /** The service's region. */
+    /** The region of the Cloud Run service. */
     region?: Scalar;
     /** The name of the Cloud Run service. */
     service?: Scalar;
     /** The name of the load balancer's resources. */
     name?: Scalar;
-    /** The public name. */
+    /** The domain name under which the load balancer serves, such as `shop.acme.example`. */
     domain?: Scalar;
-    /** Up to 14 more public names. */
+    /** Up to 14 more domain names for the same service. */
     aliases?: List<Scalar>;
-    /** Creates a zone for `domain` and the aliases below it. Delegate it to the output `name_servers`. */
+    /** With `true`, the module creates a Cloud DNS zone with records for `domain` and for the aliases below `domain`. At your registrar, delegate the domain to the servers in the output `name_servers`. */
     create_dns_zone?: Flag;
-    /** The Cloud DNS zone for the A records. A new one is called `name` by default. */
+    /** The name of the Cloud DNS zone that gets the A records. With `create_dns_zone`, the default is the value of `name`. */
     dns_zone?: Scalar;
-    /** The zone's project, if it is another one. */
+    /** The project of the DNS zone, if that is not `project`. */
     dns_project?: Scalar;
   } | Open;
 }
@@ -4620,23 +4620,23 @@ interface InfraNetworkCall {
     region?: Scalar;
     /** The name of the network and of its subnet. */
     name?: Scalar;
-    /** The subnet's range. It can grow later. */
+    /** The subnet's IP range. You can widen the range later. */
     cidr?: Scalar;
-    /** Reserves a range for Cloud SQL and Redis and peers with it. */
+    /** With `true`, the module sets up private services access, which Cloud SQL and Redis need for private addresses. */
     private_services?: Flag;
-    /** Lets machines without a public address reach the internet. */
+    /** With `true`, the module adds Cloud NAT, so that machines without a public address can reach the internet. */
     nat?: Flag;
     /** Firewall rules for incoming traffic. */
     allow?: List<{
-      /** The end of the rule's name. */
+      /** The last part of the firewall rule's name. */
       name?: Scalar;
-      /** The source range. */
+      /** The IP range from which the rule allows traffic. */
       from?: Scalar;
-      /** Ports or ranges such as `8000-8099`. An empty list gives no rule. */
+      /** The ports to open, or ranges of ports such as `8000-8099`. With an empty list, the module makes no rule. */
       ports?: List<unknown>;
       /** The ports' protocol. */
       protocol?: 'tcp' | 'udp' | Open;
-      /** Limits the rule to machines with these tags. */
+      /** Limits the rule to machines with these network tags. */
       tags?: List<Scalar>;
     }>;
   } | Open;
@@ -4653,25 +4653,25 @@ interface InfraPostgresCall {
     name?: Scalar;
     /** The full name of a network with private services access. By default the project's network `main`. */
     network?: Scalar;
-    /** The major version. It can only rise. */
+    /** The major version of PostgreSQL. You can raise it later, but not lower it. */
     version?: number | Open;
-    /** The machine type. A change restarts the instance. */
+    /** The instance's machine type. Changing it restarts the instance. */
     tier?: Scalar;
-    /** The least size. Google grows a full disk. */
+    /** The disk's least size, in GB. Google enlarges the disk when it fills up. */
     disk_gb?: number | Open;
-    /** Keeps a standby in another zone. */
+    /** With `true`, Cloud SQL keeps a standby instance in another zone. */
     high_availability?: Flag;
-    /** The output `connection` names the first. */
+    /** The databases to create. The output `connection` names the first database of the list. */
     databases?: List<Scalar>;
-    /** The application's user. Google makes it a `cloudsqlsuperuser`. */
+    /** The database user for your application. Google gives this user the role `cloudsqlsuperuser`. */
     user?: Scalar;
-    /** Raise it to generate a new password. The old one stops working at once. */
+    /** Raise this number to generate a new password. The old password stops working at once. */
     rotation?: number | Open;
     /** Database flags: `{ max_connections: 200 }`. */
     flags?: Mapping<unknown> | Open;
-    /** Google refuses to delete the instance. It is off for one that an ephemeral stack makes. */
+    /** With `true`, Google refuses to delete the instance. An instance that an ephemeral stack creates does not get this protection. */
     deletion_protection?: Flag;
-    /** Are told when the disk is 90% full. */
+    /** The notification channels that get an alert when the disk is 90% full. */
     alert_channels?: List<Scalar>;
   } | Open;
 }
@@ -4681,9 +4681,9 @@ interface InfraProjectCall {
   with?: {
     /** The project's id. */
     project?: Scalar;
-    /** `organizations/<id>`, `folders/<id>` or a folder path. */
+    /** The project's parent: `organizations/<id>`, `folders/<id>`, or a path such as `folders/by-display-name/web`. */
     parent?: Scalar;
-    /** The name that the console shows. */
+    /** The project's name in Google's console. */
     display_name?: Scalar;
     /** The project's labels. */
     labels?: Mapping<unknown> | Open;
@@ -4691,11 +4691,11 @@ interface InfraProjectCall {
     billing_account?: Scalar;
     /** The APIs to enable. `run` is short for `run.googleapis.com`. */
     services?: List<Scalar>;
-    /** Members by role: `{ roles/viewer: ["group:web@acme.example"] }`. */
+    /** The roles to grant on the project, each with its members: `{ roles/viewer: ["group:web@acme.example"] }`. */
     grants?: Mapping<unknown> | Open;
-    /** A month's amount in the currency of `billing_account`. Google warns at 50, 90 and 100%, and stops nothing. */
+    /** A monthly budget, in the currency of `billing_account`. Google sends a warning at 50, 90 and 100% of the budget, but does not limit spending. */
     budget?: number | Open;
-    /** Each address becomes one of the output `alert_channels`. The first five get the budget's warnings. */
+    /** E-mail addresses for alerts. Each address gets a notification channel, which the output `alert_channels` lists. The first five addresses also get the budget's warnings. */
     alert_emails?: List<Scalar>;
   } | Open;
 }
@@ -4707,48 +4707,48 @@ interface InfraRunServiceCall {
     project?: Scalar;
     /** The service's region. */
     region?: Scalar;
-    /** The service's name, of 2 to 26 characters. Its account is `<name>-run`. */
+    /** The service's name, of 2 to 26 characters. The service runs as the service account `<name>-run`. */
     name?: Scalar;
     /** The container image. */
     image?: Scalar;
-    /** A pipeline deploys, so `image` is only the first image. */
+    /** Set it to `true` if another pipeline deploys new images. infra then uses `image` only to create the service. */
     deployed_elsewhere?: Flag;
-    /** Who may call: the `invokers`, the `invokers` from your networks only, everybody, or everybody through a load balancer. */
+    /** Who may call the service. `private` admits the `invokers`, and `internal` admits them only from your own networks. `public` admits everybody, and `load-balancer` admits everybody who comes through a load balancer. */
     access?: 'private' | 'internal' | 'public' | 'load-balancer' | Open;
     /** The members who may call a private or internal service. */
     invokers?: List<Scalar>;
-    /** The roles of its account in the project. */
+    /** The roles that the service's own account gets on the project. */
     roles?: List<Scalar>;
     /** The container's port. */
     port?: number | Open;
-    /** CPUs of an instance. */
+    /** The number of CPUs of each instance. */
     cpu?: 1 | 2 | 4 | 6 | 8 | Open;
-    /** Memory of an instance, up to 4Gi for each CPU. By default 512Mi, 2Gi with 4 CPUs, and 4Gi with more. */
+    /** The memory of each instance, up to 4Gi for each CPU. The default is 512Mi with 1 or 2 CPUs, 2Gi with 4 CPUs, and 4Gi with more CPUs. */
     memory?: Scalar;
-    /** Instances that are kept warm. */
+    /** The number of instances that keep running without traffic. */
     min_instances?: number | Open;
-    /** Limits the cost. It can't be below `min_instances`. */
+    /** The greatest number of instances, which limits the cost. It can't be below `min_instances`. */
     max_instances?: number | Open;
     /** Environment variables by name. */
     env?: Mapping<unknown> | Open;
-    /** Variables from the latest version of the project's secrets, by id: `{ STRIPE: stripe-key }`. Grants the access. */
+    /** Environment variables from Secret Manager: `{ STRIPE: stripe-key }` sets `STRIPE` to the latest version of the project's secret `stripe-key`. The module lets the service's account read those secrets. */
     env_from?: Mapping<unknown> | Open;
-    /** The output `connection` of infra/postgres. Sets `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. The client must use TLS. */
+    /** Pass the output `connection` of infra/postgres here. The service then gets the variables `DB_HOST`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. Your application must connect with TLS. */
     database?: {
-      /** The private address. */
+      /** The database's private IP address. */
       host?: Scalar;
-      /** The database. */
+      /** The database's name. */
       name?: Scalar;
-      /** The user. */
+      /** The database user. */
       user?: Scalar;
       /** The full name of the password's secret in this project. */
       secret_name?: Scalar;
-      /** With a number, a rotation starts a new revision. */
+      /** The version of the password's secret. With a number in place of `latest`, a new password also deploys a new revision of the service. */
       version?: Scalar;
     } | Open;
-    /** The full name of the subnet for private traffic. With a `database`, by default the subnet `main`. */
+    /** The full name of the subnet through which the service reaches private addresses. If `database` is set, the default is the subnet `main`. */
     subnet?: Scalar;
-    /** Are told of more than one 5xx answer a second. */
+    /** The notification channels that get an alert when the service gives more than one 5xx answer a second. */
     alert_channels?: List<Scalar>;
   } | Open;
 }
@@ -4758,38 +4758,38 @@ interface InfraYandexContainerCall {
   with?: {
     /** The name of the container and of its service account. */
     name?: Scalar;
-    /** The image. A private one needs `registry_id` or `registry_folder_id`. */
+    /** The container image. A private image also needs `registry_id` or `registry_folder_id`. */
     image?: Scalar;
-    /** The Cloud Registry that has the image. The account may pull from it. */
+    /** The id of the Cloud Registry that has the image. The module lets the container's service account pull from that registry. */
     registry_id?: Scalar;
-    /** The folder whose Container Registry (`cr.yandex`) has the image. The account may pull from it. */
+    /** The id of the folder whose Container Registry (`cr.yandex`) has the image. The module lets the container's service account pull images in that folder. */
     registry_folder_id?: Scalar;
-    /** A multiple of 128. */
+    /** The memory of each instance in MiB, a multiple of 128. */
     memory_mib?: number | Open;
-    /** The longest request. */
+    /** The longest time that a request may take, in seconds. */
     timeout_seconds?: number | Open;
-    /** Requests for each instance at one time. */
+    /** The number of requests that one instance handles at the same time. */
     concurrency?: number | Open;
-    /** Instances that are kept warm and billed. */
+    /** The number of instances that keep running, and are billed, without traffic. */
     min_instances?: number | Open;
-    /** Variables that are no secrets: `{ LOG_LEVEL: info }`. */
+    /** Environment variables, which must not be secrets: `{ LOG_LEVEL: info }`. */
     env?: Mapping<unknown> | Open;
-    /** A network to reach, which needs a subnet in every zone. A private database needs it. The container's traffic comes from 198.19.0.0/16. */
+    /** The id of a network that the container must reach, such as that of a private database. The network needs a subnet in every zone. In that network, the container's traffic comes from 198.19.0.0/16. */
     network_id?: Scalar;
-    /** The output `connection` of infra/yandex-postgres. Sets `DB_HOST`, `DB_PORT`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. */
+    /** Pass the output `connection` of infra/yandex-postgres here. The container then gets the variables `DB_HOST`, `DB_PORT`, `DB_NAME`, `DB_USER` and `DB_PASSWORD`. */
     database?: {
-      /** The host name. */
+      /** The database's host name. */
       host?: Scalar;
-      /** The database. */
+      /** The database's name. */
       name?: Scalar;
-      /** The user. */
+      /** The database user. */
       user?: Scalar;
-      /** The Lockbox secret with the entry `password`. */
+      /** The id of the Lockbox secret whose entry `password` holds the user's password. */
       lockbox_id?: Scalar;
-      /** Its version. A new one deploys a revision. */
+      /** The id of that secret's version. A new version deploys a new revision of the container. */
       version_id?: Scalar;
     } | Open;
-    /** Anybody may invoke the container. */
+    /** With `true`, anybody may invoke the container without signing in. */
     public?: Flag;
   } | Open;
 }
@@ -4801,25 +4801,25 @@ interface InfraYandexMachineCall {
     name?: Scalar;
     /** The availability zone. */
     zone?: Scalar;
-    /** For the image's default user. Used only at creation. */
+    /** The public SSH keys for the image's default user. They are used only when the machine is created. */
     ssh_public_keys?: List<Scalar>;
-    /** A public image family. Used only at creation. */
+    /** The public image family for the boot disk. It is used only when the disk is created. */
     image_family?: Scalar;
-    /** A change needs `--replace`. */
+    /** The number of CPU cores. To change it, create the machine again with `--replace`. */
     cores?: number | Open;
-    /** A multiple of `cores`; by default 1 GiB for each. A change needs `--replace`. */
+    /** The memory in GiB, a multiple of `cores`. The default is 1 GiB for each core. To change it, create the machine again with `--replace`. */
     memory_gib?: number | Open;
-    /** The boot disk. It can only grow. */
+    /** The size of the boot disk, in GiB. You can enlarge the disk later, but not shrink it. */
     disk_gib?: number | Open;
-    /** To delete the disk, apply `false` together with `protect: false` beside `use`. */
+    /** With `true`, infra refuses to delete the boot disk. To delete the disk, first apply `false` here together with `protect: false` on the step that has `use`. */
     protect_disk?: Flag;
-    /** The subnet's range. */
+    /** The subnet's IP range. */
     cidr?: Scalar;
-    /** Reserves a public address, without which the machine can't reach the internet. A change needs `--replace`. */
+    /** With `true`, the machine gets a reserved public address, without which it can't reach the internet. To change this, create the machine again with `--replace`. */
     public?: Flag;
-    /** Rules for incoming traffic. */
+    /** The security group's rules for incoming traffic. */
     allow?: List<{
-      /** The source range. */
+      /** The IP range from which the rule allows traffic. */
       from?: Scalar;
       /** The ports to open. */
       ports?: List<number>;
@@ -4832,32 +4832,32 @@ interface InfraYandexMachineCall {
 interface InfraYandexPostgresCall {
   use: 'infra/yandex-postgres';
   with?: {
-    /** The name of the cluster. The secret is `<name>-password`. */
+    /** The cluster's name. The Lockbox secret with the password is named `<name>-password`. */
     name?: Scalar;
     /** The network's id. */
     network_id?: Scalar;
-    /** One entry for each host. Two or more zones give high availability. A change is made by hand. */
+    /** One entry for each host. Hosts in two or more zones give high availability. infra can't change the hosts of an existing cluster, so change them by hand. */
     hosts?: List<{
       /** The host's zone. */
       zone_id?: Scalar;
-      /** A subnet in that zone. */
+      /** The id of a subnet in the host's zone. */
       subnet_id?: Scalar;
     }>;
-    /** A group that lets the clients reach port 6432. By default the network's own group applies, which does not admit serverless containers (198.19.0.0/16). */
+    /** The id of a security group that lets the clients reach port 6432. Without it, the network's default group applies, which does not admit serverless containers (198.19.0.0/16). */
     security_group_id?: Scalar;
-    /** The major version. It can only rise. */
+    /** The major version of PostgreSQL. You can raise it later, but not lower it. */
     version?: number | Open;
-    /** The host class. A change restarts the hosts. */
+    /** The host class, which sets CPUs and memory. Changing it restarts the hosts. */
     resource_preset_id?: Scalar;
-    /** Each host's SSD. It can only grow. */
+    /** The size of each host's SSD, in GiB. You can enlarge the disks later, but not shrink them. */
     disk_gib?: number | Open;
-    /** The database. */
+    /** The name of the database to create. */
     database?: Scalar;
-    /** The database's owner. */
+    /** The name of the user who owns the database. */
     user?: Scalar;
-    /** Raise it to generate a new password. The old one stops working at once. */
+    /** Raise this number to generate a new password. The old password stops working at once. */
     rotation?: number | Open;
-    /** Yandex Cloud refuses to delete the cluster. It is off for one that an ephemeral stack makes. */
+    /** With `true`, Yandex Cloud refuses to delete the cluster. A cluster that an ephemeral stack creates does not get this protection. */
     deletion_protection?: Flag;
   } | Open;
 }
@@ -8847,18 +8847,18 @@ interface InputDeclaration {
 }
 
 type Loop = {
-  /** Required: a list or a map, such as `"{{ workload.teams }}"`. */
+  /** Required: the list or map to loop over, such as `"{{ workload.teams }}"`. */
   in: List<unknown> | Mapping<unknown>;
-  /** Required: a name. With `team`, templates read the element as `iter.team`. */
+  /** Required: a name for the current element. With `team`, templates read the element as `iter.team`. */
   iterator: string;
   /** Belongs to NoETL and has no effect. */
   mode?: unknown;
   /** Belongs to NoETL and has no effect. */
   spec?: unknown;
 } | ReadonlyArray<{
-  /** Required: a list or a map, such as `"{{ workload.teams }}"`. */
+  /** Required: the list or map to loop over, such as `"{{ workload.teams }}"`. */
   in: List<unknown> | Mapping<unknown>;
-  /** Required: a name. With `team`, templates read the element as `iter.team`. */
+  /** Required: a name for the current element. With `team`, templates read the element as `iter.team`. */
   iterator: string;
   /** Belongs to NoETL and has no effect. */
   mode?: unknown;

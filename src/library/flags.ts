@@ -55,7 +55,7 @@ const COMMON_FLAGS = {
   workloads: repeated('--workload <file>', 'a YAML file that is merged into workload (repeatable; later files win)'),
   stack: single(
     '--stack <stack>',
-    'this stack of infra.yaml, with its playbooks, values and policies; also owns the steps that name no stack',
+    "the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml",
     stackName,
   ),
   reconcile: oneOf(
@@ -99,7 +99,7 @@ const COMMON_FLAGS = {
   failFast: toggle('--fail-fast', 'start nothing new after a failure'),
   rollback: toggle(
     '--no-rollback',
-    "Yandex Cloud: after a failed write, don't delete what this run created (Google's resources always stay)",
+    "keep the Yandex resources that this run created if a write fails; by default they are deleted again (Google's always stay)",
   ),
 
   allowEndpoints: repeated(

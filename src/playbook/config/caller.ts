@@ -131,16 +131,22 @@ const ORIGINS = valueType('a list of origins', () =>
 export const CALLER_KEYS = {
   credentials: optional(
     named('credentials', credentialSchema),
-    'Your credentials by name: `{ admin: { type: gcp_adc } }`.',
+    'Your credentials, each under a name that `auth` or `--credential` can give: `{ admin: { type: gcp_adc } }`.',
   ),
   stacks: optional(
     named('stacks', stackSchema),
-    "Each stack's or pattern's `credential` and `settings`, for verbs without a playbook.",
+    'For each stack, or pattern such as `pr-*`: the `credential` and the Yandex `settings` that commands without a playbook use, such as `drift --stack prod`.',
   ),
-  eventlog: optional(LOG_URL, 'The event log: a path, or a URL without a password.'),
-  expose_env: optional(VARIABLES, 'The variables that templates may read as `env`.'),
-  allow_endpoints: optional(ORIGINS, "The origins that a playbook's `endpoint` may name."),
-  guard: optional(GUARD, 'Pins the target of all your runs.'),
+  eventlog: optional(LOG_URL, 'The event log of your runs: a path, or a URL that contains no password.'),
+  expose_env: optional(VARIABLES, 'The environment variables that templates may read as `env.<name>`.'),
+  allow_endpoints: optional(
+    ORIGINS,
+    "The origins, such as `http://127.0.0.1:8089`, that a playbook's `endpoint` may name without `--allow-endpoint`.",
+  ),
+  guard: optional(
+    GUARD,
+    'A guard for all your runs: infra refuses any step outside this organisation, billing account or Yandex folder.',
+  ),
 };
 type CallerFile = ConfigFile<ValuesOf<typeof CALLER_KEYS>>;
 

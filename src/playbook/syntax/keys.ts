@@ -37,85 +37,157 @@ const INPUTS = valueType('a mapping', () => z.record(z.string(), inputSchema()))
 const WORKFLOW = valueType('a list of steps', () => z.array(z.unknown()).check(z.minLength(1)));
 
 export const ROOT_KEYS = {
-  apiVersion: required(choice('noetl.io/v2', 'infra/v1'), '`infra/v1` or `noetl.io/v2`.'),
-  kind: optional(choice('Playbook'), '`Playbook`. Required with `noetl.io/v2`.'),
-  metadata: required(METADATA, '`{ name: org }`. The event log knows the playbook by this name.'),
-  inputs: optional(INPUTS, 'Checked keys of the workload: `{ tier: { type: string, default: dev } }`.'),
-  data: optional(PATHS_BY_NAME, 'YAML or JSON files for templates: `{ projects: data/projects/*.yaml }`.'),
-  files: optional(PATHS_BY_NAME, 'Text files for templates: `{ startup: scripts/startup.sh }`.'),
-  workload: optional(MAPPING, 'Your variables: `{ org: "123456789012" }`.'),
-  defaults: optional(MAPPING, 'Tool keys for every step: `{ stack: prod, reconcile: enforce }`.'),
+  apiVersion: required(choice('noetl.io/v2', 'infra/v1'), '`infra/v1`, or `noetl.io/v2` for a playbook of NoETL.'),
+  kind: optional(choice('Playbook'), 'Always `Playbook`. The key is required only with `apiVersion: noetl.io/v2`.'),
+  metadata: required(METADATA, 'the name under which the event log knows the playbook, as `{ name: org }`.'),
+  inputs: optional(
+    INPUTS,
+    'Declares variables with a type and a default, and has their values checked: `{ tier: { type: string, default: dev } }`.',
+  ),
+  data: optional(
+    PATHS_BY_NAME,
+    'YAML or JSON files that templates read as `data.<name>`: `{ projects: data/projects/*.yaml }`.',
+  ),
+  files: optional(
+    PATHS_BY_NAME,
+    'Text files that templates read as `files.<name>`: `{ startup: scripts/startup.sh }`.',
+  ),
+  workload: optional(MAPPING, 'Your variables, which templates read as `workload.<name>`: `{ org: "123456789012" }`.'),
+  defaults: optional(
+    MAPPING,
+    'Settings that every step gets unless it has its own: `{ stack: prod, reconcile: enforce }`.',
+  ),
   ...ignored('keychain', 'executor', 'workbook', 'vars', 'spec', 'tracing'),
   workflow: required(WORKFLOW, 'the list of steps.'),
-  outputs: optional(MAPPING, 'Values for `infra output` and for callers: `{ url: "{{ steps.web.resource.uri }}" }`.'),
+  outputs: optional(
+    MAPPING,
+    'Values that `infra output` prints, and that a playbook which uses this module can read: `{ url: "{{ steps.web.resource.uri }}" }`.',
+  ),
 } satisfies KeyTable;
 
 export const STEP_KEYS = {
   step: required(STEP_NAME, 'a name that is unique in the playbook.'),
-  desc: optional(ANYTHING, 'A description for the plan.'),
-  when: optional(ANYTHING, 'Skips the step unless it is true: `"{{ workload.env == \'prod\' }}"`.'),
+  desc: optional(ANYTHING, 'A description that the plan shows with the step.'),
+  when: optional(
+    ANYTHING,
+    'A condition. If it is false, the step is skipped, and its resources stay as they are: `"{{ workload.env == \'prod\' }}"`.',
+  ),
   enabled: optional(
     ANYTHING,
-    '`false` declares nothing, so a prune removes its resources: `"{{ not infra.ephemeral }}"`.',
+    'With `false`, the step declares nothing, so `--prune` deletes the resources that it made: `"{{ not infra.ephemeral }}"`.',
   ),
-  depends_on: optional(STEP_NAMES, 'Steps or addresses that run first: `[folders, "projects[web]"]`.'),
-  loop: optional(COLLECTION, 'One loop, or a list of nested loops.'),
-  timeout: optional(DURATION, 'Used if the tool has no `timeout`.'),
-  spec: optional(MAPPING, "NoETL's admission rules (`policy.admit`) and `next_mode`."),
-  use: optional(TEXT, 'A module: `./modules/queue.yaml`, `"@acme/modules/queue.yaml"` or `infra/postgres`.'),
-  with: optional(MAPPING, "The module's inputs: `{ project: acme-shop }`."),
-  tool: optional(ANYTHING, "NoETL's form: the tool keys in a mapping with `kind: provider`."),
+  depends_on: optional(
+    STEP_NAMES,
+    'The steps that must run before this step, by name or address: `[folders, "projects[web]"]`.',
+  ),
+  loop: optional(COLLECTION, 'Repeats the step for each element of a list or map. A list of loops nests them.'),
+  timeout: optional(DURATION, 'The time limit of the step. A `timeout` under `tool` wins over it.'),
+  spec: optional(
+    MAPPING,
+    "For NoETL's playbooks: `policy.admit` has rules that decide whether the step runs, and `next_mode` says whether one or all steps of `next` follow.",
+  ),
+  use: optional(
+    TEXT,
+    'The module whose steps run in place of this step: `./modules/queue.yaml`, `"@acme/modules/queue.yaml"` or `infra/postgres`.',
+  ),
+  with: optional(MAPPING, 'The inputs for the module that `use` names: `{ project: acme-shop }`.'),
+  tool: optional(
+    ANYTHING,
+    "For NoETL's playbooks: a map with `kind: provider`, which holds `action`, `input` and the other tool keys.",
+  ),
   ...ignored('args', 'set', 'vars', 'retry'),
-  next: optional(NEXT, "NoETL's arcs to the following steps: `[{ step: projects }]`."),
+  next: optional(NEXT, "For NoETL's playbooks: the steps that follow this step, as in `[{ step: projects }]`."),
 } satisfies KeyTable;
 
 export const LOOP_KEYS = {
-  in: required(COLLECTION, 'a list or a map, such as `"{{ workload.teams }}"`.'),
-  iterator: required(ITERATOR, 'a name. With `team`, templates read the element as `iter.team`.'),
+  in: required(COLLECTION, 'the list or map to loop over, such as `"{{ workload.teams }}"`.'),
+  iterator: required(
+    ITERATOR,
+    'a name for the current element. With `team`, templates read the element as `iter.team`.',
+  ),
   ...ignored('mode', 'spec'),
 } satisfies KeyTable;
 
 export const TOOL_KEYS = {
-  kind: optional(choice('provider'), 'Required under `tool`: `provider`. Steps of other kinds are skipped.'),
-  provider: optional(choice('google', 'yandex'), '`google` or `yandex`. A full action name implies it.'),
-  runtime: optional(choice('rest', 'rust-sdk'), "Google: `rest`. NoETL's `rust-sdk` means the same."),
+  kind: optional(
+    choice('provider'),
+    "Needed only under `tool`, where it must be `provider`. infra skips the steps of NoETL's other kinds of tool.",
+  ),
+  provider: optional(
+    choice('google', 'yandex'),
+    'The cloud: `google` or `yandex`. Not needed if `action` starts with the name of the cloud.',
+  ),
+  runtime: optional(
+    choice('rest', 'rust-sdk'),
+    "Google: accepted for NoETL's playbooks. Both values, `rest` and `rust-sdk`, make infra call Google's REST APIs.",
+  ),
   service: optional(
     TEXT,
-    'Google: allows a short action. `cloudresourcemanager.googleapis.com` goes with `projects.ensure`.',
+    'Google: the API, so that `action` can be short. With `cloudresourcemanager.googleapis.com`, the action may be just `projects.ensure`.',
   ),
-  action: optional(TEXT, 'Required, here or in `defaults`: `google.cloudresourcemanager.projects.ensure`.'),
-  stack: optional(NAME, 'The stack that owns the resource: `prod`.'),
-  reconcile: optional(choice('report', 'enforce', 'adopt'), '`report` (the default), `enforce` or `adopt`.'),
-  dry_run: optional(DRY_RUN, '`true` holds the step: it is planned but not applied.'),
-  protect: optional(FLAG, '`true` refuses to delete the resource.'),
-  replace: optional(FLAG, '`true` deletes the resource and creates it again when the playbook changes a fixed field.'),
-  auth: optional(AUTH, "How to sign in: `{ type: gcp_adc }`, or a credential's name."),
-  guard: optional(GUARD, 'Pins the target: `{ require_org: "123456789012" }`.'),
-  endpoint: optional(ENDPOINT, 'Google: another base URL, such as `http://127.0.0.1:8089`. Needs `--allow-endpoint`.'),
-  settings: optional(MAPPING, 'Yandex: `{ folder_id: b1gexample }`.'),
-  identity: optional(MAPPING, 'Yandex: the ownership labels, `{ project: acme, owner: platform }`.'),
+  action: optional(
+    TEXT,
+    'The kind of resource, and what to do with it. Required, in the step or in `defaults`: `google.cloudresourcemanager.projects.ensure`.',
+  ),
+  stack: optional(NAME, 'The stack that owns the resource, such as `prod`.'),
+  reconcile: optional(
+    choice('report', 'enforce', 'adopt'),
+    'What `apply` does about a difference: `report` (the default) only shows it, `enforce` changes the cloud, and `adopt` records the live values.',
+  ),
+  dry_run: optional(DRY_RUN, 'With `true`, plans show the step, but `apply` does not carry it out.'),
+  protect: optional(FLAG, 'With `true`, infra refuses to delete the resource until you have applied `false`.'),
+  replace: optional(
+    FLAG,
+    "With `true`, an edit of a field that can't be changed in place deletes the resource and creates it again.",
+  ),
+  auth: optional(AUTH, 'How the step signs in: `{ type: gcp_adc }`, or the name of a credential in your config.yaml.'),
+  guard: optional(
+    GUARD,
+    'Refuses the step if it would act outside this organisation, billing account or Yandex folder: `{ require_org: "123456789012" }`.',
+  ),
+  endpoint: optional(
+    ENDPOINT,
+    'Google: a base URL that gets the requests in place of Google, such as `http://127.0.0.1:8089`. The run must allow the URL with `--allow-endpoint`.',
+  ),
+  settings: optional(
+    MAPPING,
+    'Yandex: the folder of the resource and other settings for `yc`, as `{ folder_id: b1gexample }`.',
+  ),
+  identity: optional(
+    MAPPING,
+    'Yandex: the values of the labels by which infra recognises its own resources, as `{ project: acme, owner: platform }`.',
+  ),
   logical_id: optional(
     NAME,
-    "Yandex, and keys that Google names: the resource's name within the stack. Derived from the address by default.",
+    "For Yandex resources and Google's service account and HMAC keys: the name by which the stack knows the resource. By default it is made from the step's address.",
   ),
-  resource_id: optional(NAME, 'Yandex: the id of a live resource to adopt.'),
-  timeout: optional(DURATION, 'The time limit of the step: `30s`, `5m`.'),
+  resource_id: optional(NAME, 'Yandex: the id of an existing resource that the step should adopt.'),
+  timeout: optional(DURATION, 'The time limit of the step, such as `30s` or `5m`.'),
   poll: optional(
     POLL,
-    'Limits the wait for an operation, which is two hours by default: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`.',
+    'How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`.',
   ),
-  confirm: optional(ANYTHING, '`infra exec`: the digest that confirms a delete or an adoption.'),
-  known_desired: optional(ANYTHING, '`infra exec`: the recorded state that a report compares with.'),
+  confirm: optional(ANYTHING, "Only for `infra exec`: the digest that confirms this step's delete or adoption."),
+  known_desired: optional(
+    ANYTHING,
+    'Only for `infra exec`: the last applied values, with which `reconcile: report` compares the live resource.',
+  ),
   ...ignored('name', 'desc', 'spec', 'set', 'vars', 'retry', 'args', 'output'),
   version: optional(TEXT, 'Generic Google kinds: the API version, such as `v1beta1`.'),
-  options: optional(MAPPING, 'Generic Google kinds: query parameters, such as `{ project: acme-logs }`.'),
+  options: optional(
+    MAPPING,
+    "Generic Google kinds: query parameters for the API's requests, such as `{ project: acme-logs }`.",
+  ),
   allow_restart: optional(BOOLEAN, 'Compute instances: `true` lets an update stop the machine and start it again.'),
   create_only: optional(
     TEXTS,
-    'Generic Google kinds: fields that are sent at create and never compared, such as `[settings.tier]`.',
+    'Generic Google kinds: fields that are sent only when the resource is created, and whose later changes are ignored, such as `[settings.tier]`.',
   ),
-  revision: optional(TEXT, 'A new value sends the write-only fields again, or makes a new secret version or key.'),
-  input: optional(MAPPING, "The action's input: `{ project_id: acme-web }`."),
+  revision: optional(
+    TEXT,
+    'Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key.',
+  ),
+  input: optional(MAPPING, 'The fields of the resource, or the other input of the action: `{ project_id: acme-web }`.'),
 } satisfies KeyTable;
 
 /** The tool keys that may stand on the step itself under `infra/v1`. */
