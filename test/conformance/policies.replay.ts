@@ -11,8 +11,6 @@ import { Origin } from '../../src/playbook/yaml/tree.ts';
 import { Budget } from '../../src/policy/condition/budget.ts';
 import { Compiler } from '../../src/policy/condition/compile.ts';
 import { Functions } from '../../src/policy/condition/functions.ts';
-import { parseOrdinary } from '../../src/policy/condition/ordinary.ts';
-import { parseByLibrary } from '../../src/policy/condition/parse.ts';
 import { Failure, Fields } from '../../src/policy/condition/values.ts';
 import { describePolicy } from '../../src/policy/describe.ts';
 import { PolicySources } from '../../src/policy/sources.ts';
@@ -47,10 +45,6 @@ test.each(policies)("$name has the full YAML reader's tree", ({ places: { name }
   const text = readFileSync(join(inject('policies'), name.file), 'utf8');
   const full = new FullReader(new Origin(name.file, text), new Findings()).read(text, 0);
   expect(readDocuments(text, name.file, new Findings())).toEqual([full]);
-});
-
-test.each(policies)('$name needs no parser of the library, and has its tree', ({ condition }) => {
-  expect(parseOrdinary(condition)).toEqual(parseByLibrary(condition));
 });
 
 test.each(policies)('$name is decided, unless its service has another shape', (policy) => {

@@ -67,3 +67,8 @@ it('matches a pattern in linear time', () => {
 it.each(FIELD_CHECKS)('checks the fields of %s', (condition, problem) => {
   expect(wrongRead(readsOf(parseExpression(condition)), () => [SHAPE])).toBe(problem);
 });
+
+it('refuses a condition whose operations nest more than 250 deep', () => {
+  expect(evaluate(`1${' + 1'.repeat(249)} == 250`)).toBe(true);
+  expect(() => parseExpression(`1${' + 1'.repeat(251)}`)).toThrow('it nests too deep');
+});

@@ -1,5 +1,4 @@
 import { Findings } from './findings.ts';
-import { readFlat } from './flat.ts';
 import { FullReader } from './full-reader.ts';
 import { readLargeJson } from './large-json.ts';
 import { warnOfLookAlikes } from './look-alikes.ts';
@@ -26,8 +25,6 @@ export function readDocuments(text: string, file: string, findings: Findings): r
   return text.split(/^---(?=\s|$)/m).flatMap((piece) => {
     const start = offset;
     offset += piece.length + '---'.length;
-    const flat = readFlat(piece, { origin, offset: start });
-    if (flat !== null) return flat;
     const isEmpty = piece.split('\n').every((line) => /^\s*(#|$)/.test(line));
     return isEmpty ? [] : (read(piece, start) ?? []);
   });

@@ -44,6 +44,7 @@ export const TRUE_OF_TEXTS: readonly string[] = [
   "'abc'.substring(0) == 'abc' && 'abc'.trim() == 'abc' && 'abc'.charAt(1) == 'b' && 'aba'.lastIndexOf('a') == 2",
   String.raw`strings.quote('a"b\n') == r'"a\"b\n"' && ['x'].all(strings, strings.size() == 1)`,
   "'a.`b`'.size() == 5 && r'\\'.size() == {'`': {'a.b': 1}}['`'].`a.b` && '''it's .`b`'''.endsWith('`')",
+  "'( )'.size( ) == 3 && ['trueName'].all(trueName, trueName.startsWith('trueN')) && {'falsely': true}.falsely",
 ];
 
 /** The kinds that have the cases' fields. */
