@@ -79,7 +79,7 @@ export interface OpenOptions {
   readonly impersonate?: string | undefined;
   /** `--yc <path>`: the executable yc (env INFRA_YC; default: the first one in PATH) */
   readonly yc?: string | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--timeout <duration>`: the time limit of the whole run, such as 30s, 5m or 1h */
   readonly timeout?: string | undefined;
@@ -120,7 +120,7 @@ export interface PlanOptions extends CallOptions {
   readonly offline?: boolean | undefined;
   /** `--emulator`: use the embedded emulator, with its own log and plans */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--fail-fast`: start nothing new after a failure */
   readonly failFast?: boolean | undefined;
@@ -205,7 +205,7 @@ export interface ApplyOptions extends CallOptions {
   readonly offline?: boolean | undefined;
   /** `--emulator`: use the embedded emulator, with its own log and plans */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--fail-fast`: start nothing new after a failure */
   readonly failFast?: boolean | undefined;
@@ -280,7 +280,7 @@ export interface AdoptOptions extends CallOptions {
   readonly offline?: boolean | undefined;
   /** `--emulator`: use the embedded emulator, with its own log and plans */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--fail-fast`: start nothing new after a failure */
   readonly failFast?: boolean | undefined;
@@ -355,7 +355,7 @@ export interface DestroyOptions extends CallOptions {
   readonly offline?: boolean | undefined;
   /** `--emulator`: use the embedded emulator, with its own log and plans */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--fail-fast`: start nothing new after a failure */
   readonly failFast?: boolean | undefined;
@@ -444,7 +444,7 @@ export interface DriftOptions extends CallOptions {
   readonly endpoint?: string | undefined;
   /** `--emulator`: use the embedded emulator and its own log */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--allow-path <dir>`: let the playbook read files in this folder too (repeatable) */
   readonly allowPath?: string | readonly string[] | undefined;
@@ -503,7 +503,7 @@ export interface OrphansOptions extends CallOptions {
   readonly endpoint?: string | undefined;
   /** `--emulator`: use the embedded emulator and its own log */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--allow-path <dir>`: let the playbook read files in this folder too (repeatable) */
   readonly allowPath?: string | readonly string[] | undefined;
@@ -536,7 +536,7 @@ export interface OutputOptions extends CallOptions {
   readonly timeout?: string | undefined;
   /** `--emulator`: use the embedded emulator, with its own log and plans */
   readonly emulator?: boolean | undefined;
-  /** `--parallelism <n>`: requests at once (default 10) */
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
   readonly parallelism?: number | undefined;
   /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
   readonly allowEndpoint?: string | readonly string[] | undefined;

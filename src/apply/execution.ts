@@ -21,6 +21,9 @@ export const FRESH_MS = 5000;
  */
 const FEWEST_BULK_CREATES = 50;
 
+/** Writes at once in all lanes together, unless the user sets `parallelism`. */
+const DEFAULT_PARALLELISM = 50;
+
 export function hasFailed(run: StepRun): boolean {
   return run.endedAs('blocked', 'failed', 'uncertain', 'pending', 'refused');
 }
@@ -63,7 +66,8 @@ export interface Execution extends ExecutionRequest {
   readonly bulkCreates: ReadonlySet<string>;
   /** The ensure steps whose URN the plan did not know, because it depends on the result of another step. */
   readonly namedLate: readonly StepRun[];
-  firstFailed: string | null;
+  /** The addresses of the failed steps, in order. A list, so that the copies of an `Execution` share it. */
+  readonly failed: string[];
   /** Gives a provider's shared read session. It is replaced every `FRESH_MS`, so none of its cached reads is older. */
   readonly freshSession: Sessions;
 }
@@ -76,16 +80,14 @@ export function startExecution(request: ExecutionRequest): Execution {
   const stop = firstOf(settings.stop, abort);
   // Every waiting step adds a listener to `stop`, so turn off Node's warning about many listeners.
   setMaxListeners(0, stop);
-  const slots = new Slots(settings.parallelism);
   return {
     ...request,
     nonce: ports.randomHex(16),
     abort,
-    slots,
+    slots: new Slots(settings.parallelism ?? DEFAULT_PARALLELISM),
     hooks: {
       signal: abort,
       stop,
-      idle: (pause) => slots.idle(pause),
       onOperation: (address, operation, attempt) => ports.emit({ type: 'operation', address, operation, attempt }),
       logOperation: async (address, operation) => {
         const run = request.steps.get(address);
@@ -101,7 +103,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     postponed: new Map(),
     bulkCreates: bulkCreatesOf([...request.steps.values()]),
     namedLate: [...request.steps.values()].filter(({ kind, urn }) => kind === 'ensure' && urn === null),
-    firstFailed: null,
+    failed: [],
     freshSession: (provider) => {
       const now = ports.clock.now();
       if (now - openedAt >= FRESH_MS) [sessions, openedAt] = [readSessions(), now];
@@ -123,7 +125,7 @@ export function isAbsentByList({ observation }: StepRun): boolean {
 
 export function finish(execution: Execution, run: StepRun, end: StepEnd): void {
   run.end = end;
-  if (end.outcome === 'failed') execution.firstFailed ??= run.address;
+  if (end.outcome === 'failed') execution.failed.push(run.address);
   if (end.outcome === 'deleted' && run.urn !== null) execution.deletedUrns.add(run.urn);
   execution.onEnd?.(run, end);
 }
@@ -141,12 +143,12 @@ export function notStarted(why: Diagnostic): StepEnd {
 }
 
 /** Why the run may start no more steps, or null if it may. */
-export function whyStopped({ journal, settings, abort, firstFailed }: Execution): Diagnostic | null {
+export function whyStopped({ journal, settings, abort, failed }: Execution): Diagnostic | null {
   if (journal.failure !== null) return journal.failure;
   if (settings.stop.aborted) return diagnostic('INTERRUPTED', 'the run was interrupted: nothing new was started.');
   if (abort.aborted) return diagnostic('TIMEOUT', 'the time given by --timeout is over: nothing new was started.');
-  if (!settings.failFast || firstFailed === null) return null;
-  return diagnostic('BLOCKED', `${firstFailed} failed and --fail-fast was given: nothing new was started.`);
+  if (!settings.failFast || failed.length === 0) return null;
+  return diagnostic('BLOCKED', `${failed[0]} failed and --fail-fast was given: nothing new was started.`);
 }
 
 /**

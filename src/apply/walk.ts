@@ -1,10 +1,10 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
-import { append, closureOf, type Edges, reversed } from '../core/graph.ts';
+import { closureOf, type Edges, reversed } from '../core/graph.ts';
 import { ownFact } from '../plan/facts/step-facts.ts';
-import { batchOf } from '../plan/planner.ts';
 import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
+import type { Lane } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
   dependencyFailure,
@@ -19,6 +19,7 @@ import {
 import { readLate } from './refresh.ts';
 import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
 import { writeBatch } from './write.ts';
+import { WriteQueue } from './write-queue.ts';
 
 /** Carries out the planned steps, each after its dependencies. A failed step stops only the steps that depend on it. */
 export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
@@ -34,8 +35,7 @@ class Walker {
   /** Maps a step's address to the number of steps that it still waits for. */
   readonly #waiting: Map<string, number>;
   #ready: StepRun[];
-  /** The writes that are ready and wait for a free slot, grouped into batches by `batchOf`. */
-  readonly #queued = new Map<string, StepRun[]>();
+  readonly #queue: WriteQueue;
   /** The running work, by batch key or else by step address. Two writes with the same batch key never run at once. */
   readonly #active = new Map<string, Promise<void>>();
   /**
@@ -50,6 +50,7 @@ class Walker {
     const edges = graphOf(runs.map(({ item }) => item));
     this.#execution = execution;
     execution.slots.onIdle = () => this.#wake();
+    this.#queue = new WriteQueue(execution);
     this.#edges = edges;
     this.#dependants = new Map(reversed(edges));
     this.#waiting = new Map([...edges].map(([address, { length }]) => [address, length]));
@@ -94,7 +95,7 @@ class Walker {
         finish(this.#execution, run, end);
         this.#release([run]);
       } else if (run.change === 'read') this.#startRead(run);
-      else if (hasPendingWrite(run)) append(this.#queued, batchOf(run), run);
+      else if (hasPendingWrite(run)) this.#queue.add(run);
       else unwritten.push(run);
     }
     await recordUnwritten(this.#execution, unwritten);
@@ -123,23 +124,24 @@ class Walker {
   }
 
   #startWrites(): void {
-    const { slots } = this.#execution;
-    for (const [key, queue] of this.#queued) {
-      if (!slots.hasRoom) return;
-      const lock = queue[0]?.item.declaration.batchKey ?? key;
-      if (this.#active.has(lock)) continue;
-      // A write that can take hours is not batched. So its read is recent, and its fact is logged before the next write
-      // starts.
-      const batch = queue.splice(0, queue[0]?.item.spec.waitsLong === true ? 1 : queue.length);
-      if (queue.length === 0) this.#queued.delete(key);
-      const writing = slots.run(() => writeBatch(this.#execution, batch));
-      this.#start(lock, batch, writing);
+    for (;;) {
+      const write = this.#queue.take((lock) => this.#active.has(lock));
+      if (write === null) return;
+      const { lock, lanes, runs } = write;
+      const writing = this.#inSlots(lanes, (execution) => writeBatch(execution, runs));
+      this.#start(lock, runs, writing);
     }
   }
 
   #startRead(run: StepRun): void {
-    const reading = this.#execution.slots.run(() => readStep(this.#execution, run));
+    const reading = this.#inSlots([], (execution) => readStep(execution, run));
     this.#start(run.address, [run], reading);
+  }
+
+  /** Gives the work hooks through which its pauses free the slots that it holds. */
+  #inSlots(lanes: readonly Lane[], work: (execution: Execution) => Promise<void>): Promise<void> {
+    const execution = this.#execution;
+    return execution.slots.run(lanes, (idle) => work({ ...execution, hooks: { ...execution.hooks, idle } }));
   }
 
   #start(lock: string, runs: readonly StepRun[], work: Promise<void>): void {

@@ -94,7 +94,11 @@ const COMMON_FLAGS = {
   ),
   endpoint: single('--endpoint <url>', "the base URL of the cloud's APIs; implies --allow-endpoint"),
   yc: single('--yc <path>', 'the executable yc (env INFRA_YC; default: the first one in PATH)'),
-  parallelism: single('--parallelism <n>', 'requests at once (default 10)', wholeNumber(1, 1000)),
+  parallelism: single(
+    '--parallelism <n>',
+    'requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all)',
+    wholeNumber(1, 1000),
+  ),
   timeoutMs: single('--timeout <duration>', 'the time limit of the whole run, such as 30s, 5m or 1h', parseDuration),
   failFast: toggle('--fail-fast', 'start nothing new after a failure'),
   rollback: toggle(

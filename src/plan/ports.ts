@@ -97,8 +97,8 @@ export const DEFAULT_OPTIONS: VerbOptions = {
 
 /** The settings of one run that affect neither the plan nor its digest. */
 export interface RunSettings {
-  /** Writes (and reads) at once. */
-  readonly parallelism: number;
+  /** The writes at once in all. Null means that the user has set no number, so the providers' lanes decide. */
+  readonly parallelism: number | null;
   /** The time limit for the whole verb, in milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;
   readonly failFast: boolean;

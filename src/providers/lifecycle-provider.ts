@@ -248,10 +248,22 @@ export interface WriteHooks {
   onProgress?(address: string, message: string): void;
 }
 
+export type PlacedStep = Pick<Target, 'declaration' | 'desired' | 'recorded'>;
+
+/** Writes that share a bound, such as the writes to one API in one project. */
+export interface Lane {
+  /** Lanes with the same name are the same lane, whichever provider gave them. */
+  readonly name: string;
+  /** The writes that may send requests at once: at least one. It may change during a run. */
+  width(): number;
+}
+
 /** A provider that can write. A request without an answer is uncertain, not failed. */
 export interface LifecycleProvider extends CloudProvider {
   /** Returns results in the order of the operations. A cloud failure is a result, not an exception. */
   write(operations: readonly WriteOperation[], hooks: WriteHooks): Promise<readonly WriteResult[]>;
+  /** The lanes in which a step's write needs a slot. Without this method, all of the provider's writes share one lane. */
+  lanesOf?(step: PlacedStep): readonly Lane[];
   /** It awaits `beforeSend` before each request, so that a run that is killed in the reads before leaves no open intent. */
   readonly callsBeforeSend?: true;
   /** A session for one step, whose reads wait out the refusals that recent changes explain. */

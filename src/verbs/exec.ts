@@ -84,7 +84,7 @@ async function execSteps(exec: Exec, onLine: OnLine): Promise<ExecReport> {
     steps.set(run.address, run);
     const written = journal.facts.length;
     run.end = whyNotStarted(exec, run) ?? (await execStep(exec, run).catch((error) => ended('failed', causeOf(error))));
-    if (hasFailed(run)) exec.firstFailed ??= run.address;
+    if (hasFailed(run)) exec.failed.push(run.address);
     const line = execLine(run, exec);
     exec.results.set(run.address, resultOfLine(run, line));
     lines.push(line);
@@ -237,14 +237,14 @@ function requireConfirm(exec: Exec, run: StepRun): void {
 }
 
 function whyNotStarted(execution: Execution, run: StepRun): StepEnd | null {
-  const { settings, firstFailed, stoppedStacks } = execution;
+  const { settings, failed, stoppedStacks } = execution;
   const dependencies = dependenciesOf(execution, run);
   const broken = dependencies.find(hasFailed) ?? dependencies.find(({ end }) => end?.outcome === 'skipped');
   if (broken !== undefined) return notStarted(dependencyFailure(broken));
   if (settings.stop.aborted)
     return ended('failed', diagnostic('INTERRUPTED', 'the run was interrupted before this step.'));
-  if (settings.failFast && firstFailed !== null)
-    return notStarted(diagnostic('BLOCKED', `${firstFailed} failed and --fail-fast was given.`));
+  if (settings.failFast && failed.length > 0)
+    return notStarted(diagnostic('BLOCKED', `${failed[0]} failed and --fail-fast was given.`));
   const stopped = writes(run.item) ? stoppedStacks.get(run.stack) : undefined;
   return stopped === undefined ? null : notStarted(stopped);
 }

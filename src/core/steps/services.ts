@@ -43,8 +43,12 @@ export function allServicesAt(root: string): ServiceUrls {
   return byShortName((name) => serviceAt(root, name));
 }
 
+export function hostOfService(service: string): string {
+  return isShortName(service) ? SERVICES[service].host : service;
+}
+
 export function cloudUrl(service: string): string {
-  return serviceAt(`https://${isShortName(service) ? SERVICES[service].host : service}`, service);
+  return serviceAt(`https://${hostOfService(service)}`, service);
 }
 
 /**

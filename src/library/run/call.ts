@@ -79,11 +79,9 @@ export function runCall<Given extends CallRequest>(
   );
 }
 
-const DEFAULT_PARALLELISM = 10;
-
 export function runSettings({ host, flags }: Call, { config }: Workspace, interrupts: Interrupts): RunSettings {
   return {
-    parallelism: flags.parallelism ?? config.parallelism ?? DEFAULT_PARALLELISM,
+    parallelism: flags.parallelism ?? config.parallelism,
     timeoutMs: flags.timeoutMs,
     failFast: flags.failFast,
     preflight: flags.preflight,

@@ -115,6 +115,7 @@ async function openClient(
     ...options,
     signal,
     fence,
+    readOnly,
     userAgent: AGENT,
     ...timingOf(call.host),
     ...(concurrency && { concurrency }),

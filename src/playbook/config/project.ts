@@ -112,7 +112,7 @@ export const PROJECT_KEYS = {
   policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
   exempt: optional(EXEMPTIONS, 'Resources that may break a policy: `[{ policy, urn, reason, until }]`.'),
   guard: optional(GUARD, 'Pins the target. A playbook can only tighten it.'),
-  parallelism: optional(PARALLELISM, 'The number of requests at once.'),
+  parallelism: optional(PARALLELISM, 'The number of requests at once, in all. It replaces the default bounds.'),
   eventlog: optional(TEXT, 'The event log: a file inside this folder, or a `gs://` or `s3://` bucket.'),
 };
 type ProjectFile = ConfigFile<ValuesOf<typeof PROJECT_KEYS>>;

@@ -1,6 +1,6 @@
 // Reads a condition's text with the library's parser, and turns its tree into ours.
 import { celUint, parse } from '@bufbuild/cel';
-import { lazily, sha256Hex } from '../../core/values/value.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import { DEEPEST, type Expression } from './syntax.ts';
 import type { Scalar } from './values.ts';
 
@@ -36,9 +36,9 @@ export function parseExpression(text: string): Expression {
 /** Rewrites the forms that the library's parser refuses. `standIns` has the written name for each made-up one. */
 function forLibrary(text: string) {
   const standIns = new Map<string, string>();
-  const unused = lazily(() => `_${sha256Hex(text).slice(0, 8)}_`);
+  const unused = `_${sha256Hex(text).slice(0, 8)}_`;
   const standInFor = (written: string) => {
-    const standIn = unused() + standIns.size;
+    const standIn = unused + standIns.size;
     standIns.set(standIn, written);
     return standIn;
   };

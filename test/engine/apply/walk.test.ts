@@ -97,6 +97,30 @@ test('no more writes at once than parallelism allows', async () => {
   expect(house.cloud.mostWritesAtOnce).toBe(3);
 });
 
+test('a provider without lanes, as Yandex is, gets ten writes at once by default', async () => {
+  const house = new House();
+  const names = Array.from({ length: 30 }, (_, index) => `b${index}`);
+  const gates = names.map((name) => house.cloud.hold(boxUrn(name)));
+  const running = house.applied(playbookOf(names.map((name) => box(name))));
+  await until(() => house.cloud.writesAtOnce >= 10);
+  for (const gate of gates) gate.open();
+  expect((await running).summary.changed).toBe(30);
+  expect(house.cloud.mostWritesAtOnce).toBe(10);
+});
+
+test('a write that waits for its lane does not start after an interrupt', async () => {
+  const house = new House();
+  const stop = new AbortController();
+  const names = Array.from({ length: 30 }, (_, index) => `b${index}`);
+  const gates = names.map((name) => house.cloud.hold(boxUrn(name)));
+  const running = house.applied(playbookOf(names.map((name) => box(name))), { settings: { stop: stop.signal } });
+  await until(() => house.cloud.writesAtOnce >= 10);
+  stop.abort();
+  for (const gate of gates) gate.open();
+  expect((await running).summary).toMatchObject({ changed: 10, skipped: 20 });
+  expect(house.cloud.written).toHaveLength(10);
+});
+
 test('with parallelism 1 everything goes one after the other, by address within a layer', async () => {
   const house = new House();
   await house.applied(playbookOf([box('b'), box('a'), box('c', {}, { dependsOn: ['b'] })]), {

@@ -50,7 +50,7 @@ export interface ApplyOptions extends RunOptions {
 /** Each run gets signals of its own, as in the product, because it leaves its listeners on them. */
 export function settingsOf(settings: Partial<RunSettings> = {}): RunSettings {
   return {
-    parallelism: 10,
+    parallelism: null,
     timeoutMs: null,
     failFast: false,
     lockTimeoutMs: 0,

@@ -23,6 +23,7 @@ import { failed, type Results } from '../writes/results.ts';
 import { openSecrets } from '../writes/secrets.ts';
 import { patientReads } from '../writes/writing.ts';
 import { writePolicy } from './iam-write.ts';
+import { lanesOf } from './lanes.ts';
 import { openGoogleSession } from './session.ts';
 import { SingleWrite } from './single-write.ts';
 
@@ -56,6 +57,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     openSession: () => openGoogleSession(new Reads(client, { caller: options.account })),
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, turns),
+    lanesOf: (step) => lanesOf(step, client),
     checkSecrets: async (operation, hooks) => {
       const opened = await openSecrets(operation, writingOf([operation], { ...shared, hooks }));
       return opened.kind === 'failed' ? opened.why : null;

@@ -1,8 +1,17 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { hostOfService } from '../../../core/steps/services.ts';
 import type { Json, JsonObject } from '../../../core/values/value.ts';
 
 /** A short name from `core/steps/services.ts`, or a host such as `pubsub.googleapis.com`. */
 export type GoogleService = string;
+
+/** The API that a service belongs to: `aiplatform` for `europe-west1-aiplatform.googleapis.com`. */
+export function apiAt(service: GoogleService): string {
+  return hostOfService(service).replace(/\..*/, '').replace(/.*-/, '');
+}
+
+/** Requests in flight to one API, unless `parallelism` is set or a rate limit has lowered the number. */
+export const MOST_AT_ONCE = 50;
 
 /**
  * When a call may be resent. `read` and `idempotent`: after a lost answer or a conflict. `decided`: after a lost
@@ -81,5 +90,7 @@ export type ApiResult =
 
 export interface GoogleClient {
   call(call: ApiCall): Promise<ApiResult>;
+  /** The requests that an API may have in flight now, by the name that `apiAt` gives. A rate limit lowers the number. */
+  shareOf?(api: string): number;
   close(): Promise<void>;
 }

@@ -7,13 +7,13 @@ import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { TokenSource } from './auth.ts';
-import type { ApiCall, ApiFailure, ApiResult, GoogleClient } from './client.ts';
+import { type ApiCall, type ApiFailure, type ApiResult, apiAt, type GoogleClient, MOST_AT_ONCE } from './client.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
 import { decodeFailure, type FailureContext, failureOf } from './failures.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
+import { ConcurrencyLimit, Throttle } from './throttle.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
-import { ConcurrencyLimit, TokenBucket } from './token-bucket.ts';
 
 export interface GoogleClientOptions {
   /** Base URL of each service with its version segment; calls of a service that is null are refused. */
@@ -26,8 +26,10 @@ export interface GoogleClientOptions {
   readonly proxy?: HttpProxy | null;
   readonly timing?: Timing;
   readonly limits?: Partial<Limits>;
-  /** Requests under way at once. Default: 32 for each service. */
+  /** Requests in flight to all APIs together. By default only each API has a bound. */
   readonly concurrency?: number;
+  /** The run sends no writes, so each API has the lower bound of reads. */
+  readonly readOnly?: boolean;
   /** Ends every call that has no signal of its own. */
   readonly signal?: AbortSignal;
   /** Awaited before every attempt of a write. Throws DiagnosticError to keep it from being sent. */
@@ -36,24 +38,17 @@ export interface GoogleClientOptions {
   readonly onWait?: (service: string, ms: number, limited: boolean) => void;
 }
 
-/** The throttles of the requests that share a quota. */
-interface Lane {
-  readonly bucket: TokenBucket;
-  readonly room: ConcurrencyLimit;
-}
-
-const DEFAULT_CONCURRENCY = 32;
+const MOST_READS_AT_ONCE = 32;
 const DEFAULT_BUDGET_MS = 120_000;
 const REPORTED_WAIT_MS = 3000;
 
 /** Authenticates and retries calls, and decodes refusals. Network and API failures are results, never exceptions. */
 export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
-  const { credential, quotaProject, proxy = null, timing = SYSTEM_TIMING, concurrency = DEFAULT_CONCURRENCY } = options;
+  const { credential, quotaProject, proxy = null, timing = SYSTEM_TIMING } = options;
+  const concurrency = options.concurrency ?? (options.readOnly === true ? MOST_READS_AT_ONCE : MOST_AT_ONCE);
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
-  const everyService = new ConcurrencyLimit(options.concurrency ?? Number.POSITIVE_INFINITY, timing);
-  const laneOf = once(
-    (_quota: string): Lane => ({ bucket: new TokenBucket(timing), room: new ConcurrencyLimit(concurrency, timing) }),
-  );
+  const everyService = new ConcurrencyLimit(() => options.concurrency ?? Number.POSITIVE_INFINITY);
+  const throttleOf = once((_quota: string) => new Throttle(concurrency, timing));
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
@@ -65,34 +60,35 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
 
-  /** One attempt from inside the lane's room, which it leaves only if it throws. `tookMs` has no wait for a turn. */
-  async function sendInTurn(call: ApiCall, url: URL, { bucket, room }: Lane) {
-    await bucket.take(call.signal);
+  /** One attempt of a request that has entered the throttle. It leaves the throttle only if it throws. */
+  async function sendInTurn(call: ApiCall, url: URL, throttle: Throttle) {
     await everyService.enter();
-    const started = timing.now();
+    const sentAt = timing.now();
     const sending = sendOnce(call, url).finally(() => everyService.leave());
     const sent = await sending.catch((error: unknown) => {
-      room.leave();
+      throttle.leave();
       throw error;
     });
-    return { ...sent, tookMs: timing.now() - started };
+    return { ...sent, sentAt };
   }
 
   async function sendWithRetries(first: ApiCall, firstUrl: URL): Promise<ApiResult> {
     let [call, url] = [first, firstUrl];
-    const lane = laneOf(isFolderQuota(call) ? 'crm folders' : call.service);
+    const throttle = throttleOf(isFolderQuota(call) ? 'crm folders' : apiAt(call.service));
     const retries = new Retries(call, timing.random);
     // Sending and backing off use the budget up; waiting for a turn doesn't.
     let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
-    while (await lane.room.enter(call.signal)) {
-      const { attempt, token, tookMs } = await sendInTurn(call, url, lane);
-      budgetMs -= tookMs;
-      // No `await` from here to `slowDown`, or the next request would get past the limit.
-      leaveLane(lane, attempt);
+    while (await throttle.enter(call.signal)) {
+      const { attempt, token, sentAt } = await sendInTurn(call, url, throttle);
+      budgetMs -= timing.now() - sentAt;
       const delayMs = retries.delayAfter(attempt);
-      if (delayMs === null || delayMs > budgetMs) return retries.result(attempt);
+      const isFinal = delayMs === null || delayMs > budgetMs;
       const isLimited = isOverQuota(attempt);
-      if (isLimited) slowDown(lane, delayMs);
+      // A limit that outlasts the budget fails the other calls too, and slowing them down would only delay the report.
+      if (isLimited && !isFinal) throttle.limited(sentAt, delayMs);
+      if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
+      throttle.leave();
+      if (isFinal) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
@@ -123,27 +119,13 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       if (signal !== undefined) setMaxListeners(0, signal);
       return sendWithRetries({ ...call, signal }, url);
     },
+    shareOf: (api) => throttleOf(api).share,
     close: () => transport.close(),
   };
 }
 
 function isOverQuota(attempt: Attempt): boolean {
   return attempt.kind === 'refused' && isRateLimit(attempt.failure);
-}
-
-/** An answer within the quota speeds the lane up. An attempt without an answer says nothing about the quota. */
-function leaveLane({ bucket, room }: Lane, attempt: Attempt): void {
-  const isAnswered = attempt.kind === 'ok' || attempt.kind === 'refused';
-  if (isAnswered && !isOverQuota(attempt)) {
-    bucket.succeeded();
-    room.succeeded();
-  }
-  room.leave();
-}
-
-function slowDown({ bucket, room }: Lane, delayMs: number): void {
-  bucket.limited(delayMs);
-  room.limited();
 }
 
 function headersOf(options: GoogleClientOptions, call: ApiCall, token: string): Record<string, string> {
