@@ -1,5 +1,6 @@
 import type { Diagnostic, Difference, InfraError as Promised } from '../../types/library.d.ts';
 import type { ExitCode } from './exit-codes.ts';
+import { nameSourceInStack } from './system/source-stack.ts';
 
 /** The JSON document that the command line prints for a failure. */
 export interface FailureDocument {
@@ -8,6 +9,8 @@ export interface FailureDocument {
 }
 
 export class InfraError extends Error implements Promised {
+  /** The build's minifier renames the class, and Node prints the class's name before an error. */
+  static override readonly name = 'InfraError';
   override readonly name = 'InfraError';
   readonly diagnostics: Diagnostic[];
   readonly differences: Difference[];
@@ -19,6 +22,8 @@ export class InfraError extends Error implements Promised {
     this.diagnostics = diagnostics;
     this.differences = differences;
     this.exitCode = exitCode;
+    nameSourceInStack(this);
+    if (this.cause instanceof Error) nameSourceInStack(this.cause);
   }
 }
 

@@ -1,6 +1,6 @@
 // The library as a user gets it: from the packed tarball, in a strict TypeScript project.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { environment, ROOT } from '../support/cli-process.ts';
@@ -28,9 +28,7 @@ beforeAll(async () => {
   const { scripts: _scripts, ...manifest } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   writeFileSync(join(source, 'package.json'), JSON.stringify(manifest));
   for (const name of ['bin', 'types']) cpSync(join(ROOT, name), join(source, name), { recursive: true });
-  // Compressing takes most of npm's time, and only a crash report reads the source maps.
-  const filter = (path: string) => !path.endsWith('.map');
-  cpSync(dirname(await builtCli()), join(source, 'dist'), { recursive: true, filter });
+  cpSync(dirname(await builtCli()), join(source, 'dist'), { recursive: true });
   const tarball = run('npm', ['pack', '--silent', '--offline'], { cwd: source }).stdout.trim();
   mkdirSync(installed, { recursive: true });
   expect(run('tar', ['-xzf', join(source, tarball), '-C', installed, '--strip-components=1']).status).toBe(0);
@@ -97,4 +95,40 @@ it('exports only what it promises, and leaves the process as it was', () => {
   const gateway = join(ROOT, 'fixtures/playbooks/yandex-gateway/playbook.yaml');
   const ended = run(process.execPath, ['program.js', gateway], { env: { DEBUG: '*' } });
   expect(ended).toEqual({ status: 0, stdout: '', stderr: '' });
+});
+
+const FAILING_PROGRAM = `
+import crypto from 'node:crypto';
+import { openInfra } from '@stateless-infra/infra';
+const infra = await openInfra({ cwd: 'deploy' });
+const refusal = await infra.plan({ playbooks: ['missing.yaml'] }).catch((error) => error);
+crypto.hash = crypto.createHash = () => { throw new TypeError('sabotaged'); };
+const bug = await infra.plan({ playbooks: [process.argv[2]], offline: true }).catch((error) => error);
+console.log(JSON.stringify({ refusal: refusal.stack, bug: bug.cause.stack }));
+`;
+
+/** The line of the repository that the first frame below the package's `src` names. */
+function firstSourceLine(stack: string): string | undefined {
+  const [, file = '', line] = /node_modules\/@stateless-infra\/infra\/(src\/\S+\.ts):(\d+):\d+/.exec(stack) ?? [];
+  return readFileSync(join(ROOT, file), 'utf8').split('\n')[Number(line) - 1];
+}
+
+it.each([
+  ['by default', []],
+  ['under --enable-source-maps', ['--enable-source-maps']],
+])("names the source's files and lines in stack traces, %s", (_, flags) => {
+  writeFileSync(join(project, 'failing.js'), FAILING_PROGRAM);
+  const playbook = join(ROOT, 'fixtures/playbooks/org-foundation/playbook.yaml');
+  const { stdout, stderr } = run(process.execPath, [...flags, 'failing.js', playbook]);
+  expect(stderr).toBe('');
+  expect(stdout).not.toContain('.cjs:');
+  const { refusal, bug } = JSON.parse(stdout);
+  expect(firstSourceLine(refusal)).toContain('new InfraError');
+  expect(firstSourceLine(bug)).toContain('createHash');
+  expect(bug).toContain('at sha256Hex (');
+});
+
+it('ships its bill of materials and the licences of the bundled packages', () => {
+  const dist = join(project, 'node_modules/@stateless-infra/infra/dist');
+  expect(['sbom.cdx.json', 'THIRD-PARTY-LICENCES.txt'].filter((name) => !existsSync(join(dist, name)))).toEqual([]);
 });
