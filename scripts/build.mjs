@@ -8,8 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { rolldown } from 'rolldown';
 import { viteImportGlobPlugin } from 'rolldown/experimental';
+import { billOfMaterials } from './bill-of-materials.mjs';
+import { bundledPackages } from './bundled-packages.mjs';
 import { isDistFresh } from './fresh-build.mjs';
 import { rawImports } from './raw-imports.mjs';
+import { replacing } from './replacing.mjs';
 import { secondCopies } from './second-copies.mjs';
 import { thirdPartyLicences } from './third-party-licences.mjs';
 
@@ -17,15 +20,30 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const require = nodeModule.createRequire(import.meta.url);
 const { values } = parseArgs({ options: { out: { type: 'string' }, 'if-stale': { type: 'boolean' } } });
 const dist = values.out === undefined ? join(root, 'dist') : resolve(values.out);
-const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const readJson = (name) => JSON.parse(readFileSync(join(root, name), 'utf8'));
+const manifest = readJson('package.json');
 
-const CONSTANTS = {
-  INFRA_VERSION: JSON.stringify(version),
-  // AWS's warning is about its later versions, and the bundled one is pinned.
-  'process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED': '"true"',
-  // With it, the probe of the metadata server prints its errors.
-  'process.env.DEBUG_AUTH': 'undefined',
-};
+/**
+ * The bundled packages must not obey these switches of the environment. After an upgrade that changes a count, read how
+ * the package now uses the environment.
+ */
+const replacements = replacing([
+  // For every token, yaml looks up two debugging switches. That is slow, and they would print secrets.
+  { inPackage: 'yaml', text: 'node_process.env.LOG_TOKENS', by: 'false', times: 1 },
+  { inPackage: 'yaml', text: 'node_process.env.LOG_STREAM', by: 'false', times: 1 },
+  // These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment.
+  { inPackage: 'debug', text: 'process.env', by: 'Object({ })', times: 7 },
+  { inPackage: 'google-logging-utils', text: 'process.env', by: 'Object({ })', times: 4 },
+  // With DEBUG_AUTH, the probe of the metadata server prints its errors.
+  { inPackage: 'gcp-metadata', text: 'process.env.DEBUG_AUTH', by: 'false', times: 1 },
+  // AWS's warning is about its later versions, and the bundled version is pinned.
+  {
+    inPackage: '@aws-sdk/core',
+    text: 'process.env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED',
+    by: '"true"',
+    times: 1,
+  },
+]);
 
 /** Defers loading slow, rarely used Node modules until one of their functions is called. */
 const lazily = (modules) => ({
@@ -55,24 +73,6 @@ const lazyInFakeYc = lazily({
 
 /** One character beyond Latin-1 doubles the memory that V8 needs for a source file, and slows parsing. */
 const MINIFY = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
-
-/** For every token, yaml looks up two debugging switches in the environment. That is slow, and they would print secrets. */
-const yamlWithoutDebugging = {
-  name: 'yaml-without-debugging',
-  transform: {
-    filter: { id: /node_modules[\\/]yaml[\\/]/ },
-    handler: (code) => ({ code: code.replace(/node_process\.env\.LOG_(TOKENS|STREAM)/g, 'false'), map: null }),
-  },
-};
-
-/** These two would print requests and tokens under DEBUG and GOOGLE_SDK_NODE_LOGGING, and they write to the environment. */
-const signInWithoutDebugging = {
-  name: 'sign-in-without-debugging',
-  transform: {
-    filter: { id: /node_modules[\\/](debug|google-logging-utils)[\\/]/ },
-    handler: (code) => ({ code: code.replaceAll('process.env', 'Object({ })'), map: null }),
-  },
-};
 
 /**
  * Ordinary playbooks don't need these packages, but synchronous code may call them at any time. So each is a file of its
@@ -152,16 +152,16 @@ async function bundle() {
         ],
       },
     },
-    [lazyInProgram, signInWithoutDebugging, ...Object.entries(ON_DEMAND).map(onDemand)],
+    [lazyInProgram, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
-  for (const name of Object.keys(ON_DEMAND))
-    await write({ [name]: `\0whole:${name}` }, {}, [wholePackage, yamlWithoutDebugging]);
+  for (const name of Object.keys(ON_DEMAND)) await write({ [name]: `\0whole:${name}` }, {}, [wholePackage]);
   // On its own, so that it shares nothing with the chunks and `--version` loads none of them.
   await write({ entry: 'src/cli/entry.ts' }, {}, [mainIsBuilt]);
   const twice = secondCopies(bundled);
   if (twice.length > 0) throw new Error(`The bundle holds these files twice:\n${twice.join('\n')}`);
   // A separate program, run by the fake `yc` executable.
   await write({ 'fake-yc': 'src/cli/fake-yc-entry.ts' }, { chunkFileNames: 'fake-yc-[name].cjs' }, [lazyInFakeYc]);
+  replacements.requireAll();
   for (const tables of ['api-tables', 'provider-facts'])
     cpSync(join(root, 'src/providers/google/tables', tables), join(next, tables), { recursive: true });
   cpSync(join(root, 'src/playbook/modules/shipped'), join(next, 'shipped'), { recursive: true });
@@ -169,7 +169,10 @@ async function bundle() {
   writeFileSync(join(next, 'library.mjs'), "export { InfraError, openInfra } from './library.cjs';\n");
   // TypeScript lets a CommonJS file import only the types of a CommonJS file.
   cpSync(join(root, 'types/library.d.ts'), join(next, 'library.d.cts'));
-  writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(bundled));
+  const packages = bundledPackages(bundled);
+  writeFileSync(join(next, 'THIRD-PARTY-LICENCES.txt'), thirdPartyLicences(packages));
+  // Scanners find a CycloneDX file by this suffix.
+  writeFileSync(join(next, 'sbom.cdx.json'), billOfMaterials(manifest, packages, readJson('package-lock.json')));
   rmSync(dist, { recursive: true, force: true });
   renameSync(next, dist);
 }
@@ -180,8 +183,8 @@ async function write(input, output, plugins) {
     input,
     platform: 'node',
     preserveEntrySignatures: 'allow-extension',
-    plugins: [...plugins, rawImports, viteImportGlobPlugin({ root })],
-    transform: { target: 'node20', define: CONSTANTS },
+    plugins: [...plugins, replacements.plugin, rawImports, viteImportGlobPlugin({ root })],
+    transform: { target: 'node20', define: { INFRA_VERSION: JSON.stringify(manifest.version) } },
   });
   const { output: files } = await build.write({
     dir: `${dist}.next`,
@@ -189,11 +192,13 @@ async function write(input, output, plugins) {
     // The source is tested as ES modules, which are strict. Sloppy code would box a `this` that is a string, and ignore failed assignments.
     strict: true,
     minify: MINIFY,
-    // For src/cli/output/crash.ts. Node's wrapper shifts the columns of the first line, so that line has no code.
+    // For the source maps. Node's wrapper shifts the columns of the first line, so that line has no code.
     postBanner: '// infra',
-    sourcemap: 'hidden',
+    sourcemap: true,
     sourcemapExcludeSources: true,
-    sourcemapPathTransform: (path, map) => relative(root, resolve(dirname(map), path)).replaceAll(sep, '/'),
+    // As seen from dist/, wherever --out puts the build.
+    sourcemapPathTransform: (path, map) =>
+      relative(join(root, 'dist'), resolve(dirname(map), path)).replaceAll(sep, '/'),
     dynamicImportInCjs: false,
     entryFileNames: '[name].cjs',
     chunkFileNames: '[name].cjs',

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 const PROVIDER_FACTS = `The files in provider-facts/ have field paths and flags from magic-modules, and none of its code or text.
 
@@ -11,15 +11,57 @@ The names of Terraform's types and arguments come from there, from https://githu
 and from https://github.com/yandex-cloud/terraform-provider-yandex. Both providers are under the Mozilla Public License 2.0.
 `;
 
-/** The licence texts of the bundled packages, which must ship with their code. */
-export function thirdPartyLicences(moduleIds) {
-  const folders = moduleIds.flatMap((id) => /^\0?(.*\/node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(id)?.[1] ?? []);
-  return [...[...new Set(folders)].sort().map(licenceOf), PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
+/** Words that only the full text of each licence has. A notice that merely links to its licence lacks them. */
+const TERMS = {
+  'Apache-2.0': 'TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION',
+  'BSD-3-Clause': 'Redistribution and use in source and binary forms',
+  ISC: 'Permission to use, copy, modify, and',
+  MIT: 'Permission is hereby granted, free of charge',
+};
+
+/** infra has this licence too. Unlike the others, its text is the same for every copyright holder. */
+const APACHE = readFileSync(new URL('../LICENSE', import.meta.url), 'utf8');
+
+/** The licence texts of the bundled packages, which must ship with their code. Throws if a text is not found. */
+export function thirdPartyLicences(packages) {
+  return [...packages.map(noticeOf), PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
-function licenceOf(folder) {
-  const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-  const text = file !== undefined && existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8') : '';
-  return `${name} ${version}, ${license}\n\n${text.trim()}\n`;
+function noticeOf(found) {
+  const { name, version, license = 'no licence' } = found;
+  const texts = textsOf(found, /^(licen[cs]e|notice)([.-](?![cm]?[jt]s|json).*)?$/i);
+  if (!hasTerms(texts, license)) texts.push(...readmeSections(found), ...copyrightHeaders(found));
+  if (!hasTerms(texts, license) && license.includes('Apache-2.0')) texts.push(APACHE);
+  if (!hasTerms(texts, license)) {
+    const known = `scripts/third-party-licences.mjs knows ${Object.keys(TERMS).join(', ')}`;
+    throw new Error(`${name} ${version} is bundled, but the text of its licence (${license}) is not found; ${known}.`);
+  }
+  return `${name} ${version}, ${license}\n\n${[...new Set(texts.map((text) => text.trim()))].join('\n\n')}\n`;
+}
+
+/** `license` is an SPDX expression, such as `(Apache-2.0 AND BSD-3-Clause)`. */
+function hasTerms(texts, license) {
+  const words = texts.join(' ').replace(/\s+/g, ' ');
+  const choices = license.replace(/[()]/g, '').split(' OR ');
+  return choices.some((choice) => choice.split(' AND ').every((id) => id in TERMS && words.includes(TERMS[id])));
+}
+
+/** A folder of bundled files may have a licence of its own, as undici's `fetch` does. */
+function textsOf({ folder, files }, fileName) {
+  return [...new Set([folder, ...files.map((file) => dirname(file))])].flatMap((place) =>
+    readdirSync(place)
+      .filter((entry) => fileName.test(entry))
+      .sort()
+      .map((entry) => readFileSync(join(place, entry), 'utf8')),
+  );
+}
+
+function readmeSections({ folder }) {
+  const section = /^#* *licen[cs]e *\r?\n(?:[-=]+\r?\n)?([\s\S]*?)(?=^#|^\[.+\]: |(?![\s\S]))/im;
+  return textsOf({ folder, files: [] }, /^readme/i).flatMap((readme) => section.exec(readme)?.[1] ?? []);
+}
+
+function copyrightHeaders({ files }) {
+  const headers = files.flatMap((file) => /^\/\/ Copyright .*\n(?:\/\/.*\n)*/m.exec(readFileSync(file, 'utf8')) ?? []);
+  return headers.map((header) => header.replace(/^\/\/ ?/gm, ''));
 }
