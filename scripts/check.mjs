@@ -13,6 +13,7 @@ run("types of the page's script", 'npx', ['tsc', '-p', 'src/views/html/browser']
 run('dead code', 'npx', ['knip']);
 run('code that only tests call', 'npx', ['knip', '--production', '--include', 'files,exports']);
 run('generated docs', process.execPath, ['scripts/docs.mjs', '--check']);
+run('pictures of the demo', process.execPath, ['scripts/demo-pictures.mjs', '--check']);
 run('tests', 'npm', ['test', '--', '--reporter', 'dot']);
 installAndRun('packed', 'npm pack --silent --pack-destination "$1" && cd "$1" && npm install --silent ./*.tgz');
 installAndRun('from git', 'cd "$1" && npm install --silent "git+file://$OLDPWD"');

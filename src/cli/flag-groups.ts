@@ -9,7 +9,7 @@ export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
     'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live',
     'project', 'ci', 'previews', 'repositoryId', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name',
     'rollbackInterrupted', 'abandon', 'limit', 'head', 'at', 'force',
-    'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'check',
+    'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'check', 'full',
   ],
   Steps: ['steps', 'excludes', 'replaces', 'reconcile'],
   Checks: ['preflight', 'policies', 'rulesFrom', 'guardOrg', 'untrusted', 'maxAgeMs'],

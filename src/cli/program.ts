@@ -15,7 +15,7 @@ import { pointerFor } from './pointers.ts';
 /** By the headings of `--help`. Only the verb that is called is loaded. */
 const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
   'Get started': [
-    ['demo', 'plan and apply example playbooks on the emulators', () => import('./commands/demo.ts')],
+    ['demo', 'see plan, apply and drift on the emulator, in a minute', () => import('./commands/demo.ts')],
     ['init', 'write a first playbook, and a pipeline if you want one', () => import('./commands/init.ts')],
     ['import', 'write a playbook from live resources', () => import('./commands/import.ts')],
     ['inventory', 'list the resources in an organisation, folder or project', () => import('./commands/inventory.ts')],

@@ -196,7 +196,7 @@ export const FLAGS = {
   at: single('--at <time>', 'owned: at this time (RFC 3339), or at the end of this day'),
   force: toggle('--force', 'also break a live lease, or remove the lock of a process on another host'),
 
-  // emulator, explain, fmt
+  // emulator, explain, fmt, demo
   port: single('--port <n>', 'port on 127.0.0.1 (default: any free one)', wholeNumber(0, 65_535)),
   state: single('--state <file>', 'keep the state in this file'),
   seed: single(
@@ -208,6 +208,7 @@ export const FLAGS = {
   services: repeated('--service <service>', 'also describe every kind of this Google service (repeatable)'),
   apiVersion: single('--api-version <version>', 'the API version of a kind (default: the newest stable one)'),
   check: toggle('--check', 'write nothing; list the files that would change, and exit 2 if there are any'),
+  full: toggle('--full', 'the long tour: first also build an organisation, a web service and a Yandex gateway'),
 };
 
 export type FlagName = keyof typeof FLAGS;

@@ -1,16 +1,26 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { infraInside } from '../support/cli-host.ts';
+import { infraInside, runInfra } from '../support/cli-host.ts';
 import { FOLDER_PLAYBOOK } from '../support/cli-playbooks.ts';
-import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
+import { ensureBuilt, infra } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 beforeAll(ensureBuilt);
 
-it('the demo plans, applies and finds nothing left to do, and leaves nothing behind', async () => {
+/** `npm run demo` first prints the script's name and command, between blank lines. */
+const LINES_OF_NPM = 4;
+
+/** A terminal wraps the lines that are wider than its window. */
+function rowsOf(text: string, columns: number): number {
+  return text.split('\n').reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / columns)), 0);
+}
+
+it('the full demo plans, applies and finds nothing left to do, and leaves nothing behind', async () => {
   const place = temporaryFolder();
-  const { code, stdout } = await infra(['demo'], { env: { TMPDIR: place, INFRA_EVENTLOG: 'https://noetl.example' } });
+  const { code, stdout } = await infra(['demo', '--full'], {
+    env: { TMPDIR: place, INFRA_EVENTLOG: 'https://noetl.example' },
+  });
   expect(code).toBe(0);
   expect(stdout.match(/^\$ infra .*$/gm)).toEqual([
     ...['org-foundation.yaml', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
@@ -29,19 +39,24 @@ it('the demo plans, applies and finds nothing left to do, and leaves nothing beh
   expect(readdirSync(place)).toEqual([]);
 });
 
-it('the demo shows what the README says, and is quiet where that is asked for', async () => {
-  const { code, stdout, stderr } = await infraInside(['demo', '-q']);
+it('the demo tells its story in order, and prints no progress', async () => {
+  const { code, stdout, stderr } = await infra(['demo']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-  const block =
-    /<!-- demo:begin -->\n```text\n([\s\S]*?)```/.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))?.[1] ?? '';
-  const parts = block.split(/^…\n/m);
-  expect(parts.length).toBeGreaterThan(3);
-  let from = 0;
-  for (const part of parts) {
-    const at = stdout.indexOf(part, from);
-    expect(at, `not in the output:\n${part}`).toBeGreaterThanOrEqual(from);
-    from = at + part.length;
-  }
+  const verbs = stdout.match(/(?<=^\$ infra )\w+/gm);
+  expect(verbs).toEqual(['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt']);
+  expect(stdout).toMatch(/Result: 3 changed.*In the console.*0\.0\.0\.0\/0.*by ann@.*quick-test.*Edited ops\.yaml/s);
+  expect(rowsOf(stdout, 80) + LINES_OF_NPM).toBeLessThanOrEqual(150);
+});
+
+it.each([80, 120])('the demo takes at most 150 rows of a terminal of %i columns', async (columns) => {
+  const { code, stdout, stderr } = await runInfra(['demo', '--no-color'], { tty: true, columns });
+  expect(code).toBe(0);
+  expect(rowsOf(stdout + stderr, columns) + LINES_OF_NPM).toBeLessThanOrEqual(150);
+});
+
+it('the demo shows progress under --verbose, unless --quiet forbids it', async () => {
+  expect((await infraInside(['demo', '-v'])).stderr).toContain('creating');
+  expect(await infraInside(['demo', '-v', '-q'])).toMatchObject({ code: 0, stderr: '' });
 });
 
 it('the demo has only human-readable output', async () => {

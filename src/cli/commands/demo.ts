@@ -2,18 +2,22 @@ import { failure } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { parseFormat } from '../../library/flag-values.ts';
 import { ANSWER_FLAGS, flagWords } from '../../library/flags.ts';
+import { commandLines, paragraph } from '../../views/human/fit.ts';
+import { paint } from '../../views/human/style.ts';
 import { shellCommand } from '../../views/shell.ts';
+import { block } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { hostWith, styleOf } from '../host/host.ts';
 import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from './demo/files.ts';
 
 export const command: CommandSpec = {
   operands: [],
-  flags: [...ANSWER_FLAGS],
-  examples: ['infra demo'],
+  flags: ['full', ...ANSWER_FLAGS],
+  examples: ['infra demo', 'infra demo --full'],
   run: demo,
 };
 
-/** Each name is a folder of fixtures/playbooks. */
+/** Only `--full` shows these. Each name is a folder of fixtures/playbooks. */
 const TOURS = [
   {
     name: 'org-foundation',
@@ -36,51 +40,89 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
     throw failure('USAGE', `--format ${flags.format}: the demo has only the human format.`, hint);
   }
   return inDemoFolder(async (cwd) => {
-    const inside = { ...invocation, host: { ...host, cwd, env: { ...host.env, INFRA_EVENTLOG: undefined } } };
-    for (const { name, intro } of TOURS) {
-      await addExample(cwd, name);
-      host.stdout.write(`${name === TOURS[0].name ? '' : '\n'}${intro}\n`);
-      await planAndApply(inside, `${name}.yaml`);
-      await show(inside, `plan ${name}.yaml --emulator --detailed-exitcode`);
-    }
-    host.stdout.write('\nPlanned, applied exactly that, and nothing is left to do.\n');
-    await watch(inside);
+    const session = new Session({
+      ...invocation,
+      host: hostWith(host, { cwd, env: { ...host.env, INFRA_EVENTLOG: undefined } }),
+      // The story must stay within 150 lines, and its progress lines would only repeat its reports.
+      flags: { ...flags, quiet: flags.quiet || !(flags.full || flags.verbose) },
+    });
+    if (flags.full) await showTours(session, cwd);
+    await tellStory(session, cwd);
+    if (flags.full) await session.expectCleanPlan('ops.yaml');
+    session.say('Done. drift reports the open firewall until somebody closes or adopts it.');
+    if (!flags.full) session.say('Next: infra init starts your own playbook; infra demo --full shows more.');
     return EXIT.done;
   });
 }
 
-/** Prints a command line and runs it. Returns the digest of the plan that it stored, or ''. */
-async function show(
-  { host, flags, runOther }: Invocation,
-  line: string,
-  expected: ExitCode = EXIT.done,
-): Promise<string> {
-  const [argv, before] = [line.split(' '), await storedDigests(host.cwd)];
-  host.stdout.write(`\n$ ${shellCommand(['infra', ...argv])}\n`);
-  const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
-  if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
-  return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
+async function showTours(session: Session, folder: string): Promise<void> {
+  for (const { name, intro } of TOURS) {
+    await addExample(folder, name);
+    session.say(intro);
+    await session.run(`apply --emulator --confirm ${await session.run(`plan ${name}.yaml --emulator`)}`);
+    await session.expectCleanPlan(`${name}.yaml`);
+  }
+  session.say('Planned, applied exactly that, and nothing is left to do.');
 }
 
-async function planAndApply(invocation: Invocation, playbook: string): Promise<void> {
-  const digest = await show(invocation, `plan ${playbook} --emulator`);
-  await show(invocation, `apply --emulator --confirm ${digest}`);
-}
+/** The README's pictures show this story. `node scripts/demo-pictures.mjs` draws them again. */
+async function tellStory(session: Session, folder: string): Promise<void> {
+  await addOpsPlaybook(folder);
+  session.say('1. Plan a small stack. The cloud is an emulator: no account, no network.');
+  const digest = await session.run('plan ops.yaml --emulator');
+  session.say('2. Apply exactly that plan. If it no longer holds, apply refuses.');
+  await session.run(`apply --emulator --confirm ${digest}`);
 
-async function watch(invocation: Invocation): Promise<void> {
-  const { cwd, stdout } = invocation.host;
-  await addOpsPlaybook(cwd);
-  stdout.write('\nA small stack, to see what happens past infra.\n');
-  await planAndApply(invocation, 'ops.yaml');
-  await workInConsole(cwd);
-  stdout.write("\nIn the console, Ann opens the firewall, starts a machine and changes the bucket's label.\n");
-  await show(invocation, 'drift ops.yaml --emulator --stack ops --who', EXIT.pending);
-  await show(invocation, 'orphans ops.yaml --emulator --unmanaged --who', EXIT.pending);
-  stdout.write('\nThe label is harmless, so the playbook takes it on.\n');
+  await workInConsole(folder);
+  session.say('3. In the console, Ann opens the firewall, edits a label and starts a machine.');
+  session.say('4. What has changed, and who changed it?');
+  await session.run('drift ops.yaml --emulator --stack ops --who', EXIT.pending);
+  session.say('5. What runs here that nobody owns?');
+  await session.run('orphans ops.yaml --emulator --unmanaged --who', EXIT.pending);
+
+  session.say("6. Ann's label is right. Accept it, and let infra edit the playbook.");
   const adopt = 'adopt ops.yaml --emulator --target logs --write';
-  await show(invocation, `${adopt} --confirm ${await show(invocation, adopt)}`);
-  await show(invocation, 'plan ops.yaml --emulator --detailed-exitcode');
-  stdout.write(
-    '\nThe plan is clean. drift reports the firewall until a step declares its sourceRanges, or adopt accepts them.\n',
-  );
+  await session.run(`${adopt} --confirm ${await session.run(adopt)}`);
+}
+
+/** Prints as a shell's session looks: comments, command lines, and the output of each command. */
+class Session {
+  readonly #invocation: Invocation;
+  /** A blank line follows the output of a command. */
+  #gap: readonly string[] = [];
+
+  constructor(invocation: Invocation) {
+    this.#invocation = invocation;
+  }
+
+  say(sentence: string): void {
+    const style = this.#style();
+    this.#print(paragraph(sentence, '# ', style).map((line) => paint(style, 'info', line)));
+  }
+
+  /** Returns the digest of the plan that the command stored, or ''. */
+  async run(line: string, expected: ExitCode = EXIT.done): Promise<string> {
+    const { host, flags, runOther } = this.#invocation;
+    const [argv, before, style] = [line.split(' '), await storedDigests(host.cwd), this.#style()];
+    const typed = commandLines(`$ ${shellCommand(['infra', ...argv])}`, style);
+    this.#print(typed.map((part) => paint(style, 'bold', part)));
+    const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
+    if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
+    this.#gap = [''];
+    return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
+  }
+
+  async expectCleanPlan(playbook: string): Promise<void> {
+    await this.run(`plan ${playbook} --emulator --detailed-exitcode`);
+  }
+
+  #print(lines: readonly string[]): void {
+    this.#invocation.host.stdout.write(block([...this.#gap, ...lines]));
+    this.#gap = [];
+  }
+
+  #style() {
+    const { host, flags } = this.#invocation;
+    return styleOf(host.stdout, host.env, flags);
+  }
 }

@@ -1,4 +1,4 @@
-// The demo's folder and files, and the colleague who works past infra.
+// The demo's folder and files, and Ann, the colleague who works in the console.
 import { copyFile, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -36,7 +36,7 @@ export async function storedDigests(folder: string): Promise<readonly string[]> 
   return names.map((name) => name.replace(/\.json$/, ''));
 }
 
-/** The demo's last tour: a small stack, and a colleague who works past it. */
+/** The small stack of the demo's story. */
 const OPS_PLAYBOOK = `apiVersion: infra/v1
 metadata: { name: ops }
 defaults: { stack: ops, reconcile: enforce, auth: { type: gcp_adc }, input: { project: acme-ops } }

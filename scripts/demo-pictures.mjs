@@ -1,0 +1,64 @@
+// Runs `infra demo` and draws the README's pictures of it; with --check only says whether they are current.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadSource, root } from './load-source.mjs';
+import { terminalPicture, withoutColour } from './terminal-picture.mjs';
+
+const COLUMNS = 104;
+/** The author of a change, and the lines of the playbook's diff. */
+const MARKS = { violet: /^ +by \S+@/, red: /^- {2}/, green: /^\+ {2}/ };
+/** These differ in every run, and make no picture out of date. */
+const OF_ONE_RUN = /\b[\d.]+ m?s\b|execution \d+|\b\d+:[0-9a-f]{64}/g;
+
+const lines = await demoLines();
+const picture = (parts) => terminalPicture({ columns: COLUMNS, marks: MARKS, ...parts });
+const pictures = {
+  'docs/demo.svg': picture({ title: 'infra demo', description: 'The whole output of infra demo', lines }),
+  'docs/demo-drift.svg': picture({
+    title: 'infra demo, steps 3 to 5',
+    description: 'infra names who opened a firewall, and finds a machine that nobody owns',
+    lines: lines.slice(startOf(3), startOf(6) - 1),
+  }),
+};
+const stale = Object.entries(pictures).filter(([path, text]) => lasting(current(path)) !== lasting(text));
+
+if (!process.argv.includes('--check')) {
+  for (const [path, text] of stale) writeFileSync(join(root, path), text);
+} else if (stale.length > 0) {
+  const paths = stale.map(([path]) => path).join(', ');
+  console.error(`Not current: ${paths}. Run \`node scripts/demo-pictures.mjs\` and commit.`);
+  process.exitCode = 1;
+}
+
+/** What a terminal would show. The builder's own environment stays out of it. */
+async function demoLines() {
+  const { runCli, processHost } = await loadSource(`
+    export { runCli } from './src/cli/program.ts';
+    export { processHost } from './src/cli/host/process-host.ts';
+  `);
+  let shown = '';
+  const terminal = {
+    isTTY: true,
+    columns: COLUMNS,
+    write: (text) => {
+      shown += text;
+    },
+  };
+  const code = await runCli(['demo'], { ...processHost(), env: {}, stdout: terminal, stderr: terminal });
+  if (code !== 0) throw new Error(`infra demo ended with exit code ${code}:\n${shown}`);
+  return shown.trimEnd().split('\n');
+}
+
+function startOf(step) {
+  const index = lines.findIndex((line) => withoutColour(line).startsWith(`# ${step}. `));
+  if (index < 0) throw new Error(`infra demo has no step ${step}.`);
+  return index;
+}
+
+function current(path) {
+  return existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '';
+}
+
+function lasting(svg) {
+  return svg.replace(OF_ONE_RUN, '');
+}
