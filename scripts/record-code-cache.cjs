@@ -12,8 +12,11 @@ const compile = Module.prototype._compile;
 
 Module.prototype._compile = function compileRecorded(content, filename) {
   if (dirname(filename) !== dist || basename(filename) === 'entry.cjs') return compile.call(this, content, filename);
-  const script = new Script(Module.wrap(content), { filename });
-  compiled.set(basename(filename), script);
+  // The cache keeps this name for stack traces, so a whole path would name the builder's folder on every machine.
+  // The name is copied, because V8 stores a slice of a string together with the whole string.
+  const name = Buffer.from(basename(filename)).toString();
+  const script = new Script(Module.wrap(content), { filename: name });
+  compiled.set(name, script);
   return script.runInThisContext().call(this.exports, this.exports, this.require.bind(this), this, filename, dist);
 };
 

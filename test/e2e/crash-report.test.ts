@@ -1,7 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ensureBuilt, infra, ROOT } from '../support/cli-process.ts';
+import { builtCli } from '../support/safety/built-cli.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it("names the source's functions, files and lines in the stack trace of the built program", async () => {
@@ -20,5 +21,13 @@ it("names the source's functions, files and lines in the stack trace of the buil
   expect(readFileSync(join(ROOT, 'src/core/values/value.ts'), 'utf8').split('\n')[Number(line) - 1], stderr).toContain(
     'createHash',
   );
-  expect(stderr).not.toContain('dist/');
+  expect(stderr).not.toMatch(/(main|workflow)\.cjs/);
+});
+
+it("keeps the builder's folder out of the build's code, maps and code cache", async () => {
+  const dist = dirname(await builtCli());
+  const files = readdirSync(dist, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    /\.(cjs|map|bin)$/.test(name),
+  );
+  expect(files.filter((name) => readFileSync(join(dist, name)).includes(join(ROOT, 'dist')))).toEqual([]);
 });

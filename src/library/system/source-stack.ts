@@ -2,7 +2,7 @@
 // --enable-source-maps, so infra reads them itself, when somebody looks at a stack trace.
 import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** `at name (file:line:column)` or `at file:line:column`, in a bundled file. */
@@ -25,7 +25,9 @@ export function nameSourceInStack(error: Error): void {
 export function stackInSource(stack: string, root?: string): string {
   const dist = dirname(fileURLToPath(import.meta.url));
   const maps = new Map<string, SourceMap>();
-  return stack.replace(FRAME, (frame, name: string | undefined, file: string, line: string, column: string) => {
+  return stack.replace(FRAME, (frame, name: string | undefined, named: string, line: string, column: string) => {
+    // Code from the build's cache names its file without a folder.
+    const file = resolve(dist, named);
     if (dirname(file) !== dist) return frame;
     try {
       const map = maps.get(file) ?? new SourceMap(JSON.parse(readFileSync(`${file}.map`, 'utf8')));
