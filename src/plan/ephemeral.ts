@@ -1,5 +1,6 @@
 // The rules for an ephemeral stack, such as a pull request's preview. It may delete the resources that it created, even
 // with their data, and it never touches another stack's resources.
+
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
 import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
@@ -7,7 +8,7 @@ import { stackWords } from '../ownership/claims.ts';
 import { namesakeOf, type Ownership } from '../ownership/identity.ts';
 import { contentsOf } from './deletion/deletion-guards.ts';
 import { isInEphemeralStack } from './facts/creation.ts';
-import { otherClaims, ownEntry } from './facts/step-facts.ts';
+import { otherClaims, ownEntry } from './facts/log-entries.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 

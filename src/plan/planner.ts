@@ -31,7 +31,8 @@ import {
 import { findCollisions, leavingResources } from './deletion/collisions.ts';
 import { resolveCollisions } from './deletion/delete-first.ts';
 import { awaitFormerUsers, neededDeletes } from './deletion/former-users.ts';
-import { askAboutRenames, findUndeclared, isPruning } from './deletion/undeclared.ts';
+import { askAboutRenames } from './deletion/renames.ts';
+import { findUndeclared, isPruning } from './deletion/undeclared.ts';
 import { warnOfIdleSuccessors } from './deletion/warm-up.ts';
 import { digestInputOf } from './digest/entries.ts';
 import { isDisposableOrNew, withoutCloudGuard } from './ephemeral.ts';
@@ -136,7 +137,7 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
     (authorities !== null || runs.some(({ item }) => item.isPruned))
   ) {
     pruneGrantsAfterReplacements(runs);
-    (await import('./deletion/prune.ts')).schedulePruning(runs);
+    (await import('./deletion/prune-schedule.ts')).schedulePruning(runs);
   }
 
   const { target, stacks, playbook, skipped } = prepared;

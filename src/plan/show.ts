@@ -9,7 +9,7 @@ import type { Step } from '../core/steps/step.ts';
 import { displayObject, isKnown, type JsonObject, objectOf } from '../core/values/value.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
-import { ownEntry } from './facts/step-facts.ts';
+import { ownEntry } from './facts/log-entries.ts';
 import type { PlannedStep } from './step-run.ts';
 
 export function showStep(run: PlannedStep): PlanStep {

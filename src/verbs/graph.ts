@@ -5,7 +5,8 @@ import type { Playbook } from '../core/steps/step.ts';
 import { displayObject } from '../core/values/value.ts';
 import type { VerbOptions } from '../plan/ports.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
-import { prepare, unknownTargets } from '../plan/prepare/prepare.ts';
+import { prepare } from '../plan/prepare/prepare.ts';
+import { unknownTargets } from '../plan/prepare/selection.ts';
 
 /** `infra graph`: the selected steps, dependencies first. Reads neither a cloud nor the log. Throws DiagnosticError. */
 export function graphOfPlaybook(

@@ -12,7 +12,7 @@ import { BLANK_STEP, type Step } from '../../core/steps/step.ts';
 import { objectOf, textAt } from '../../core/values/value.ts';
 import { isNameOf } from '../../ownership/selection.ts';
 import type { PlanContext } from '../context.ts';
-import { grantsByPolicy } from '../deletion/prune.ts';
+import { grantsByPolicy } from '../deletion/prune-schedule.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 import { type Authorities, isOfUnknownAgent, type PlannedReview } from './authority.ts';

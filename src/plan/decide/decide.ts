@@ -1,5 +1,6 @@
 // The only file that sets a step's decision: its change, its hold, its block, and the requests and facts that follow.
 // Other files find the reasons and return them as data. `StepRun` has those fields read-only for them.
+
 import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
@@ -16,20 +17,13 @@ import { whyOccupied } from '../deletion/occupants.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { whyTouchesOtherStack } from '../ephemeral.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
-import {
-  editedDesired,
-  factsWithoutWrite,
-  isAdopted,
-  newestEntry,
-  otherClaims,
-  ownEntry,
-  owningStacks,
-  recordKind,
-} from '../facts/step-facts.ts';
+import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
+import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
-import { isNamed, type Prepared } from '../prepare/prepare.ts';
+import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
+import { isNamed } from '../prepare/selection.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
 import { blockingDependency, whyStopped } from './dependencies.ts';
 import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';

@@ -1,12 +1,13 @@
 // The cloud gives out the secret of a new key only once. So a plan may create a key only together with the steps that
 // store that secret.
+
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { originOf } from '../../core/log/fold.ts';
 import { keysUsedBy } from '../../core/secrets/secret-sources.ts';
 import { objectOf, omit } from '../../core/values/value.ts';
-import { otherClaims, ownEntry } from '../facts/step-facts.ts';
+import { otherClaims, ownEntry } from '../facts/log-entries.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import type { StepRun } from '../step-run.ts';

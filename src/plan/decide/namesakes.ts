@@ -1,5 +1,6 @@
 // A namesake is a live resource that has the name of an owned resource, but is another resource: the owned resource was
 // deleted, and somebody created a new one under its name.
+
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { markInside } from '../../core/steps/creation-mark.ts';
@@ -8,7 +9,7 @@ import { hasOtherId, hasOtherMark } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
 import type { PlanContext } from '../context.ts';
 import { markingContainers } from '../facts/creation.ts';
-import { owningStacks } from '../facts/step-facts.ts';
+import { owningStacks } from '../facts/log-entries.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
 
 const CONSEQUENCES = {

@@ -18,7 +18,8 @@ import type {
 import type { PlanContext } from '../context.ts';
 import { withFreshBaseline } from '../facts/baselines.ts';
 import { asCreated, asNotCreated } from '../facts/creation.ts';
-import { type Author, withDroppedLabels, withRename } from '../facts/step-facts.ts';
+import type { Author } from '../facts/log-entries.ts';
+import { withDroppedLabels, withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 
 // An intent stays open when a run ends between sending a request and recording its outcome. This module works out

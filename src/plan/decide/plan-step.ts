@@ -1,7 +1,7 @@
 import { diagnosticsOf } from '../../core/diagnostics.ts';
 import type { PlanContext } from '../context.ts';
 import { markDisposable } from '../ephemeral.ts';
-import { newestEntry } from '../facts/step-facts.ts';
+import { newestEntry } from '../facts/log-entries.ts';
 import type { StepRun } from '../step-run.ts';
 import { decideStep, planWork } from './decide.ts';
 import { plannedSteps } from './dependencies.ts';

@@ -1,5 +1,6 @@
 // Warns of edits to a step that its plan will not send to the cloud, such as a new value for a field that only a create
 // uses.
+
 import { quoteArgument } from '../../core/advice.ts';
 import { differencesOf, isModifier } from '../../core/changes/differences.ts';
 import {
@@ -19,7 +20,7 @@ import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import type { ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
-import { newestEntry } from '../facts/step-facts.ts';
+import { newestEntry } from '../facts/log-entries.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
 

@@ -15,7 +15,8 @@ import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
 import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
-import { linkRemovals, type PreparedStep, type Removal, reconcileOf } from '../prepare/link.ts';
+import { linkRemovals, type Removal } from '../prepare/delete-steps.ts';
+import { type PreparedStep, reconcileOf } from '../prepare/link.ts';
 import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 

@@ -1,20 +1,19 @@
 import { type Diagnostic, diagnostic, diagnosticsOf, isError, throwErrors } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
-import { compareText, groupBy } from '../../core/graph.ts';
+import { compareText } from '../../core/graph.ts';
 import { type Owned, stackName } from '../../core/log/fold.ts';
 import { isWithin } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, playbooksIn, type Step } from '../../core/steps/step.ts';
-import { displayObject, isJsonObject, isKnown, type Json, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { isJsonObject, isKnown, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf } from '../../ownership/claims.ts';
 import { isRenamable, type Ownership } from '../../ownership/identity.ts';
 import { withLoggedKeys } from '../../ownership/keys.ts';
 import { byUrn } from '../../ownership/orphans.ts';
-import { isNameOf, isSelected, stepNameOf } from '../../ownership/selection.ts';
+import { isNameOf, isSelected } from '../../ownership/selection.ts';
 import { type LinkedStep, StepResources } from '../../ownership/step-resources.ts';
 import type { EnginePorts, VerbOptions } from '../ports.ts';
-import { fullStepName, linkSteps, orderOf } from '../prepare/link.ts';
+import { linkSteps, orderOf } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
-import type { StepRun } from '../step-run.ts';
 
 type Ports = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
 
@@ -235,79 +234,4 @@ function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned
   // If all inputs are known and there is still no URN, one field is a path of display names where the log has an id. So
   // one identity field may differ.
   return differing.filter(([field]) => fields[field] === 'identity').length <= (isKnown(desired) ? 1 : 0);
-}
-
-/**
- * Adds a `MAYBE_RENAMED` note to each step that would create a resource while a resource that the same step declared
- * earlier is now undeclared. The note's hint has the `was:` line that would rename the old resource instead.
- */
-export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
-  const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;
-  const former = groupBy(undeclared, (owned) => `${stepOf(owned)} ${owned.resourceType}`);
-  const renamable = planned
-    .filter(({ item }) => item.spec.inputKeys.includes('was'))
-    .sort((a, b) => a.item.step.index - b.item.step.index);
-  for (const [key, instances] of groupBy(renamable, ({ item }) => `${fullStepName(item)} ${item.spec.resourceType}`)) {
-    const created = instances.filter(({ change }) => change === 'create');
-    const pairs = likeliestPairs(created, former.get(key) ?? []);
-    // One `was:` line applies to every element of a loop. So if several elements are new, the line must look up each
-    // element's former value by the element's key.
-    const [expression, ...others] = new Set(instances.map(({ item }) => item.step.element?.expression));
-    const keyed = expression !== undefined && others.length === 0 ? wasLine(pairs, expression) : null;
-    const shared = created.length === 1 ? wasLine(pairs) : keyed;
-    for (const [step, owned] of pairs) {
-      const detail = `This step declared ${owned.urn} before. If that was renamed or moved, say so; otherwise a new, empty ${owned.resourceType} is created.`;
-      const line = shared ?? wasLine(new Map([[step, owned]]));
-      const alone = shared === null ? ', and apply this element alone with --target' : '';
-      const hint = `To keep it, add this line to the step's input${alone}:\n${line}`;
-      step.note(diagnostic('MAYBE_RENAMED', detail, { hint }));
-    }
-  }
-}
-
-function likeliestPairs(created: readonly StepRun[], former: readonly Owned[]): ReadonlyMap<StepRun, Owned> {
-  const ranked = created.flatMap((step) => former.map((owned) => ({ step, owned, score: likeness(step, owned) })));
-  const pairs = new Map<StepRun, Owned>();
-  const free = new Set(former);
-  for (const { step, owned } of ranked.sort((a, b) => b.score - a.score))
-    if (!pairs.has(step) && free.delete(owned)) pairs.set(step, owned);
-  return pairs;
-}
-
-/**
- * Scores how likely the step's new resource is the owned resource under a new name: the number of characters that the
- * two URNs share at their start and end. Having the same step address outweighs any such count.
- */
-function likeness({ item, urn }: StepRun, owned: Owned): number {
-  const shared = (a: readonly string[], b: readonly string[]) =>
-    [...a, ''].findIndex((character, index) => character !== b[index]);
-  const [now, then] = [[...(urn ?? '')], [...owned.urn]];
-  const sameAddress = localAddress(item.step) === owned.step ? 1000 : 0;
-  return sameAddress + shared(now, then) + shared(now.toReversed(), then.toReversed());
-}
-
-/**
- * The `was:` line for a step's input, with the former value of each changed field. If `expression` gives the key of a
- * loop's element, each value becomes a template that looks it up by that key.
- */
-function wasLine(pairs: ReadonlyMap<StepRun, Owned>, expression?: string): string {
-  const fieldText = (values: Json, field: string) => String(objectOf(values)[field] ?? '');
-  const changes = [...pairs].flatMap(([{ desired, item }, { lastDesired }]) =>
-    Object.keys(desired)
-      .map((field) => ({ field, key: item.step.element?.key ?? '', former: fieldText(lastDesired, field) }))
-      .filter(({ field, former }) => former !== fieldText(displayObject(desired), field)),
-  );
-  const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
-  const fields = [...groupBy(changes, ({ field }) => field)].map(([field, group]) => {
-    const entries = group.map(({ key, former }) => `${quoted(key)}: ${quoted(former)}`);
-    const lookup = `{{ {${entries.join(', ')}}[${expression}] | default(none) }}`;
-    return `${field}: ${yamlText(expression === undefined ? (group[0]?.former ?? '') : lookup)}`;
-  });
-  return `was: { ${fields.join(', ')} }`;
-}
-
-function yamlText(text: string): string {
-  const isPlain =
-    /^\w[\w/ -]*\w$/.test(text) && Number.isNaN(Number(text)) && !/^(true|false|null|[\d_-]+)$/i.test(text);
-  return isPlain ? text : JSON.stringify(text);
 }

@@ -6,17 +6,8 @@ import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackNa
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
-import {
-  displayObject,
-  isJsonObject,
-  type Json,
-  type JsonObject,
-  jsonEquals,
-  objectOf,
-  omit,
-} from '../../core/values/value.ts';
-import { hasOtherId, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
-import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { displayObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
+import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
 import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
@@ -29,6 +20,7 @@ import {
   isInEphemeralStack,
   wasMadeWhileEphemeral,
 } from './creation.ts';
+import { type Author, entriesOfStep, formerEntries, newestEntry, ownEntry } from './log-entries.ts';
 import { withPendingRemovals } from './pending-removals.ts';
 import { recordedDependencies } from './recorded-dependencies.ts';
 
@@ -123,23 +115,6 @@ function originAfterWrite(run: DecidedStep): Origin | null {
   // A step with `resource_id` chose this resource on purpose, so the resource counts as adopted and not as merely
   // found.
   return run.item.step.resourceId === null ? 'found' : 'adopted';
-}
-
-/**
- * The log's entry by which the step's stack owns the live resource. Null if another stack owns it, or if the entry is
- * about an earlier resource of the same name.
- */
-export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
-  return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
-}
-
-/**
- * The log's entry for the step's resource, whichever stack applied it last. `drift` compares the live resource with
- * this entry.
- */
-export function newestEntry(run: DecidedStep): Owned | null {
-  const entries = entriesOfStep(run).filter((entry) => !hasOtherId(entry, run.observation));
-  return entries.find(({ urn }) => urn === run.urn) ?? entries[0] ?? null;
 }
 
 /**
@@ -373,45 +348,6 @@ export function editedDesired({ desired, live }: ObservedStep): JsonObject | nul
   const edits = leaves.map((leaf) => inputEdits(declared, leaf));
   if (edits.length === 0 || !edits.every((own) => own !== null)) return null;
   return objectOf(edited(declared, edits.flat()));
-}
-
-/**
- * The step that a fact is made for, with the log as it was before that fact. `recover` passes no catalogue, so its
- * resources are matched by id and URN alone.
- */
-export interface Author {
-  readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
-  readonly ownership: Ownership;
-}
-
-/** The stacks that own the step's resource, under any URN. */
-export function owningStacks(run: DecidedStep): readonly string[] {
-  return entriesOfStep(run).map(({ stack }) => stack);
-}
-
-/** The claims of other stacks on the step's resource, newest first. */
-export function otherClaims(run: DecidedStep): readonly Owned[] {
-  return entriesOfStep(run)
-    .flatMap((entry) => claimsOn(entry).toReversed())
-    .filter(({ stack }) => stack !== run.stack);
-}
-
-function entriesOfStep(run: DecidedStep): readonly Owned[] {
-  const { urn, desired, liveId } = run;
-  return urn === null ? [] : entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId });
-}
-
-type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
-
-function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
-  const { catalogue, declaration } = item;
-  const place = catalogue !== undefined && isJsonObject(desired) ? placeOf(catalogue, declaration, desired) : null;
-  return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
-}
-
-/** The log's entries by which the step's own stack owns the fact's resource under a URN other than the fact's. */
-function formerEntries(author: Author, fact: ProviderFact): readonly Owned[] {
-  return entriesOf(author, fact).filter(({ urn, stack }) => urn !== fact.urn && stack === stackName(author.item.stack));
 }
 
 /**

@@ -1,16 +1,13 @@
-import { type Diagnostic, DiagnosticError, isError } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
 import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold.ts';
-import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import type { ActionSpec, Declaration, FormatStrictness, LinkResult } from '../../core/steps/resource.ts';
-import { BLANK_STEP, type Reconcile, type Step } from '../../core/steps/step.ts';
-import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
+import type { Reconcile, Step } from '../../core/steps/step.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
-import { stepNameOf } from '../../ownership/selection.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { VerbOptions } from '../ports.ts';
 import { awaitedReads, isRefusedResult, standIn } from './awaited-reads.ts';
@@ -195,62 +192,4 @@ export function orderOf(nodes: readonly StepNode[], edges: Edges = graphOf(nodes
   const ordering = topologicalOrder(edges);
   if (ordering.kind === 'ordered') return ordering.order;
   throw new DiagnosticError(cycles(ordering, nodes));
-}
-
-/** The delete step for an owned resource that no playbook declares. The step's address is the resource's URN. */
-export interface Removal {
-  readonly owned: Owned;
-  readonly item: PreparedStep;
-  /** The `tool` block with which a playbook would write this delete step. */
-  readonly tool: JsonObject;
-}
-
-/**
- * Builds and links a delete step for each resource, from its fact in the log. `accessOf` supplies each step's auth,
- * endpoint and guard, because the log must never decide where a credential is sent.
- */
-export function linkRemovals(
-  request: LinkRequest,
-  resources: readonly Owned[],
-  accessOf: (owned: Owned) => Partial<Step>,
-) {
-  /** By URN, the reason why a resource has no usable delete step. */
-  const undeletable = new Map<string | null, Phrase>();
-  const drafts = resources.flatMap((owned, index) => {
-    const draft = draftRemoval(request.catalogues, owned, { index, ...accessOf(owned) });
-    if (draft === null) undeletable.set(owned.urn, phrase('no_delete_step'));
-    return draft ?? [];
-  });
-  const steps = drafts.map(({ step }) => step);
-  const { items, diagnostics } = linkSteps(request, steps);
-  for (const { address, detail } of diagnostics.filter(isError)) undeletable.set(address, phrase('verbatim', detail));
-  const removals = drafts.flatMap(({ owned, tool }): Removal[] => {
-    const item = items.get(owned.urn);
-    return item === undefined ? [] : [{ owned, item, tool }];
-  });
-  return { removals, undeletable };
-}
-
-function draftRemoval(catalogues: Catalogues, owned: Owned, access: Partial<Step>) {
-  const { urn, provider } = owned;
-  const removal = catalogues.get(provider)?.removalOf(owned.resourceType, urn, owned.lastDesired);
-  if (removal == null) return null;
-  const { action, input, tool = {} } = removal;
-  const { settings, identity, logical_id: logicalId, ...modifiers } = tool;
-  const step: Step = {
-    ...BLANK_STEP,
-    source: { file: urn, line: 1, column: 1 },
-    ...access,
-    address: urn,
-    name: stepNameOf(owned) ?? urn,
-    provider,
-    action,
-    input,
-    modifiers,
-    stack: owned.stack,
-    settings: isJsonObject(settings) ? { ...access.settings, ...settings } : null,
-    identity: isJsonObject(identity) ? identity : null,
-    logicalId: typeof logicalId === 'string' ? logicalId : null,
-  };
-  return { owned, step, tool: { provider, action, ...tool, input } };
 }

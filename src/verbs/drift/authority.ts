@@ -14,7 +14,7 @@ import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { openLiveSteps } from '../../plan/decide/live-steps.ts';
 import { invalidPlaybook } from '../../plan/deletion/undeclared.ts';
 import type { PreparedStep } from '../../plan/prepare/link.ts';
-import { isNamed } from '../../plan/prepare/prepare.ts';
+import { isNamed } from '../../plan/prepare/selection.ts';
 import { uncheckedGrants, uncoveredGrant } from '../../providers/watcher.ts';
 import type { DriftRequest } from '../drift.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';

@@ -14,7 +14,8 @@ import { keptNeedsAmong, needsAmong } from '../../ownership/needs.ts';
 import { refusedByLogGap } from '../../plan/deletion/deletion-guards.ts';
 import type { OutdatedUser } from '../../plan/deletion/former-users.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
-import { graphOf, type LinkRequest, linkRemovals, type Removal } from '../../plan/prepare/link.ts';
+import { linkRemovals, type Removal } from '../../plan/prepare/delete-steps.ts';
+import { graphOf, type LinkRequest } from '../../plan/prepare/link.ts';
 import { nameSteps } from '../import/names.ts';
 
 export interface CleanUpRequest {

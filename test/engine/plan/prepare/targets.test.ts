@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unknownTargets } from '../../../../src/plan/prepare/prepare.ts';
+import { unknownTargets } from '../../../../src/plan/prepare/selection.ts';
 import { at, changesOf, House, thrownBy } from '../../../support/in-memory/house.ts';
 import { box, boxUrn, playbookOf, ref } from '../../../support/in-memory/playbooks.ts';
 

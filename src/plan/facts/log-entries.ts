@@ -1,0 +1,62 @@
+import type { ProviderFact } from '../../core/log/facts.ts';
+import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
+import { displayObject, isJsonObject } from '../../core/values/value.ts';
+import { hasOtherId, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import type { DecidedStep, ObservedStep } from '../step-run.ts';
+
+/**
+ * The log's entry by which the step's stack owns the live resource. Null if another stack owns it, or if the entry is
+ * about an earlier resource of the same name.
+ */
+export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
+  return owned?.stack === stack && namesakeOf(owned, observation) === null ? owned : null;
+}
+
+/**
+ * The log's entry for the step's resource, whichever stack applied it last. `drift` compares the live resource with
+ * this entry.
+ */
+export function newestEntry(run: DecidedStep): Owned | null {
+  const entries = entriesOfStep(run).filter((entry) => !hasOtherId(entry, run.observation));
+  return entries.find(({ urn }) => urn === run.urn) ?? entries[0] ?? null;
+}
+
+/**
+ * The step that a fact is made for, with the log as it was before that fact. `recover` passes no catalogue, so its
+ * resources are matched by id and URN alone.
+ */
+export interface Author {
+  readonly item: Pick<LinkedStep, 'stack' | 'declaration'> & Partial<Pick<LinkedStep, 'catalogue'>>;
+  readonly ownership: Ownership;
+}
+
+/** The stacks that own the step's resource, under any URN. */
+export function owningStacks(run: DecidedStep): readonly string[] {
+  return entriesOfStep(run).map(({ stack }) => stack);
+}
+
+/** The claims of other stacks on the step's resource, newest first. */
+export function otherClaims(run: DecidedStep): readonly Owned[] {
+  return entriesOfStep(run)
+    .flatMap((entry) => claimsOn(entry).toReversed())
+    .filter(({ stack }) => stack !== run.stack);
+}
+
+export function entriesOfStep(run: DecidedStep): readonly Owned[] {
+  const { urn, desired, liveId } = run;
+  return urn === null ? [] : entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId });
+}
+
+type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
+
+function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
+  const { catalogue, declaration } = item;
+  const place = catalogue !== undefined && isJsonObject(desired) ? placeOf(catalogue, declaration, desired) : null;
+  return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
+}
+
+/** The log's entries by which the step's own stack owns the fact's resource under a URN other than the fact's. */
+export function formerEntries(author: Author, fact: ProviderFact): readonly Owned[] {
+  return entriesOf(author, fact).filter(({ urn, stack }) => urn !== fact.urn && stack === stackName(author.item.stack));
+}

@@ -1,0 +1,53 @@
+// Finds the steps that `--target`, `--exclude` and `--replace` name.
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { closureOf, reversed } from '../../core/graph.ts';
+import { isMeantBy } from '../../core/steps/address.ts';
+import type { Declaration } from '../../core/steps/resource.ts';
+import { localWords } from '../../ownership/selection.ts';
+import type { LinkRequest, StepNode } from './link.ts';
+
+/** A step as `--target` and `--exclude` see it. `declaration` is missing if the step's input is invalid. */
+type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };
+
+/**
+ * The addresses of the selected steps: the steps that `--target` names and their dependencies, minus the steps that
+ * `--exclude` names and their dependants. Without `--target`, it starts from all steps.
+ */
+export function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
+  const { targets, excludes } = options;
+  const dependencies = new Map(steps.map(({ step, dependsOn }) => [step.address, dependsOn]));
+  // `destroy` reverses the edges: a resource's dependants must be deleted first, so targeting the resource selects them
+  // too.
+  const edges = verb === 'destroy' ? reversed(dependencies) : dependencies;
+  const named = (words: readonly string[]) =>
+    steps.filter((item) => words.some((word) => isNamed(item, word))).map(({ step }) => step.address);
+  // Replacing a resource deletes the grants on it. So their steps are selected too, and the same plan creates them
+  // again.
+  const replaced = named(options.replaces ?? []);
+  const grants = steps
+    .filter(({ declaration }) => declaration?.action.isGrant && declaration.needs.some((one) => replaced.includes(one)))
+    .map(({ step }) => step.address);
+  const wanted = targets.length === 0 ? new Set(edges.keys()) : closureOf([...named(targets), ...grants], edges);
+  if (excludes.length === 0) return wanted;
+  const excluded = closureOf(named(excludes), reversed(edges));
+  return new Set([...wanted].filter((address) => !excluded.has(address)));
+}
+
+export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {
+  const unknown = [...new Set(words)].filter((word) => !steps.some((item) => isNamed(item, word)));
+  return unknown.map((word) => {
+    const names = [...new Set(steps.map(({ step }) => step.name))].slice(0, 20).join(', ');
+    const quoted = JSON.stringify(word);
+    const hint = names === '' ? `There are no steps. Leave out ${quoted}.` : `The steps are: ${names}`;
+    return diagnostic('UNKNOWN_STEP', `no step has the address, name or URN ${quoted}.`, { hint });
+  });
+}
+
+/**
+ * Whether a value of `--target`, `--exclude` or `--replace` names this step: by its address, by its URN, or by its
+ * name, which covers all the elements of its loop.
+ */
+export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
+  if ([step.address, step.name, declaration?.urn].includes(word)) return true;
+  return localWords(word, playbook).some((local) => isMeantBy(step.segments, local));
+}
