@@ -22,22 +22,29 @@ import type { Author } from '../facts/log-entries.ts';
 import { withDroppedLabels, withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 
-// An intent stays open when a run ends between sending a request and recording its outcome. This module works out
-// from a read what happened, and what that means for the step's plan. apply/journal.ts records it.
+// An intent stays open when a run ends between sending a request and recording its outcome. This file works out from a
+// read whether the request took effect, and what that means for the step's plan. apply/journal.ts records the
+// conclusion.
 
-/** The result of a read. `finding` is set if the cloud keeps a create's nonce, and then it alone counts. */
+/**
+ * What the cloud shows about the write of an open intent. `seen` is the read of the resource. `finding` is the result
+ * of searching for a create's nonce; if it is set, `seen` is ignored.
+ */
 export interface IntentEvidence extends OperationTrace {
   readonly seen: ComparedObservation;
   readonly finding: OperationFinding | null;
 }
 
-/** The cloud's operation behind an open intent. */
+/** What is known of the cloud's long-running operation for an open intent's request. */
 interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate' | 'untraced'> {
-  /** Its name, if the log lacks it and the cloud's list of operations has it. */
+  /** The operation's name, if the log lacks it and it was found in the cloud's list of operations. */
   readonly lostOperation?: string | null;
 }
 
-/** Ask before reading the resource: a read that is older than the operation's end proves nothing. */
+/**
+ * Asks the cloud for the state of an open intent's operation. Call this before reading the resource: a read from before
+ * the operation's end says nothing about its outcome.
+ */
 export async function traceOperation(
   open: OpenIntent | undefined,
   { recovery }: LifecycleProvider,
@@ -45,7 +52,8 @@ export async function traceOperation(
   if (open === undefined) return {};
   const { operationName, loggedAt: sentAt } = open;
   const logged = operationName === null ? {} : { operationState: (await recovery?.stateOf?.(operationName)) ?? null };
-  // After a successful operation, the write may have sent a further command.
+  // A write may send a further request after its logged operation has succeeded. So search for a later operation in
+  // that case too.
   const isFollowUp = logged.operationState === 'succeeded';
   if (sentAt == null || (operationName !== null && !isFollowUp)) return logged;
   const { operation: change, provider_fact: fact } = open.intent;
@@ -57,13 +65,19 @@ export async function traceOperation(
   return { operationState: found.state, lostOperation: found.name, pendingCreate };
 }
 
-/** Null unless the intent is a create and the provider can search by nonce. */
+/**
+ * Searches the cloud for the resource that an interrupted create labelled with its nonce. Null unless the intent is a
+ * create and the provider can search by nonce.
+ */
 export async function findByNonce(open: OpenIntent | undefined, { recovery }: LifecycleProvider, target: Target) {
   if (open?.intent.operation !== 'create' || recovery === undefined) return null;
   return await recovery.findOperation({ ...target, interrupted: open.intent.provider_fact }, open.intent.operation_id);
 }
 
-/** The evidence on a write for a destroy. It lacks `seen` if the destroy's own read will do. */
+/**
+ * Collects the evidence that `destroy` needs to settle an open create or update. If the result has neither `seen` nor a
+ * `finding`, the caller must read the resource itself.
+ */
 export async function searchWrite(
   open: OpenIntent,
   provider: LifecycleProvider,
@@ -73,11 +87,14 @@ export async function searchWrite(
     return (await searchUpdate(open, provider, run)) ?? { finding: null };
   const { operationState } = await traceOperation(open, provider);
   const finding = await findByNonce(open, provider, { ...run.target, operationState });
-  // A destroy goes on with a resource that is found even while its create runs.
+  // Leave out the state `running`: `destroy` goes on with a resource that was found, even while its create is still
+  // running.
   return operationState === 'running' ? { finding } : { finding, operationState };
 }
 
-/** Only the intent tells which key its request has made. */
+/**
+ * Whether the intent's request makes a key. Such a key can be identified only from the intent, and not from the step.
+ */
 function isOfKey({ intent }: OpenIntent): boolean {
   return intent.provider_fact.memory?.keys !== undefined;
 }
@@ -101,7 +118,10 @@ function intendedTarget({ catalogue }: StepRun['item'], { intent }: OpenIntent):
   return declaration && recordedTarget(declaration, fact.resource_id ?? null, fact.memory);
 }
 
-/** Traces an open intent and reads its resource, going by the log alone. `logged` is the target that its fact describes. */
+/**
+ * Asks for the state of an open intent's operation, and reads its resource, using only the log and no playbook.
+ * `logged` is the read target built from the intent's fact.
+ */
 export async function readEvidence(
   open: OpenIntent,
   provider: LifecycleProvider,
@@ -121,7 +141,7 @@ export async function readEvidence(
     ...trace,
   };
   const finding = await findByNonce(open, provider, target);
-  // A session of its own, because a shared read may be older than the trace.
+  // Use a new session, because a cached read may be older than the operation's state that was just fetched.
   const seen: ComparedObservation =
     finding === null ? await provider.openSession().observe(target) : { kind: 'absent' };
   return { seen, finding, ...trace };
@@ -132,7 +152,8 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
   const verdict = verdictOn(author, open, evidence);
   const answer = evidence.finding ?? evidence.seen;
   const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.seen);
-  // The intent of an update carries the baseline from before it.
+  // Only a create takes its baseline from this read. The intent of an update already has the baseline from before the
+  // update.
   const made = open.intent.operation === 'create' && evidence.seen.kind === 'present' ? evidence.seen : null;
   const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;
   const creation = { creationMark, isUnproven: !wasAnswered(logged) };
@@ -154,8 +175,9 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
 }
 
 /**
- * A create may have made a resource that is not as intended: it took several requests, or somebody has edited it since.
- * Closing the intent must not forget that resource. Unless the create was answered, it only counts as found.
+ * The fact for a resource that an interrupted create has made, but that differs from the intent: the create took
+ * several requests, or somebody has edited the resource since. Without this fact, closing the intent would lose track
+ * of the resource. If the cloud never answered the create, the resource counts only as found.
  */
 function unfinishedCreate(
   { ownership }: Author,
@@ -169,7 +191,10 @@ function unfinishedCreate(
   return [wasAnswered(open) ? reached : { ...asNotCreated(reached), origin: 'found' }];
 }
 
-/** An intent's fact is as old as the intent. Another stack may have claimed the resource since, under its own URN. */
+/**
+ * Marks an intent's fact as `shared`, and no longer as disposable, if another stack has claimed the resource since the
+ * intent was logged.
+ */
 function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFact {
   const claims = ownership.entriesFor(fact.urn, fact.resource_id, null).flatMap(claimsOn);
   const isClaimed = claims.some(
@@ -180,12 +205,17 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
   return { ...lasting, shared: true };
 }
 
-/** Only an answer can have put the request's success or its operation into the log. */
+/**
+ * Whether the cloud answered the intent's request. Only an answer can have put the request's success or its operation's
+ * name into the log.
+ */
 function wasAnswered({ recorded, operationName, namedOperation }: OpenIntent): boolean {
   return recorded === 'outcome' || (operationName ?? namedOperation) !== null;
 }
 
-/** The interrupted run never saw how the cloud spells the texts that it sent. */
+/**
+ * Adds to the fact the cloud's spellings of the values that were sent. The interrupted run never saw those spellings.
+ */
 function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderFact {
   const spellings = seen.kind === 'present' ? seen.change.memory.spellings : undefined;
   return spellings === undefined || fact.memory === undefined
@@ -198,7 +228,7 @@ function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): 
   if (finding !== null) return verdictOnCreate(finding, operationState);
   if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
   const isDelete = open.intent.operation === 'delete';
-  // A resource that has the name by now is another one.
+  // The delete's operation succeeded, so a live resource of that name is a new resource.
   if (isDelete && operationState === 'succeeded' && isGone(seen) === false) return 'done';
   const isDone = isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
   if (isDone) return 'done';
@@ -208,21 +238,25 @@ function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): 
   return seen.kind === 'not_visible' ? 'hidden' : 'not_applied';
 }
 
-/** The nonce proves a create. Its absence proves nothing unless the operation failed: the resource may still appear. */
+/**
+ * The verdict on an open create, from the search for its nonce. Finding the nonce proves the create. Not finding it
+ * proves nothing, since the resource may still appear, unless the operation failed or the create is safe to repeat.
+ */
 function verdictOnCreate(finding: OperationFinding, state: OperationState | null): Settlement['verdict'] {
   if (state === 'running') return 'pending';
   if (finding.kind === 'found') return 'done';
   return finding.kind === 'not_found' && (state === 'failed' || finding.isRepeatable) ? 'not_applied' : 'unresolved';
 }
 
-/** Whether the settlement closes its intent. */
+/** Whether the verdict is definite, `done` or `not_applied`, so that the intent can be closed. */
 export function isCertain({ verdict }: Settlement): boolean {
   return verdict === 'done' || verdict === 'not_applied';
 }
 
 /**
- * A create that no read shows may still be running. So its intent stays open until the step's own create replaces it:
- * the run may be refused, or end, before it gets there.
+ * Whether an earlier create's intent must stay open until this step sends the create again. The earlier create may
+ * still be running although no read shows its resource, and this run may be refused or interrupted before it sends the
+ * repeat.
  */
 export function awaitsRepeat(run: StepRun): boolean {
   const { verdict, open, facts = [] } = run.settlement ?? {};
@@ -237,22 +271,29 @@ export function repeatsUnansweredCreate(run: StepRun): boolean {
   return mayStillLand && awaitsRepeat(run);
 }
 
-/** Whether an earlier run's delete has succeeded, although a read shows a resource. */
+/**
+ * Whether an earlier run's delete has succeeded although the read shows a resource. That resource was then created
+ * afterwards, under the same name.
+ */
 export function isMadeAgain({ settlement }: StepRun, seen: ComparedObservation): boolean {
   return settlement?.verdict === 'done' && settlement.open.intent.operation === 'delete' && isGone(seen) === false;
 }
 
-/** Null: the read does not tell. */
+/**
+ * Whether the read shows that the resource is deleted. Null if the read can't tell, as while the resource is still
+ * being deleted.
+ */
 function isGone(seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return true;
   if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
   return seen.softDeleted === true;
 }
 
-/** Null: the read does not tell. */
+/** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */
 function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return false;
-  // "Not visible" can mean "absent" only for a resource that did not exist before.
+  // "Not visible" may mean "absent" only after a create. A resource that was being updated did exist, so there the read
+  // tells nothing.
   if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
   if (seen.kind === 'unreadable') return null;
   const intended = intent.provider_fact.desired;
@@ -260,15 +301,19 @@ function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: Com
   return Object.keys(driftFrom(displayObject(withCleared(intended, seen.change)), seen, fields)).length === 0;
 }
 
-/** The fact that the interrupted run would have written. */
+/**
+ * The fact that the interrupted run would have recorded if it had seen its request succeed. `id` is the resource's
+ * cloud id, if known.
+ */
 export function fulfilledFact({ intent }: OpenIntent, id: string | null): ProviderFact {
   const outcome = intent.operation === 'delete' ? 'deleted' : 'changed';
   return { ...intent.provider_fact, outcome, ...(id === null ? {} : { resource_id: id }) };
 }
 
 /**
- * Gives a step the ownership that includes its settlement. An interrupted batch can leave thousands of intents open, so
- * its steps share one copy: a single fact without a cloud id says nothing about another step's resource.
+ * Returns a function that gives a step the logged ownership plus the facts of the step's settlement. An interrupted
+ * batch can leave thousands of intents open, so their steps share one copy. That is safe for a single fact without a
+ * cloud id, which can't affect another step's resource.
  */
 export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter'] {
   let shared: Ownership | undefined;
@@ -281,8 +326,9 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
 }
 
 /**
- * A step's read is compared with the values that it declares now. So after an edit of the step, that read can take a
- * finished write for one without effect. Returns the write's settlement if it was done, and the step has been edited.
+ * If the step was edited after an interrupted write, and that write did succeed, returns the write's settlement as
+ * `done`. Otherwise returns null. The step's own read is compared with the edited values, so it may take a finished
+ * write for a write without effect. This function reads again, and compares with the values that were sent.
  */
 export async function doneBeforeEdit(run: StepRun, settlement: Settlement, ownership: Ownership) {
   const { item, provider, desired } = run;
@@ -298,7 +344,10 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
   return asSent.verdict === 'done' ? asSent : null;
 }
 
-/** Why the step can't be decided until its open intent is settled; null if it can. */
+/**
+ * The error for a step that can't be decided while the outcome of its open intent is unknown. Null if the step can be
+ * decided.
+ */
 export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
   if (settlement === null) return null;
   const { open, verdict, doubt } = settlement;
@@ -312,7 +361,10 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
   return diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation: open.operationName });
 }
 
-/** The way out of a create that only a person can settle. Null for other requests, and without a way to look. */
+/**
+ * The hint for an open create that only a person can settle: a command to look for the resource, and `recover
+ * --abandon`. Null for other requests, and if the provider has no such command.
+ */
 function abandonHint(
   { catalogue }: StepRun['item'],
   { intent, operationName, namedOperation }: OpenIntent,
@@ -330,7 +382,8 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   const { settlement, change } = run;
   if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return [];
   const { intent, operationName: operation } = settlement.open;
-  // An interrupted restart is pending without an operation, and any update finishes it.
+  // An interrupted restart is `pending` but has no operation. It blocks nothing, because any update finishes the
+  // restart.
   if (operation === null) return [];
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
   if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return [];
@@ -343,7 +396,8 @@ export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
   const { open, verdict } = run.settlement;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
-  // An update or a delete may take several requests, and some of them may have arrived.
+  // An update or a delete may take several requests, and some of them may have taken effect. So only a create is said
+  // to have had no effect.
   const [shown, next] =
     open.intent.operation === 'create'
       ? ['A read shows no effect', 'so the request is sent again']
@@ -359,7 +413,10 @@ export function noteOpenIntent(run: StepRun): void {
   run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
 }
 
-/** Why an intent is open, as the start of a sentence. */
+/**
+ * The start of a sentence that says why an intent is open, such as "an earlier run was interrupted while trying to
+ * create this resource".
+ */
 export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this resource'): string {
   const attempt = `${intent.operation} ${resource}`;
   if (answer === undefined) return `an earlier run was interrupted while trying to ${attempt}`;
