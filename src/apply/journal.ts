@@ -110,7 +110,9 @@ export class Journal {
   }
 
   async conclude(conclusions: readonly Conclusion[]): Promise<void> {
-    await this.#append(conclusions.flatMap((conclusion) => endingRows(outcomeRow(conclusion), conclusion.facts)));
+    const rowsOf = (conclusion: Conclusion) =>
+      endingRows(outcomeRow(conclusion), conclusion.facts, provesAuthorship(conclusion.result));
+    await this.#append(conclusions.flatMap(rowsOf));
   }
 
   /** Logs the name of the cloud's long-running operation before a write waits for it. The write's intent stays open. */
@@ -131,7 +133,7 @@ export class Journal {
    */
   async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
     const rowsOf = ({ open, verdict, facts }: Settlement) =>
-      endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts);
+      endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts, open.intent.operation !== 'create');
     await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
   }
 
@@ -172,14 +174,18 @@ function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBo
   return { type: 'provider.intent', ...request, provider_fact: fact };
 }
 
+/** False if somebody else may have made the resource: the write found it there, or no answer named it. */
+function provesAuthorship(result: WriteResult): boolean {
+  return result.kind !== 'noop' && !('isUnproven' in result && result.isUnproven);
+}
+
 /**
- * The rows that end a write, in an order that is safe if a crash cuts the append short. `done` comes before its facts,
- * because readers keep the intent open until a fact follows. `failed` closes the intent by itself, so it comes after
- * the facts of a half-made resource.
+ * A crash may cut an append short, so the first row must not say too much by itself. A lone `failed` would close the
+ * intent of a half-made resource. A lone `done` would tell the next run that the cloud confirmed the create as ours.
  */
-function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[]): readonly RowBody[] {
+function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[], isProven: boolean): readonly RowBody[] {
   const rows = facts.map(factRow);
-  return outcome.status === 'failed' ? [...rows, outcome] : [outcome, ...rows];
+  return outcome.status === 'failed' || !isProven ? [...rows, outcome] : [outcome, ...rows];
 }
 
 /**

@@ -14,7 +14,7 @@ import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
 import { startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
-import { awaitsRepeat } from '../plan/decide/open-intents.ts';
+import { staysOpen } from '../plan/decide/open-intents.ts';
 import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
@@ -67,7 +67,9 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
-  await journal.resolveIntents(runs.flatMap((run) => (awaitsRepeat(run) ? [] : (run.settlement ?? []))));
+  await journal.resolveIntents(
+    runs.flatMap((run) => (staysOpen(run, ports.clock.now()) ? [] : (run.settlement ?? []))),
+  );
 
   const begun = new Set([
     ...recorded,

@@ -152,8 +152,9 @@ async function settleByReading(recovering: Recovering, open: OpenIntent): Promis
     return [{ open, verdict: 'unresolved', facts: [] }, evidence];
   }
   const target = { ...access.target, wasRestarting: open.intent.restarts };
-  const evidence = await readEvidence(open, access.provider, target, ownership);
-  return [settleIntent({ item: { declaration: target.declaration, stack }, ownership }, open, evidence), evidence];
+  const author = { item: { declaration: target.declaration, stack }, ownership };
+  const evidence = await readEvidence(open, access.provider, target, author);
+  return [settleIntent(author, open, evidence), evidence];
 }
 
 /** The provider and the target for a fact's resource, or why there are none. */

@@ -84,6 +84,11 @@ export class Stacks {
     this.cloud.writeText(LOG, `${rows.slice(0, intent + 1).join('\n')}\n`);
   }
 
+  /** Leaves the log as a run would that is killed in its last append. */
+  cutLastRow(): void {
+    this.cloud.writeText(LOG, this.cloud.readText(LOG).replace(/.*\n$/, ''));
+  }
+
   /** Gives the log the facts of another release, and seals it again. */
   rewriteFacts(change: (fact: ProviderFact) => ProviderFact): void {
     let prev: string | undefined;

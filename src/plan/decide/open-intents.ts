@@ -84,7 +84,7 @@ export async function searchWrite(
   run: StepRun,
 ): Promise<Omit<IntentEvidence, 'seen'> & Partial<IntentEvidence>> {
   if (open.intent.operation !== 'create' || isOfKey(open))
-    return (await searchUpdate(open, provider, run)) ?? { finding: null };
+    return (await readAsSent(open, provider, run))?.evidence ?? { finding: null };
   const { operationState } = await traceOperation(open, provider);
   const finding = await findByNonce(open, provider, { ...run.target, operationState });
   // Leave out the state `running`: `destroy` goes on with a resource that was found, even while its create is still
@@ -99,23 +99,22 @@ function isOfKey({ intent }: OpenIntent): boolean {
   return intent.provider_fact.memory?.keys !== undefined;
 }
 
-/** A destroy may keep the resource, so it needs the same evidence as an apply. Null if the cloud has only reads. */
-async function searchUpdate(
+/**
+ * Reads the resource of an open intent, and compares it with the values that the request sent, whatever the step
+ * declares by now. Null for a kind that this version does not know.
+ */
+async function readAsSent(
   open: OpenIntent,
   provider: LifecycleProvider,
-  { item, ownership }: StepRun,
-): Promise<IntentEvidence | null> {
-  if (provider.recovery === undefined && !isOfKey(open)) return null;
-  const target = intendedTarget(item, open);
+  { item, ownership }: Pick<StepRun, 'item' | 'ownership'>,
+) {
+  const { urn, provider_fact: fact } = open.intent;
+  const declaration = item.catalogue.declarationOf(fact.resource_type, urn, fact.desired);
+  if (declaration === null) return null;
+  const author: Author = { item: { ...item, declaration }, ownership };
   // The target does not tell of an interrupted restart: a machine that it left stopped can be deleted as it is.
-  return target && (await readEvidence(open, provider, target, ownership));
-}
-
-/** The resource with the values that an intent's request sent. Null for a kind that this version does not know. */
-function intendedTarget({ catalogue }: StepRun['item'], { intent }: OpenIntent): Target | null {
-  const { urn, provider_fact: fact } = intent;
-  const declaration = catalogue.declarationOf(fact.resource_type, urn, fact.desired);
-  return declaration && recordedTarget(declaration, fact.resource_id ?? null, fact.memory);
+  const target = recordedTarget(declaration, fact.resource_id ?? null, fact.memory);
+  return { author, evidence: await readEvidence(open, provider, target, author) };
 }
 
 /**
@@ -126,12 +125,15 @@ export async function readEvidence(
   open: OpenIntent,
   provider: LifecycleProvider,
   logged: Target,
-  ownership: Ownership,
+  author: Author,
 ): Promise<IntentEvidence> {
+  const { ownership } = author;
   const { urn, operation, provider_fact: fact } = open.intent;
   const trace = await traceOperation(open, provider);
   const target = {
     ...logged,
+    // The request may have removed labels, and a read must show whether they are still there.
+    declaration: operation === 'update' ? withDroppedLabels(author) : logged.declaration,
     recorded: ownership.model.owned.get(urn)?.lastDesired,
     interrupted: operation === 'delete' ? undefined : fact,
     grants: () => ownedGrants(ownership),
@@ -264,11 +266,32 @@ export function awaitsRepeat(run: StepRun): boolean {
   return open?.intent.operation === 'create' && facts.length === 0 && run.change === 'create' && run.held === null;
 }
 
-/** A provider with `recovery` repeats a create only if it knows that the first one has failed. */
+/** Whether the step sends a create again whose earlier request may still make the resource. */
 export function repeatsUnansweredCreate(run: StepRun): boolean {
-  const { verdict, open } = run.settlement ?? {};
-  const mayStillLand = verdict === 'not_applied' && open?.answer === undefined && run.provider?.recovery === undefined;
-  return mayStillLand && awaitsRepeat(run);
+  return mayStillLand(run) && awaitsRepeat(run);
+}
+
+/**
+ * Whether a create that no read shows may yet make its resource: the cloud has not answered it, or has said that the
+ * resource exists. A provider with `recovery` calls a create "not applied" only if it knows that the create has failed.
+ */
+function mayStillLand({ settlement, provider }: StepRun): boolean {
+  if (settlement?.verdict !== 'not_applied' || provider?.recovery !== undefined) return false;
+  const { intent, answer } = settlement.open;
+  const isRefused = answer !== undefined && answer !== 'ALREADY_EXISTS';
+  return intent.operation === 'create' && settlement.facts.length === 0 && !isRefused;
+}
+
+/** A resource appears in reads within this time after its create was sent, if it does at all. */
+const LANDING_MS = 5 * 60_000;
+
+/**
+ * Whether a confirmed run leaves the step's settled intent open. For example, a pipeline kills an apply and destroys
+ * the stack at once: the create lands after that destroy's read, and only its intent tells the next destroy of it.
+ */
+export function staysOpen(run: StepRun, now: number): boolean {
+  const sentAt = run.settlement?.open.loggedAt;
+  return awaitsRepeat(run) || (mayStillLand(run) && sentAt != null && now - sentAt < LANDING_MS);
 }
 
 /**
@@ -337,11 +360,9 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
   if (operation === 'delete' || jsonEquals(fact.desired, displayObject(desired))) return null;
   if (verdict === 'done') return settlement;
   if (verdict !== 'not_applied' || provider === null) return null;
-  const target = intendedTarget(item, open);
-  if (target === null) return null;
-  const evidence = await readEvidence(open, provider, target, ownership);
-  const asSent = settleIntent({ item: { ...item, declaration: target.declaration }, ownership }, open, evidence);
-  return asSent.verdict === 'done' ? asSent : null;
+  const read = await readAsSent(open, provider, { item, ownership });
+  const asSent = read && settleIntent(read.author, open, read.evidence);
+  return asSent?.verdict === 'done' ? asSent : null;
 }
 
 /**
@@ -402,9 +423,12 @@ export function noteOpenIntent(run: StepRun): void {
     open.intent.operation === 'create'
       ? ['A read shows no effect', 'so the request is sent again']
       : ['A read shows that it is not complete', 'so the rest is planned again'];
+  const recorded = mayStillLand(run)
+    ? 'and a confirmed run records that once the request is five minutes old'
+    : 'and the confirmed run records that';
   const finding = {
     done: 'A read shows that it was done, and the confirmed run records that',
-    not_applied: `${shown}, ${isSentAgain ? next : 'and the confirmed run records that'}`,
+    not_applied: `${shown}, ${isSentAgain ? next : recorded}`,
     hidden: 'The resource is absent or hidden, so the request is sent again to find out',
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',

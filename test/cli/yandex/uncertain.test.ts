@@ -216,3 +216,27 @@ it('stays unsettled without a credential to read it', async () => {
   expectExit(human, 0);
   expect(human.stdout).toContain('1 settled.');
 }, 60_000);
+
+it('still removes a label whose removal never arrived, after the step is edited again', async () => {
+  const cloud = await openYcCloudInside();
+  const declare = (input: object) => {
+    const identity = { project: 'acme', owner: 'team' };
+    const access = { auth: { type: 'yc_profile' }, settings: { folder_id: FOLDER }, identity };
+    const step = { step: 'network', action: 'yandex.vpc.network.ensure', ...access, input: { name: 'main', ...input } };
+    const head = {
+      apiVersion: 'infra/v1',
+      metadata: { name: 'net' },
+      defaults: { stack: 'net', reconcile: 'enforce' },
+    };
+    cloud.writeText('playbook.yaml', JSON.stringify({ ...head, workflow: [step] }));
+  };
+  declare({ labels: { team: 'a', tier: 'b' } });
+  expectExit(await cloud.converge(), 0);
+  declare({ labels: { team: 'a' } });
+  cloud.fake.addFaults({ match: 'vpc network remove-labels', action: { kind: 'exit', when: 'before', code: 1 } });
+  expectExit(await cloud.converge(), 7);
+  cloud.fake.clearFaults();
+  declare({ labels: { team: 'a' }, description: 'edited' });
+  expectExit(await cloud.converge(), 0);
+  expect(await cloud.yc('vpc', 'network', 'get', '--name', 'main')).not.toHaveProperty('labels.tier');
+});

@@ -78,6 +78,15 @@ test('a second refused repeat closes the intent', async () => {
   expect((await house.log.read('cloud')).openIntents).toEqual([]);
 });
 
+test('"already exists" never closes the intent of a create that no read shows', async () => {
+  const house = new House();
+  const exists = { kind: 'fail', why: diagnostic('ALREADY_EXISTS', 'It exists.') } as const;
+  await interrupted(house, { kind: 'lose', applied: false });
+  await interrupted(house, exists);
+  await interrupted(house, exists);
+  expect((await house.log.read('cloud')).openIntents).toHaveLength(1);
+});
+
 test('the operation named by an uncertain write is not resumed', async () => {
   const house = new House();
   const confirm = await interrupted(house, { kind: 'lose', applied: false, operation: 'operations/1' });

@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { bucket, openStacks, type Stacks, topic } from '../../support/stacks.ts';
+
+const BUCKET = 'acme-files';
+const TOPIC = 'projects/acme-dev/topics/jobs';
+const DISK = 'projects/acme-dev/zones/europe-west1-b/disks/data';
+
+async function expectBucketNotEmptied(stacks: Stacks): Promise<void> {
+  await stacks.upload(BUCKET, 'data.csv');
+  stacks.cloud.resetRequests();
+  await stacks.confirm('destroy --stack pr-1', 2);
+  expect(stacks.cloud.writes).toEqual([]);
+}
+
+test('a torn fact does not make the bucket of an unanswered create disposable', async () => {
+  const stacks = await openStacks();
+  stacks.write([bucket(BUCKET)]);
+  stacks.cloud.emulator.addFault({ method: 'POST', times: 1, action: { kind: 'resetAfter' } });
+  await stacks.confirm('apply --stack pr-1');
+  stacks.cutLastRow();
+  await expectBucketNotEmptied(stacks);
+});
+
+test('a torn settlement does not make it disposable either', async () => {
+  const stacks = await openStacks();
+  stacks.write([bucket(BUCKET)]);
+  await stacks.confirm('apply --stack pr-1');
+  stacks.cutAfterCreateIntent();
+  await stacks.run('recover --stack pr-1');
+  stacks.cutLastRow();
+  await expectBucketNotEmptied(stacks);
+});
+
+test('a disk that a read shows with another id than its operation is not disposable', async () => {
+  const stacks = await openStacks();
+  const input = { name: DISK, sizeGb: 10 };
+  stacks.write([{ step: 'disk', action: 'google.compute.disks.ensure', input }]);
+  await stacks.cloud.outOfBand('POST', `/compute/v1/${DISK.replace('/data', '')}`, { name: 'data', sizeGb: 10 });
+  const missing = { kind: 'respond', status: 404, body: { error: { code: 404, message: 'not found' } } } as const;
+  const operation = { status: 'DONE', targetLink: `https://www.googleapis.com/compute/v1/${DISK}`, targetId: '7' };
+  stacks.cloud.emulator.addFault({ method: 'GET', path: 'disks/data$', times: 2, action: missing });
+  stacks.cloud.emulator.addFault({ method: 'POST', action: { kind: 'respond', status: 200, body: operation } });
+  await stacks.confirm('apply --stack pr-1');
+  expect(await stacks.confirm('destroy --stack pr-1', 2)).toContain('protected');
+});
+
+test.each(['destroy app.yaml --stack pr-1', 'destroy --stack pr-1'])(
+  'a create that lands just after %s is not forgotten',
+  async (line) => {
+    const stacks = await openStacks();
+    stacks.write([topic('jobs')]);
+    await stacks.confirm('apply --stack pr-1');
+    stacks.cutAfterCreateIntent();
+    await stacks.cloud.outOfBand('DELETE', `/v1/${TOPIC}`);
+    await stacks.confirm(line);
+    await stacks.cloud.outOfBand('PUT', `/v1/${TOPIC}`, { labels: { of: 'pr-1' } });
+    expect(await stacks.confirm(line)).toContain('1 deleted');
+  },
+);
+
+test.each([
+  ['a topic', (labels: object) => topic('jobs', { protect: true, input: { name: TOPIC, labels } })],
+  ['a bucket', (labels: object) => ({ ...bucket(BUCKET), input: { ...bucket(BUCKET).input, labels } })],
+])('a destroy does not take the unsent removal of a label from %s for done', async (_, labelled) => {
+  const stacks = await openStacks();
+  stacks.write([labelled({ team: 'a', tier: 'b' })]);
+  await stacks.confirm('apply --stack dev');
+  stacks.write([labelled({ team: 'a' })]);
+  stacks.cloud.emulator.addFault({ method: 'PATCH', times: 20, action: { kind: 'reset' } });
+  await stacks.confirm('apply --stack dev', 7);
+  await stacks.confirm('destroy --stack dev', 2);
+  expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
+});
