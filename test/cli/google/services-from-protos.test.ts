@@ -226,6 +226,19 @@ it('finds a domain mapping by its name, on the host of its region', async () => 
   expectExit(await destroy(cloud), 0);
 });
 
+it('keeps the service of a protected domain mapping', async () => {
+  const cloud = await openStrict();
+  const template = { containers: [{ image: 'docker.io/acme/app:1' }] };
+  const mapping = { name: `${REGION}/domainmappings/acme.example`, spec: { routeName: 'web' } };
+  await applySteps(cloud, [
+    google('service', 'run.services.ensure', { name: `${REGION}/services/web`, template }),
+    google('mapping', 'run.domainmappings.ensure', mapping, { protect: true }),
+  ]);
+  cloud.resetRequests();
+  expectExit(await destroy(cloud), 2);
+  expect(cloud.writes).toEqual([]);
+});
+
 it.each([
   ['calendar.calendars', { name: 'calendars/on-call' }],
   ['tagmanager.accounts.containers', { name: 'accounts/1/containers/2' }],

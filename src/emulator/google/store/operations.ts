@@ -30,7 +30,7 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
     ...lasting(world, seconds),
     locks: takeLock(request),
     ...outcomeOf(request, write, change),
-    doneMetadata: { target: request.name },
+    doneMetadata: { target: request.name, targetId: stored(request)?.['id'] ?? null },
     ...(request.query['requestId'] && { requestId: request.query['requestId'] }),
   };
   if (write === 'c') startLag(world, LAG.creating(storeKey(request)), seconds);
@@ -129,6 +129,7 @@ function show(operation: Operation, request: StoreRequest): Json {
     selfLink: linkTo(request, name),
     ...placeOf(name, request),
     targetLink: linkTo(request, String(doneMetadata?.['target'])),
+    ...(request.service === 'compute' && doneMetadata?.['targetId'] != null && { targetId: doneMetadata['targetId'] }),
     ...(hasFailed && failureFields(error, request)),
   };
 }

@@ -40,6 +40,8 @@ export interface Habits {
   readonly oneAtATime?: { readonly parent: RegExp; readonly busy: () => ApiError };
   /** Google has no PATCH here. The emulator's PATCH sets any field, so that a test can play Google's own changes. */
   readonly lacksPatch?: true;
+  /** A PATCH without a mask replaces the whole resource, as a PUT does. */
+  readonly patchReplaces?: true;
   /** The fields that mark a deleted resource which can still be read. */
   readonly softDelete?: JsonObject;
   /** Ids that exist without a create. */

@@ -124,7 +124,7 @@ function updated(request: StoreRequest, live: JsonObject, sent: JsonObject): Jso
     const paths = mask.split(',').map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
     return paths.reduce((resource, path) => copyPath(resource, sent, path), live);
   }
-  if (request.method === 'PATCH') return merge(live, sent);
+  if (request.method === 'PATCH' && !habits.patchReplaces) return merge(live, sent);
   const kept = Object.keys(habits.defaults?.(live, request) ?? {}).map((key) => [key, live[key]]);
   return { ...Object.fromEntries(kept), ...sent };
 }

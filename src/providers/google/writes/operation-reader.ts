@@ -27,12 +27,18 @@ export function operationReader(resource: Changed): OperationReader {
     if (!isUnderWay && Object.keys(objectOf(error)).length > 0)
       return { kind: 'refused', failure: errorOf(service, body) };
     if (done === true) return { kind: 'ok', body: isJsonObject(response) ? response : null };
-    if (status === 'DONE') return { kind: 'ok', body: { selfLink: textAt(body, 'targetLink') } };
+    if (status === 'DONE') return { kind: 'ok', body: targetOf(body) };
     const path = pollPath(resource, body, isUnderWay);
     if (isOperationPath(path)) return { kind: 'running', name: path };
     if (isUnderWay || done !== undefined) return NAMELESS;
     return { kind: 'ok', body: Object.keys(body).length === 0 ? null : body };
   };
+}
+
+/** Compute's `targetId` is the number of the very resource that was written. Cloud SQL repeats the name there. */
+function targetOf(operation: JsonObject): JsonObject {
+  const id = textAt(operation, 'targetId');
+  return { selfLink: textAt(operation, 'targetLink'), ...(/^\d+$/.test(id) && { id }) };
 }
 
 function pollPath({ collection, name, collectionName }: Changed, operation: JsonObject, hasStatus: boolean): string {

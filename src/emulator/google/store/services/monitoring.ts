@@ -79,7 +79,7 @@ export const MONITORING: Host = {
   intercept: serveDescriptor,
   collections: {
     alertPolicies: ALERT_POLICIES,
-    dashboards: { names: 'number', rewrites: withDashboardDefaults },
+    dashboards: { names: 'number', patchReplaces: true, rewrites: withDashboardDefaults },
     groups: { items: 'group' },
     notificationChannels: CHANNELS,
     services: { names: 'number' },

@@ -108,7 +108,8 @@ class Writer {
     if (seen === null || change === 'delete') return stopped;
     const { normalized, memory } = seen.change;
     const wasKept = hasFailedOperation && !jsonEquals(normalized, observation?.change.normalized);
-    if (succeeded.length === 0 && !wasKept) return stopped;
+    // If the create lost its answer, the intent stays open, and the next run's read settles who owns the resource.
+    if (succeeded.length === 0 && !wasKept) return this.#isUnproven ? uncertain(this.#operation, stopped.why) : stopped;
     // The stack owns a resource that it has half made.
     const { id, undeclared } = seen;
     return { ...partlyDone(stopped, succeeded, normalized), ...this.#creation(), id, memory, undeclared };
@@ -217,10 +218,11 @@ class Writer {
   }
 
   async #restore(live: Live): Promise<WriteResult> {
-    this.#isUnproven = true;
     const undelete = ownWrite(this.#toSend, 'undelete', () => ({ body: {} })) ?? createWrite(this.#toSend);
     const sent = await this.#sender.send(undelete, live);
-    return sent.kind === 'ok' || sent.kind === 'lost' ? this.#finishCreate(null) : this.#ended(sent);
+    if (sent.kind !== 'ok' && sent.kind !== 'lost') return this.#ended(sent);
+    this.#isUnproven = true;
+    return this.#finishCreate(null);
   }
 
   async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {

@@ -1,4 +1,4 @@
-import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
@@ -13,8 +13,16 @@ function inRegion(request: ApiRequest): ApiRequest {
   return { ...regional, body: { ...body, metadata } };
 }
 
+/** A mapping names its service by the short name, in the mapping's own region. */
+function mappedService(desired: ValueObject): readonly string[] {
+  const [location] = /^projects\/[^/]+\/locations\/[^/]+/.exec(textAt(desired, 'name')) ?? [];
+  const service = textAt(objectOf(desired['spec']), 'routeName');
+  return location === undefined || service === '' ? [] : [`${location}/services/${service}`];
+}
+
 export const refinement = refine('run.domainmappings', {
   noun: 'domain mapping',
+  order: { uses: mappedService },
   compare: {
     notReturned: ['spec.forceOverride'],
     // The namespace can only be the mapping's own project, and Google answers that by its number.

@@ -121,6 +121,15 @@ it('restores a soft-deleted resource, and says so in the plan', async () => {
   expect(sent(cloud, 'POST', /:undelete/)).toHaveLength(1);
 });
 
+it('leaves the intent open if an undelete loses its answer, and the update after it is refused', async () => {
+  const cloud = await open();
+  await make(cloud, role());
+  await make(cloud, role({}, 'delete'));
+  cloud.emulator.addFault({ method: 'POST', times: 1, action: { kind: 'resetAfter' } });
+  answerOnce(cloud, 'PATCH', 400, { message: 'No.' });
+  expect((await apply(cloud, role({ title: 'Again' })))?.kind).toBe('uncertain');
+});
+
 it('sends an ignored field once more, then fails and reports the resource as made', async () => {
   const cloud = await open();
   cloud.emulator.addFault({
