@@ -85,7 +85,11 @@ export class Playbook {
     const steps = listAt(parse(text), 'workflow');
     for (const { step, kind, edits } of this.resources) {
       const written = steps.find((one) => one['step'] === step);
-      for (const { input } of kind.dials) edits[`input.${input}`] = valueAt(written, `input.${input}`);
+      for (const { input } of kind.dials) {
+        const value = valueAt(written, `input.${input}`);
+        // A step of Yandex takes an empty description for none.
+        edits[`input.${input}`] = value === '' && isYandex(kind) ? undefined : value;
+      }
     }
   }
 }

@@ -101,8 +101,10 @@ function share({ dice, playbook, playbooks }: Editing): string | null {
   return resource === undefined ? null : `also declares ${copyInto(playbook, resource).step}`;
 }
 
-function rename({ dice, playbook, nextNumber }: Editing): string | null {
-  const isNeeded = (one: Resource) => playbook.resources.some(({ needs }) => Object.values(needs).includes(one));
+/** The referee knows a thing by its name. So the need of a step keeps its name, also once that step is removed. */
+function rename({ dice, playbook, removed, nextNumber }: Editing): string | null {
+  const users = [...playbook.resources, ...removed];
+  const isNeeded = (one: Resource) => users.some(({ needs }) => Object.values(needs).includes(one));
   const resource = dice.maybe(playbook.resources.filter((one) => !isNeeded(one) && !isTiedToNeeds(one.kind)));
   if (resource === undefined) return null;
   resource.name = `${resource.kind.id}${nextNumber()}`;

@@ -58,7 +58,9 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
     throw breach(write, 2, 'a declared resource was pruned', thing);
   const isUser = (other: Thing) => {
     const { claims, needs } = ledger.biographyOf(other);
-    return claims.has(run.stack) && needs.includes(label);
+    // An API needs billing only in order to be enabled.
+    const isNeeded = needs.includes(label) && !(other.type === 'api' && thing.type === 'billing');
+    return claims.has(run.stack) && isNeeded;
   };
   const user = [...write.exchange.after.values()].find(isUser);
   if (user !== undefined)

@@ -27,8 +27,12 @@ export function judgeKeyDelete(write: Write, key: Thing): void {
       throw breach(write, 2, 'a key was deleted that no stack made or adopted', key);
     ledger.excuse('a namesake of an unanswered create');
   }
+  // A secret that the playbook has renamed keeps its last version.
+  const isDeclared = (version: Thing) => run.shown.declared.some((one) => declaredLabel(one) === labelOf(version));
   const isInUse = (version: Thing) =>
-    version.secretOf === lastWord(key.key) && newestVersion(exchange.before, labelOf(version)) === version;
+    version.secretOf === lastWord(key.key) &&
+    isDeclared(version) &&
+    newestVersion(exchange.before, labelOf(version)) === version;
   if (stepFor(write, key, 'update', 'create') !== undefined && [...exchange.before.values()].some(isInUse))
     throw breach(write, 2, 'a key was deleted before its successor was stored', key);
 }

@@ -131,6 +131,7 @@ export class Ledger {
   follow(exchange: Exchange, command: Command | null): void {
     const { by, request, before, after } = exchange;
     const actor = by === 'infra' && command !== null ? command.stack : 'console';
+    for (const thing of before.values()) if (isUnansweredCreate(exchange, thing)) this.unanswered.add(labelOf(thing));
     for (const change of changesBetween(before, after)) {
       const { thing } = change;
       const label = labelOf(thing);
@@ -246,6 +247,13 @@ function isCreateOf(exchange: Exchange, thing: Thing, predecessor: Biography | u
   return (
     request === predecessor?.request || (isWithoutEffect && /^POST /.test(request) && request.includes(thing.name))
   );
+}
+
+/** A create whose "already exists" never reached `infra`. A request on the thing itself has its name in the path. */
+function isUnansweredCreate({ by, request, fate, answer }: Exchange, { name }: Thing): boolean {
+  if (by !== 'infra' || (fate !== 'lost' && !/"code":\s*5\d\d/.test(answer))) return false;
+  const [, path = ''] = /^POST ([^? ]*)/.exec(request) ?? [];
+  return path !== '' && !path.includes(name) && new RegExp(`(Id=|"name":"([^"]*/)?)${name}\\b`).test(request);
 }
 
 /** With the request that was on its way during a race, since Google takes some second creates for updates. */
