@@ -171,3 +171,11 @@ describe('the printed recover works as it is', () => {
     expect((await cloud.run(printedRecover(report))).stdout).toContain('1 settled.');
   });
 });
+
+test("a new container stays in its open intent if yc's parser refuses its first revision", async () => {
+  const cloud = await openCloud();
+  declare(cloud, { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] });
+  await failing(cloud, 'serverless container revision deploy', { kind: 'fail', failure: 'unknown_flag' });
+  const { stdout } = await cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
+  expect(JSON.parse(stdout).resolved).toMatchObject([{ operation: 'create', happened: true }]);
+});
