@@ -177,5 +177,5 @@ test("a new container stays in its open intent if yc's parser refuses its first 
   declare(cloud, { app: ['serverless.container', { name: 'app', image: 'cr.yandex/x/app:1' }] });
   await failing(cloud, 'serverless container revision deploy', { kind: 'fail', failure: 'unknown_flag' });
   const { stdout } = await cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
-  expect(JSON.parse(stdout).resolved).toMatchObject([{ operation: 'create', happened: true }]);
+  expect(JSON.parse(stdout).resolved).toMatchObject([{ address: 'app', verdict: 'found' }]);
 });
