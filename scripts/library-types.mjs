@@ -4,9 +4,8 @@ import { PLAYBOOK_TYPE_EXPORTS, playbookTypes } from './playbook-types.mjs';
 export const LIBRARY_EXPORTS = `${PLAYBOOK_TYPE_EXPORTS}
 export { toJSONSchema } from 'zod/mini';
 export { RESULT_SCHEMAS } from './src/cli/commands/schema/results.ts';
-export { FLAGS } from './src/library/flags.ts';
-export { METHODS } from './src/library/instance.ts';
-export { INSTANCE_FLAGS, optionsOfFlags } from './src/library/options.ts';
+export { FLAGS, METHOD_FLAGS } from './src/library/flags.ts';
+export { INSTANCE_FLAGS, optionsOfFlags } from './src/library/instance/options.ts';
 `;
 
 /** The schemas that get a name, by their id. Others are written out where they are used. */
@@ -84,14 +83,12 @@ const OWN_OPTIONS = {
 };
 
 export async function libraryTypes(code) {
-  const types = [...(await optionTypes(code)), ...resultTypes(code), ...(await playbookTypes(code))];
+  const types = [...optionTypes(code), ...resultTypes(code), ...(await playbookTypes(code))];
   return `${[HEAD, ...types, 'export {};'].join('\n\n')}\n`;
 }
 
-async function optionTypes({ FLAGS, METHODS, INSTANCE_FLAGS, optionsOfFlags }) {
-  const flagsOf = { open: INSTANCE_FLAGS };
-  for (const [name, load] of Object.entries(METHODS)) flagsOf[name] = (await load()).method.flags;
-  return Object.entries(flagsOf).map(([name, flags]) => {
+function optionTypes({ FLAGS, METHOD_FLAGS, INSTANCE_FLAGS, optionsOfFlags }) {
+  return Object.entries({ open: INSTANCE_FLAGS, ...METHOD_FLAGS }).map(([name, flags]) => {
     const reworded = (flag) => flags.find(({ syntax }) => syntax === FLAGS[flag].syntax) ?? FLAGS[flag];
     const options = optionsOfFlags(flags).filter(({ flag }) => flag !== 'confirm');
     const members = options.map((option) => optionMember(option, reworded(option.flag)));

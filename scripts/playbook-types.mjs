@@ -6,7 +6,7 @@
 export const PLAYBOOK_TYPE_EXPORTS = `
 export { playbookSchemaText } from './src/cli/commands/schema/playbook.ts';
 export { shippedInputs } from './src/cli/commands/schema/shipped.ts';
-export { providerSchemas } from './src/library/wiring/providers.ts';
+export { providerSchemas } from './src/library/wiring/catalogues.ts';
 export { SHORT_KEYS } from './src/playbook/syntax/keys.ts';
 export { USE_KEYS } from './src/playbook/modules/use-step.ts';
 `;

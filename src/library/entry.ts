@@ -1,6 +1,6 @@
 // The package's entry point for programs. Whatever it exports is promised, and declared in types/library.d.ts.
 import type * as Promised from '../../types/library.d.ts';
-import { InfraError as Failure } from './infra-error.ts';
+import { InfraError as Failure } from './instance/infra-error.ts';
 import { openInstance } from './instance.ts';
 import { processSystem } from './system/system.ts';
 

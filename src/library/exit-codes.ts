@@ -1,16 +1,6 @@
+// The exit codes, and the one that an error gives: `InfraError.exitCode`. The command line works out those of results.
 import type { Fault } from '../core/codes/entry.ts';
-import { CODES, type Diagnostic, faultOf, hasErrors, isError } from '../core/diagnostics.ts';
-import {
-  type AppliedStep,
-  type ApplyReport,
-  hasChanges,
-  type Outcome,
-  type Plan,
-  type PlanStep,
-} from '../core/documents/plan.ts';
-import { isPolicyError } from '../core/policies/findings.ts';
-import type { ExecLine } from '../verbs/exec/lines.ts';
-import type { ExecReport } from '../verbs/exec.ts';
+import { type Diagnostic, faultOf, isError } from '../core/diagnostics.ts';
 
 export type SignalName = 'SIGINT' | 'SIGTERM';
 
@@ -33,10 +23,6 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 /** The first of these that applies is the exit code. */
 const PRECEDENCE: readonly ExitCode[] = [1, 7, 130, 143, 5, 4, 6, 3, 8, 2, 0];
 
-const FAULTS: ReadonlyMap<string, Fault> = new Map(Object.entries(CODES).map(([code, { fault }]) => [code, fault]));
-
-const DONE: ReadonlySet<Outcome> = new Set(['changed', 'deleted', 'adopted']);
-
 export function strongest(codes: Iterable<ExitCode>): ExitCode {
   const all = new Set(codes);
   return PRECEDENCE.find((code) => all.has(code)) ?? EXIT.done;
@@ -55,94 +41,6 @@ export function exitOfDiagnostics(diagnostics: readonly Diagnostic[], signal: Si
   ]);
 }
 
-function exitOfCode(code: string, fault: Fault, signal: SignalName | null): ExitCode {
+export function exitOfCode(code: string, fault: Fault, signal: SignalName | null): ExitCode {
   return code === 'INTERRUPTED' && signal !== null ? interruptedBy(signal) : EXIT[fault];
-}
-
-/** A blocked step is a valid result of planning, so it counts as pending, not as a failure. */
-export function exitOfPlan(plan: Plan, detailed: boolean, signal: SignalName | null = null): ExitCode {
-  const unplanned = plan.steps.flatMap((step) => step.diagnostics.filter((item) => isPlanningFailure(step, item)));
-  const failed = exitOfDiagnostics([...plan.diagnostics, ...unplanned], signal);
-  return strongest([failed, detailed && hasChanges(plan) ? EXIT.pending : EXIT.done]);
-}
-
-/**
- * Whether the diagnostic means that planning failed. Obstacles that a read found (a lien, a folder's contents, an open
- * request) do not. A refusal before any read (a `yc` in an unsafe folder) does, and so does a policy's.
- */
-function isPlanningFailure(step: PlanStep, item: Diagnostic): boolean {
-  const fault = faultOf(item);
-  if (fault === 'refused') return step.change === 'unknown' || isPolicyError(item);
-  if (item.code === 'OUTCOME_UNKNOWN') return false;
-  // A missing, ambiguous or foreign resource blocks the step. Only `apply` fails on it.
-  if (item.code === 'NOT_FOUND' || item.code === 'CONFLICT') return step.change !== 'blocked';
-  return !(fault === 'provider' && step.change === 'blocked' && step.present !== 'unknown');
-}
-
-/** For an apply whose digest was accepted. */
-export function exitOfApply(report: ApplyReport, signal: SignalName | null = null): ExitCode {
-  const { steps } = report;
-  const isCutShort = steps.some(({ outcome }) => outcome === 'failed') || report.diagnostics.some(isTimeout);
-  const partial = isCutShort && steps.some(({ outcome }) => DONE.has(outcome));
-  const code = strongest([
-    exitOfDiagnostics(report.diagnostics, signal),
-    partial ? EXIT.uncertain : EXIT.done,
-    ...steps.map((step) => exitOfStep(step, signal)),
-  ]);
-  // A step can also be blocked during the run without any failure: a value stays unknown, or a successor is missing.
-  return code === EXIT.done && steps.some(({ outcome }) => outcome === 'blocked') ? EXIT.refused : code;
-}
-
-function isTimeout(item: Diagnostic): boolean {
-  return item.code === 'TIMEOUT' && item.severity === 'error';
-}
-
-function exitOfStep(step: AppliedStep, signal: SignalName | null): ExitCode {
-  switch (step.outcome) {
-    case 'uncertain':
-    case 'pending':
-      return EXIT.uncertain;
-    case 'failed':
-      return hasErrors(step.diagnostics) ? exitOfDiagnostics(step.diagnostics, signal) : EXIT.provider;
-    case 'refused':
-      return EXIT.refused;
-    case 'blocked': {
-      // A step that is blocked only by a failed dependency adds no exit code.
-      if (step.change !== 'blocked') return EXIT.done;
-      // It may be blocked by an earlier request whose outcome is unknown.
-      const uncertain = step.diagnostics.filter((item) => faultOf(item) === 'uncertain');
-      return strongest([EXIT.refused, exitOfDiagnostics(uncertain, signal)]);
-    }
-    case 'held':
-      return step.change === 'read' ? EXIT.done : EXIT.pending;
-    case 'changed':
-    case 'noop':
-    case 'deleted':
-    case 'absent':
-    case 'adopted':
-    case 'read':
-    case 'rolled_back':
-    case 'skipped':
-      return EXIT.done;
-  }
-}
-
-/** Like apply, but report and dry steps don't count as held. */
-export function exitOfExec(report: ExecReport, signal: SignalName | null = null): ExitCode {
-  const failed = report.lines.filter((line) => line.status === 'error' && !report.notStarted.has(line.step));
-  const isChanged = ({ step, data }: ExecLine) =>
-    data['changed'] === true && data['dry_run'] !== true && !report.rolledBack.has(step);
-  const hasFailure = failed.some((line) => exitOfLine(line, null) === EXIT.provider);
-  const partial = (hasFailure || report.diagnostics.some(isTimeout)) && report.lines.some(isChanged);
-  return strongest([
-    exitOfDiagnostics(report.diagnostics, signal),
-    partial ? EXIT.uncertain : EXIT.done,
-    ...failed.map((line) => exitOfLine(line, signal)),
-  ]);
-}
-
-function exitOfLine(line: ExecLine, signal: SignalName | null): ExitCode {
-  const fault = line.error === undefined ? undefined : FAULTS.get(line.error.code);
-  if (line.error !== undefined && fault !== undefined) return exitOfCode(line.error.code, fault, signal);
-  return line.error?.kind === 'Configuration' ? EXIT.usage : EXIT.provider;
 }

@@ -1,14 +1,5 @@
 import { withoutPassword } from '../core/text/urls.ts';
-import {
-  digest,
-  FORMATS,
-  PLAN_FORMATS,
-  parseDuration,
-  REPORT_FORMATS,
-  serviceAccounts,
-  stackName,
-  wholeNumber,
-} from './flag-values.ts';
+import { digest, parseDuration, serviceAccounts, stackName, wholeNumber } from './flag-values.ts';
 
 export interface Flag<Value = unknown> {
   /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
@@ -44,10 +35,7 @@ const PRUNE: Flag<boolean | undefined> = {
   help: 'also delete owned resources that the playbook no longer declares',
   unset: undefined,
 };
-export const PRUNE_FLAGS = [
-  PRUNE,
-  toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true"),
-];
+const NO_PRUNE = toggle('--no-prune', "don't prune, even if the playbook's defaults say prune: true");
 
 /** A verb that lacks one of these says that it has no meaning there, not that it is unknown. */
 const COMMON_FLAGS = {
@@ -64,7 +52,7 @@ const COMMON_FLAGS = {
     'the mode for steps that set none; report holds every ensure step',
   ),
   targets: repeated('--target <address>', 'only this address, step or URN, and its dependencies (repeatable)'),
-  /** `flagsFrom` adds these to `targets`. */
+  /** `flagsFrom` moves these to `targets`. */
   steps: repeated('--step <address>', 'the same as --target'),
   excludes: repeated('--exclude <address>', 'not this address, step or URN (repeatable)'),
   replaces: repeated('--replace <address>', "delete this step's resource and create it again (repeatable)"),
@@ -142,7 +130,7 @@ const COMMON_FLAGS = {
 /** Every flag, under the name by which the code reads it. The library's options are derived from it. */
 export const FLAGS = {
   ...COMMON_FLAGS,
-  format: { syntax: '--format <format>', help: `the output format: ${REPORT_FORMATS.join(', ')}`, unset: 'human' },
+  format: { syntax: '--format <format>', help: 'the output format', unset: 'human' },
   quiet: toggle('-q, --quiet', 'no progress on stderr'),
   verbose: toggle('-v, --verbose', 'more detail, including unchanged steps'),
   logFormat: { ...oneOf('--log-format <format>', ['pretty', 'json'], 'the format of stderr'), unset: 'pretty' },
@@ -217,9 +205,13 @@ export type Flags = { readonly [Name in FlagName]: (typeof FLAGS)[Name]['unset']
 /** A command's flags, in the order that `--help` lists them. */
 export type FlagList = readonly (FlagName | Flag)[];
 
+type Reworded<Name extends FlagName> = Flag & { readonly key: Name };
+/** The name of an entry of a FlagList. */
+export type FlagNameOf<Entry> = Entry extends FlagName ? Entry : Entry extends Reworded<infer Name> ? Name : never;
+
 /** A flag with a verb's own help text. */
-export function reworded(name: FlagName, help: string, syntax = FLAGS[name].syntax): Flag {
-  return { ...FLAGS[name], help, syntax };
+export function reworded<Name extends FlagName>(key: Name, help: string, syntax = FLAGS[key].syntax): Reworded<Name> {
+  return { ...FLAGS[key], key, help, syntax };
 }
 
 /** For the verbs that decide on live resources. */
@@ -227,30 +219,18 @@ export function refusingOffline(flags: FlagList): FlagList {
   return flags.map((flag) => (flag === 'offline' ? { ...FLAGS.offline, isRefused: true } : flag));
 }
 
-export const TERMINAL_FLAGS: FlagList = ['quiet', 'verbose', 'logFormat', 'color'];
-export const OUTPUT_FLAGS: FlagList = ['format', ...TERMINAL_FLAGS];
-/** For plan, apply, adopt and destroy. */
-export const PLAN_OUTPUT_FLAGS: FlagList = [
-  reworded('format', `the output format: ${PLAN_FORMATS.join(', ')}`),
-  ...TERMINAL_FLAGS,
-];
-/** For verbs that make no report. */
-export const ANSWER_FLAGS: FlagList = [
-  reworded('format', `the output format: ${FORMATS.join(', ')}`),
-  ...TERMINAL_FLAGS,
-];
-export const LOG_FLAGS: FlagList = ['eventlog', 'readEventlogs', 'skipInvalid'];
+export const LOG_FLAGS = ['eventlog', 'readEventlogs', 'skipInvalid'] as const;
 /** The workload of a playbook, and the logs that it is compared with. */
-export const INPUT_FLAGS: FlagList = ['sets', 'workloads', ...LOG_FLAGS];
-const ACCESS_FLAGS: FlagList = ['allowEndpoints', 'impersonate', 'yc'];
-const STEP_FLAGS: FlagList = ['stack', 'reconcile', 'targets', 'steps', 'excludes'];
-const RUN_FLAGS: FlagList = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'];
-export const POLICY_FLAGS: FlagList = ['policies', 'rulesFrom'];
+export const INPUT_FLAGS = ['sets', 'workloads', ...LOG_FLAGS] as const;
+const ACCESS_FLAGS = ['allowEndpoints', 'impersonate', 'yc'] as const;
+const STEP_FLAGS = ['stack', 'reconcile', 'targets', 'steps', 'excludes'] as const;
+const RUN_FLAGS = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'] as const;
+export const POLICY_FLAGS = ['policies', 'rulesFrom'] as const;
 /** Each lifts a safety check. A stored plan keeps them. */
 export const OVERRIDE_FLAGS = ['allowSelfLockout', 'allowUsedServices', 'takeOver', 'includeFound'] as const;
 
 /** For plan, apply, adopt, destroy and exec. */
-export const PLAYBOOK_FLAGS: FlagList = [
+export const PLAYBOOK_FLAGS = [
   ...INPUT_FLAGS,
   ...STEP_FLAGS,
   'config',
@@ -264,49 +244,126 @@ export const PLAYBOOK_FLAGS: FlagList = [
   'guardOrg',
   ...POLICY_FLAGS,
   ...OVERRIDE_FLAGS,
-];
+] as const;
 
 /** For verbs that can reach a cloud without a playbook. */
-export const CONNECTION_FLAGS: FlagList = [
+export const CONNECTION_FLAGS = [
   ...ACCESS_FLAGS,
   'timeoutMs',
   'credential',
   'endpoint',
   reworded('emulator', 'use the embedded emulator and its own log'),
   'parallelism',
+] as const;
+
+/** For `inventory` and `import`. */
+export const SCOPE_FLAGS: FlagList = [
+  { ...FLAGS.provider, unset: 'google' },
+  'from',
+  'kinds',
+  'folder',
+  reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
+  ...CONNECTION_FLAGS,
+  'config',
 ];
 
 /** The flags that `drift` and `orphans` share. */
-export const WATCH_FLAGS: FlagList = [
+const WATCH_FLAGS = [
   'who',
   'grants',
   reworded(
     'leaveOut',
     "with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
   ),
-];
-export const REPORT_FLAGS: FlagList = [
+] as const;
+const REPORT_FLAGS = [
   ...INPUT_FLAGS,
   ...CONNECTION_FLAGS,
   'allowPaths',
   'guardOrg',
   reworded('offline', 'use only the log: no network and no credential'),
   'config',
-];
+] as const;
+
+/** The flags of the methods that `openInfra` exposes. They become the options; a command adds those that choose a format. */
+export const METHOD_FLAGS = {
+  plan: [
+    ...PLAYBOOK_FLAGS,
+    'prune',
+    NO_PRUNE,
+    'replaces',
+    'preflight',
+    'save',
+    'share',
+    'untrusted',
+    'record',
+    'replay',
+  ],
+  apply: ['confirm', ...PLAYBOOK_FLAGS, 'prune', NO_PRUNE, 'replaces', 'preflight', 'maxAgeMs'],
+  adopt: [
+    reworded('confirm', 'the digest of the reviewed adoption'),
+    ...PLAYBOOK_FLAGS,
+    'preflight',
+    'save',
+    'write',
+    'baseline',
+  ],
+  destroy: [
+    reworded('confirm', 'the digest of the reviewed destruction'),
+    ...PLAYBOOK_FLAGS,
+    'prune',
+    'preflight',
+    'save',
+  ],
+  drift: [
+    reworded('stack', "only this stack's resources"),
+    reworded('targets', 'only this URN, or this address or step of the playbook (repeatable)'),
+    'steps',
+    reworded('excludes', 'not this URN, address or step (repeatable)'),
+    'strict',
+    ...WATCH_FLAGS,
+    ...POLICY_FLAGS,
+    ...REPORT_FLAGS,
+  ],
+  orphans: [
+    reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
+    'unmanaged',
+    reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
+    ...WATCH_FLAGS,
+    'planDestroy',
+    reworded('includeFound', 'with --plan-destroy: also resources that existed before the stack declared them'),
+    reworded('targets', 'only this URN (repeatable)', '--target <urn>'),
+    reworded('steps', 'the same as --target', '--step <urn>'),
+    reworded('excludes', 'not this URN (repeatable)', '--exclude <urn>'),
+    ...REPORT_FLAGS,
+  ],
+  output: [
+    ...INPUT_FLAGS,
+    'stack',
+    'config',
+    'timeoutMs',
+    'emulator',
+    'parallelism',
+    'allowEndpoints',
+    'impersonate',
+    'yc',
+    'allowPaths',
+  ],
+} as const satisfies Record<string, FlagList>;
 
 export function longName({ syntax }: Flag): string {
   return /--[a-z-]+/.exec(syntax)?.[0] ?? syntax;
 }
 
 export function isCommonFlag(word: string): boolean {
-  return [...Object.values(COMMON_FLAGS), ...PRUNE_FLAGS].some((flag) => longName(flag) === word);
+  return [...Object.values(COMMON_FLAGS), NO_PRUNE].some((flag) => longName(flag) === word);
 }
 
 /** `given` answers undefined for a flag that is not given. */
 export function flagsFrom(given: (name: FlagName) => unknown): Flags {
   const values = Object.entries(FLAGS).map(([name, flag]) => [name, given(name as FlagName) ?? flag.unset]);
   const flags: Flags = Object.fromEntries(values);
-  return { ...flags, targets: [...flags.targets, ...flags.steps] };
+  return { ...flags, targets: [...flags.targets, ...flags.steps], steps: [] };
 }
 
 /** Turns flags back into the words of a command line. Unset flags give none. */

@@ -1,32 +1,43 @@
-// An open `Infra`: it turns a program's options into a call, and the call's report into a result or an error.
+// An open `Infra`: it checks a program's options, calls the method, and turns the result into its JSON document.
+
 import { realpath, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Infra } from '../../types/library.d.ts';
 import { DiagnosticError, diagnostic, failure, messageOf } from '../core/diagnostics.ts';
+import type { StreamEvent } from '../core/documents/events.ts';
 import { omit } from '../core/values/value.ts';
-import { failureDocument } from '../views/json/diagnostic.ts';
+import { adoptDocument } from '../views/json/adopt.ts';
+import { failureDocument, withDiagnostics } from '../views/json/diagnostic.ts';
+import { failureEvents } from '../views/json/events.ts';
+import { planOrApplyDocument } from '../views/json/plan.ts';
+import { driftDocument, orphansDocument, outputDocument } from '../views/json/reports.ts';
+import { FailureAfterResult, MethodFailure } from './caller.ts';
 import { EXIT, exitOfDiagnostics } from './exit-codes.ts';
-import { flagsFrom } from './flags.ts';
+import { flagsFrom, METHOD_FLAGS } from './flags.ts';
 import { idleFlags } from './idle-flags.ts';
-import { type FailureDocument, InfraError } from './infra-error.ts';
-import { type FlagValues, INSTANCE_FLAGS, PLANNED_FLAGS, readOptions } from './options.ts';
-import { givenPlaybooks, isPlainObject } from './playbooks/given-playbooks.ts';
-import { AbortListener } from './run/abort-listener.ts';
-import { type Method, runCall } from './run/call.ts';
-import { Collector } from './run/collector.ts';
+import { AbortListener } from './instance/abort-listener.ts';
+import { detached, EventFeed } from './instance/event-feed.ts';
+import { givenPlaybooks, isPlainObject } from './instance/given-playbooks.ts';
+import { type FailureDocument, InfraError } from './instance/infra-error.ts';
+import { type FlagValues, INSTANCE_FLAGS, PLANNED_FLAGS, readOptions } from './instance/options.ts';
+import { callMethod, type OptionsOf, type ResultOf } from './methods.ts';
 import { debugLeak, type System } from './system/system.ts';
 
 type MethodName = Exclude<keyof Infra, 'close'>;
 type Options = Readonly<Record<string, unknown>>;
 
-export const METHODS: Readonly<Record<MethodName, () => Promise<{ readonly method: Method }>>> = {
-  plan: () => import('./methods/plan.ts'),
-  apply: () => import('./methods/apply.ts'),
-  adopt: () => import('./methods/adopt.ts'),
-  destroy: () => import('./methods/destroy.ts'),
-  drift: () => import('./methods/drift.ts'),
-  orphans: () => import('./methods/orphans.ts'),
-  output: () => import('./methods/output.ts'),
+/** Only a person who is asked can leave an apply without a report, and a program is never asked. */
+type ProgramResult<Name extends MethodName> = Extract<ResultOf<Name>, { readonly report: object }>;
+
+/** The documents of `--format json`. */
+const DOCUMENTS: { readonly [Name in MethodName]: (result: ProgramResult<Name>) => object } = {
+  plan: ({ report }) => planOrApplyDocument(report),
+  apply: ({ report }) => planOrApplyDocument(report),
+  adopt: adoptDocument,
+  destroy: ({ report }) => planOrApplyDocument(report),
+  drift: ({ report }) => driftDocument(report),
+  orphans: ({ report }) => orphansDocument(report),
+  output: ({ report }) => outputDocument(report),
 };
 
 interface Instance {
@@ -50,7 +61,7 @@ export async function openInstance(system: System, given: unknown): Promise<Infr
     isClosed = true;
     await Promise.all(running);
   };
-  const names = Object.keys(METHODS) as MethodName[];
+  const names = Object.keys(DOCUMENTS) as MethodName[];
   const methods = Object.fromEntries(names.map((name) => [name, (options: unknown) => start(name, options)]));
   // The declared results are generated from the JSON schemas, and tests hold the documents against those.
   return { ...methods, close } as Infra;
@@ -76,37 +87,53 @@ async function folderOf(system: System, cwd: unknown = '.'): Promise<string> {
   return realpath(path);
 }
 
-async function call({ host, defaults }: Instance, command: MethodName, given: unknown): Promise<object> {
-  const options = optionsObject(command, given);
-  const { signal, onEvent } = controlsOf(options);
-  const { operands, ...named } = operandsOf(command, options);
-  const { method } = await METHODS[command]();
-  const own = ['playbooks', 'signal', 'onEvent', ...(command === 'output' ? ['name'] : [])];
-  const values = readOptions({ name: command, flags: method.flags, own }, options);
-  const isStoredPlan = command === 'apply' && operands.length === 0 && values.stack === undefined;
-  const inherited: FlagValues = isStoredPlan ? omit(defaults, PLANNED_FLAGS) : defaults;
-  const flags = flagsFrom((name) => values[name] ?? inherited[name]);
-
-  const output = new Collector({ command, onEvent, now: () => host.now() });
-  for (const warning of idleFlags(command, { operands, flags: flagsFrom((name) => values[name]) }))
-    output.warnNow(warning);
+async function call<Name extends MethodName>(instance: Instance, name: Name, given: unknown): Promise<object> {
+  const { host } = instance;
+  const written = optionsObject(name, given);
+  const { signal, onEvent } = controlsOf(written);
+  const { options, warnings } = checkOptions(instance, name, written);
+  const listener = new EventFeed(onEvent, () => host.now());
+  for (const warning of warnings) listener.warnNow(warning);
   const abort = new AbortListener(signal);
-  const nobody = { canAsk: () => false, agrees: async () => false };
-  const request = {
-    command,
-    host,
-    operands,
-    ...named,
-    flags,
-    output,
-    listenForInterrupts: abort.listen,
-    ...nobody,
+  const documentAfter = async (events: readonly StreamEvent[], document: object): Promise<object> => {
+    const early = await listener.end(events);
+    return detached(withDiagnostics(document, early));
   };
-  const exitCode = await runCall(request, method.run);
+  const ended = await callMethod(name, options, { host, listener, listenForInterrupts: abort.listen })
+    .then((result) => result as ProgramResult<Name>, expectedFailure)
+    .finally(() => abort.dispose());
+  const document = await (ended instanceof MethodFailure
+    ? documentAfter(
+        failureEvents(ended.diagnostics, ended.differences),
+        failureDocument(name, ended.diagnostics, ended.differences),
+      )
+    : documentAfter(
+        ended.report.diagnostics.map((diagnostic) => ({ type: 'diagnostic', diagnostic })),
+        DOCUMENTS[name](ended),
+      ));
   abort.requireWholeResult();
-  const document = output.document();
-  if ('error' in document) throw new InfraError(document as object as FailureDocument, exitCode);
+  if (ended instanceof MethodFailure) throw new InfraError(document as FailureDocument, ended.exitCode);
   return document;
+}
+
+/** A call either resolves or rejects, so a failure after the result takes the result's place. Rethrows a bug. */
+function expectedFailure(error: unknown): MethodFailure {
+  const cause = error instanceof FailureAfterResult ? error.cause : error;
+  if (cause instanceof MethodFailure) return cause;
+  throw cause;
+}
+
+/** Checks a program's options, and adds those of `openInfra`. The warnings are about options without effect. */
+function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Name, written: Options) {
+  const operands = operandsOf(name, written);
+  const own = ['playbooks', 'signal', 'onEvent', ...(name === 'output' ? ['name'] : [])];
+  const values = readOptions({ name, flags: METHOD_FLAGS[name], own }, written);
+  const isStoredPlan = name === 'apply' && operands.playbooks.length === 0 && values.stack === undefined;
+  const inherited: FlagValues = isStoredPlan ? omit(defaults, PLANNED_FLAGS) : defaults;
+  return {
+    options: { ...flagsFrom((flag) => values[flag] ?? inherited[flag]), ...operands } as OptionsOf<Name>,
+    warnings: idleFlags(name, { operands: operands.playbooks, flags: flagsFrom((flag) => values[flag]) }),
+  };
 }
 
 /** A copy, so that later changes to the program's object have no effect. */
@@ -131,9 +158,9 @@ function controlsOf({ signal, onEvent }: Options) {
 function operandsOf(command: MethodName, { playbooks, name }: Options) {
   const given = givenPlaybooks(playbooks);
   if (command !== 'output') return given;
-  if (given.operands.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
+  if (given.playbooks.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
   if (name !== undefined && typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');
-  return { ...given, outputName: name };
+  return { ...given, name };
 }
 
 function rejectWithInfraError(error: unknown): never {

@@ -9,7 +9,6 @@ const NOT_SEARCHED = /^(cli|views|forge|core\/codes)\//;
 
 /** These name a verb in prose, or build their command from the run's flags themselves. */
 const EXCEPTIONS = [
-  'library/flag-values.ts',
   'library/methods/orphans/plan-destroy.ts',
   'library/playbooks/overruled-flags.ts',
   'providers/google/definition/terraform-attributes.ts',

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import * as entry from '../../src/library/entry.ts';
-import { METHODS } from '../../src/library/instance.ts';
-import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/options.ts';
+import { METHOD_FLAGS } from '../../src/library/flags.ts';
+import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/instance/options.ts';
 
 const TYPES = readFileSync(new URL('../../types/library.d.ts', import.meta.url), 'utf8');
 const words = (text: string) => text.trim().split(/\s+/);
@@ -38,7 +38,7 @@ it.each([
   ['drift', `${SELECTING} credential endpoint`],
   ['orphans', `${SELECTING} credential endpoint grants leaveOut planDestroy includeFound`],
   ['output', EVERYWHERE],
-] as const)('%s keeps its options', async (name, promised) => {
-  const flags = name === 'open' ? INSTANCE_FLAGS : (await METHODS[name]()).method.flags;
+] as const)('%s keeps its options', (name, promised) => {
+  const flags = name === 'open' ? INSTANCE_FLAGS : METHOD_FLAGS[name];
   expect(optionsOfFlags(flags).map((option) => option.name)).toEqual(expect.arrayContaining(words(promised)));
 });

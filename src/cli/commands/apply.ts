@@ -1,11 +1,22 @@
-import { PLAN_OUTPUT_FLAGS } from '../../library/flags.ts';
-import { method } from '../../library/methods/apply.ts';
+import { EXIT, type ExitCode, interruptedBy, strongest } from '../../library/exit-codes.ts';
+import { METHOD_FLAGS } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { exitOfPlan } from '../exit-codes.ts';
+import { PLAN_OUTPUT_FLAGS } from '../formats.ts';
+import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
+import { showPlanOrApply } from '../show-plan.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'the playbooks; without any, those of --stack, else the stored plan of the digest']],
-  flags: [...method.flags, ...PLAN_OUTPUT_FLAGS, 'out'],
+  flags: [...METHOD_FLAGS.apply, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
-  run: withOutput('apply', method.run),
+  run: calling('apply', asPlaybooks, show),
 };
+
+async function show(result: ResultOf<'apply'>, run: MethodRun): Promise<ExitCode> {
+  if (result.kind === 'applied') return showPlanOrApply(result, run);
+  if (result.kind === 'shown') return exitOfPlan(result.plan, false);
+  run.output.note('Nothing was changed.');
+  return strongest([EXIT.declined, interruptedBy(run.interruptedBy())]);
+}

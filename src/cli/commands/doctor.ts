@@ -1,7 +1,11 @@
-import { CONNECTION_FLAGS, LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
-import { doctor } from '../../library/methods/doctor.ts';
+import { type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { CONNECTION_FLAGS, LOG_FLAGS, reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { doctorDocument } from '../../views/json/reports.ts';
+import { doctorView } from '../../views/model/verbs/doctor.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -21,5 +25,10 @@ export const command: CommandSpec = {
     'infra doctor --provider google --credential admin --from organizations/123456789012',
     'infra doctor --provider yandex --stack gateway --format json',
   ],
-  run: withOutput('doctor', (call) => doctor(call, process.versions.node)),
+  run: calling('doctor', () => ({ nodeVersion: process.versions.node }), show),
 };
+
+async function show(report: ResultOf<'doctor'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, { view: () => doctorView(report), json: () => doctorDocument(report) });
+  return exitOfDiagnostics(report.diagnostics);
+}

@@ -1,11 +1,17 @@
-import { OUTPUT_FLAGS } from '../../library/flags.ts';
-import { method } from '../../library/methods/drift.ts';
+import { hasDrift } from '../../core/documents/reports.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
+import { METHOD_FLAGS } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { driftDocument } from '../../views/json/reports.ts';
+import { withOwned } from '../../views/model/resources.ts';
+import { driftView } from '../../views/model/verbs/drift.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'use their auth, and also report unowned and no longer declared resources']],
-  flags: [...method.flags, ...OUTPUT_FLAGS, 'out'],
+  flags: [...METHOD_FLAGS.drift, ...OUTPUT_FLAGS, 'out'],
   examples: [
     'infra drift org.yaml',
     'infra drift --stack prod --credential reader --format json',
@@ -13,5 +19,13 @@ export const command: CommandSpec = {
     'infra drift org.yaml --strict',
     'infra drift org.yaml --out markdown=drift.md',
   ],
-  run: withOutput('drift', method.run),
+  run: calling('drift', asPlaybooks, show),
 };
+
+async function show({ report, owned }: ResultOf<'drift'>, { output, host }: MethodRun): Promise<ExitCode> {
+  await output.result(report, {
+    view: (detail) => withOwned(driftView(report, detail, host.now()), owned.model, owned.dependencies),
+    json: () => driftDocument(report),
+  });
+  return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);
+}

@@ -1,7 +1,7 @@
 import { EXIT } from '../../library/exit-codes.ts';
-import { parseFormat } from '../../library/flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import { printAnswer } from '../output/answer.ts';
 import { openStderrLog } from '../output/stderr-log.ts';
 import { installYc, prepareGoogle, resetEmulators } from './emulator/actions.ts';

@@ -1,7 +1,6 @@
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import { parseFormat } from '../../library/flag-values.ts';
-import { ANSWER_FLAGS } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import { printAnswer } from '../output/answer.ts';
 import { answerOn } from './explain/answers.ts';
 

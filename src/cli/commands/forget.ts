@@ -1,7 +1,11 @@
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
-import { runForget } from '../../library/methods/forget.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { forgetDocument } from '../../views/json/reports.ts';
+import { forgetView } from '../../views/model/verbs/forget.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['<urn>', 'the resource to stop owning']],
@@ -23,5 +27,13 @@ export const command: CommandSpec = {
     'infra forget google:cloudresourcemanager:project:acme-dns-prod',
     'infra forget google:cloudresourcemanager:project:acme-dns-prod --confirm <digest>',
   ],
-  run: withOutput('forget', runForget),
+  run: calling('forget', ({ operands: [urn = ''] }) => ({ urn }), show),
 };
+
+async function show(report: ResultOf<'forget'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, {
+    view: () => forgetView(report),
+    json: () => forgetDocument(report, report.diagnostics),
+  });
+  return EXIT.done;
+}

@@ -1,8 +1,11 @@
-import { formatsOf } from '../../library/flag-values.ts';
-import { reworded, TERMINAL_FLAGS } from '../../library/flags.ts';
-import { showGraph } from '../../library/methods/graph.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { graphDocument } from '../../views/json/reports.ts';
+import { graphView } from '../../views/model/verbs/graph.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { formatsOf, TERMINAL_FLAGS } from '../formats.ts';
+import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['<playbook...>', 'one playbook, or several for one graph']],
@@ -27,5 +30,13 @@ export const command: CommandSpec = {
     'infra graph org.yaml --target projects --format mermaid',
     'infra graph org/*.yaml --out graph.html',
   ],
-  run: withOutput('graph', showGraph),
+  run: calling('graph', asPlaybooks, show),
 };
+
+async function show(report: ResultOf<'graph'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(
+    { diagnostics: report.diagnostics },
+    { view: () => graphView(report), json: () => graphDocument(report) },
+  );
+  return EXIT.done;
+}

@@ -1,8 +1,11 @@
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
-import { writeImport } from '../../library/methods/import.ts';
-import { SCOPE_FLAGS } from '../../library/run/cloud-scope.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, reworded, SCOPE_FLAGS } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { importDocument } from '../../views/json/reports.ts';
+import { importNotes } from '../../views/model/verbs/import.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -24,5 +27,14 @@ export const command: CommandSpec = {
     'infra import --from-terraform terraform.tfstate --live --credential reader --stack prod --out org.yaml',
     'infra import --provider yandex --folder b1gexamplefolder0001 --credential sandbox --stack gateway > gateway.yaml',
   ],
-  run: withOutput('import', writeImport),
+  run: calling('import', () => ({}), show),
 };
+
+async function show(report: ResultOf<'import'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(
+    { diagnostics: report.warnings },
+    { human: () => report.text, json: () => importDocument(report) },
+  );
+  for (const note of importNotes(report)) output.note(note);
+  return EXIT.done;
+}

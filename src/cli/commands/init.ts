@@ -1,10 +1,10 @@
 import { type Hint, hintText } from '../../core/advice.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import { parseFormat } from '../../library/flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
+import { reworded } from '../../library/flags.ts';
 import { paragraph, type Room } from '../../views/human/fit.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
+import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import { styleOf } from '../host/host.ts';
 import { printAnswer } from '../output/answer.ts';
 import type { Question } from './init/answers.ts';

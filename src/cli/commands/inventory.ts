@@ -1,8 +1,11 @@
-import { OUTPUT_FLAGS } from '../../library/flags.ts';
-import { inventory } from '../../library/methods/inventory.ts';
-import { SCOPE_FLAGS } from '../../library/run/cloud-scope.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { SCOPE_FLAGS } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { inventoryDocument } from '../../views/json/reports.ts';
+import { inventoryView } from '../../views/model/verbs/inventory.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -12,5 +15,13 @@ export const command: CommandSpec = {
     'infra inventory --from projects/acme-shop --kind all --credential reader',
     'infra inventory --provider yandex --folder b1gexamplefolder0001 --credential sandbox',
   ],
-  run: withOutput('inventory', inventory),
+  run: calling('inventory', () => ({}), show),
 };
+
+async function show(report: ResultOf<'inventory'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, {
+    view: () => inventoryView(report),
+    json: () => inventoryDocument(report, report.diagnostics),
+  });
+  return EXIT.done;
+}

@@ -1,12 +1,14 @@
 import { failure } from '../../core/diagnostics.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { withoutPassword } from '../../core/text/urls.ts';
-import type { ExitCode } from '../../library/exit-codes.ts';
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
-import { showRows } from '../../library/methods/log/show.ts';
-import { showOwned, verifyChain } from '../../library/methods/log.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { copiedDocument, ownedDocument, rowsDocument, verifyDocument } from '../../views/json/reports.ts';
+import { copiedView, historyView, ownedView, verificationView } from '../../views/model/verbs/log.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [
@@ -40,10 +42,10 @@ export const command: CommandSpec = {
 };
 
 const SUBCOMMANDS = new Map([
-  ['show', withOutput('log show', showRows)],
-  ['verify', withOutput('log verify', verifyChain)],
-  ['owned', withOutput('log owned', showOwned)],
-  ['copy', withOutput('log copy', async (call) => (await import('../../library/methods/log/copy.ts')).copyRows(call))],
+  ['show', calling('log show', () => ({}), showRows)],
+  ['verify', calling('log verify', () => ({}), showVerdict)],
+  ['owned', calling('log owned', () => ({}), showOwned)],
+  ['copy', calling('log copy', ({ operands: [, fromUrl, toUrl] }) => ({ fromUrl, toUrl }), showCopy)],
 ]);
 
 function runSubcommand(invocation: Invocation): Promise<ExitCode> {
@@ -58,4 +60,28 @@ function runSubcommand(invocation: Invocation): Promise<ExitCode> {
     `infra log ${withoutPassword(name)}: the subcommands are ${names.join(', ')}.`,
     didYouMean(name, names),
   );
+}
+
+async function showRows({ entries, diagnostics }: ResultOf<'log show'>, { output }: MethodRun): Promise<ExitCode> {
+  const title = entries.length === 0 ? 'There is no such row.' : null;
+  await output.result(
+    { diagnostics },
+    { view: () => historyView(title, entries, diagnostics), json: () => rowsDocument(entries, diagnostics) },
+  );
+  return EXIT.done;
+}
+
+async function showVerdict(report: ResultOf<'log verify'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, { view: () => verificationView(report), json: () => verifyDocument(report) });
+  return report.ok ? EXIT.done : exitOfDiagnostics(report.diagnostics);
+}
+
+async function showOwned(report: ResultOf<'log owned'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, { view: () => ownedView(report), json: () => ownedDocument(report) });
+  return exitOfDiagnostics(report.diagnostics);
+}
+
+async function showCopy(report: ResultOf<'log copy'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, { view: () => copiedView(report), json: () => copiedDocument(report) });
+  return EXIT.done;
 }

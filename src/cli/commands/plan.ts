@@ -1,11 +1,14 @@
-import { PLAN_OUTPUT_FLAGS } from '../../library/flags.ts';
-import { method } from '../../library/methods/plan.ts';
+import type { ExitCode } from '../../library/exit-codes.ts';
+import { METHOD_FLAGS } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { PLAN_OUTPUT_FLAGS } from '../formats.ts';
+import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
+import { showPlanOrApply } from '../show-plan.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', "one playbook, or several for one plan (default: the stack's in infra.yaml)"]],
-  flags: [...method.flags, ...PLAN_OUTPUT_FLAGS, 'out'],
+  flags: [...METHOD_FLAGS.plan, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: [
     'infra plan org.yaml',
     'infra plan org/*.yaml',
@@ -14,5 +17,11 @@ export const command: CommandSpec = {
     'infra plan org.yaml --emulator --out json=plan.json',
     'infra plan org.yaml --offline --detailed-exitcode',
   ],
-  run: withOutput('plan', method.run),
+  run: calling('plan', asPlaybooks, show),
 };
+
+async function show(result: ResultOf<'plan'>, run: MethodRun): Promise<ExitCode> {
+  const code = await showPlanOrApply(result, run);
+  if ('recordingNote' in result && result.recordingNote !== null) run.output.note(result.recordingNote);
+  return code;
+}

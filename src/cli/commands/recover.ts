@@ -1,7 +1,12 @@
-import { CONNECTION_FLAGS, INPUT_FLAGS, OUTPUT_FLAGS, POLICY_FLAGS, reworded } from '../../library/flags.ts';
-import { runRecover } from '../../library/methods/recover.ts';
+import { hasErrors } from '../../core/diagnostics.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../../library/exit-codes.ts';
+import { CONNECTION_FLAGS, INPUT_FLAGS, POLICY_FLAGS, reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { recoverDocument } from '../../views/json/reports.ts';
+import { recoveryView } from '../../views/model/verbs/recover.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['[playbook...]', 'playbooks whose auth is used']],
@@ -24,5 +29,12 @@ export const command: CommandSpec = {
     'infra recover --stack gateway --credential sandbox --rollback',
     'infra recover --abandon yandex:vpc:network:b1gexamplefolder0001/acme/gateway/network',
   ],
-  run: withOutput('recover', runRecover),
+  run: calling('recover', asPlaybooks, show),
 };
+
+async function show(report: ResultOf<'recover'>, run: MethodRun): Promise<ExitCode> {
+  const { diagnostics, unresolved } = report;
+  await run.output.result(report, { view: () => recoveryView(report), json: () => recoverDocument(report) });
+  const failed = hasErrors(diagnostics) ? exitOfDiagnostics(diagnostics, run.interruptedBy()) : EXIT.done;
+  return strongest([failed, unresolved.length > 0 ? EXIT.uncertain : EXIT.done]);
+}

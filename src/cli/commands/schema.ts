@@ -1,7 +1,21 @@
+import { failure } from '../../core/diagnostics.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { convert, schemaText } from './schema/convert.ts';
+import { configSchemaText, playbookSchemaText } from './schema/playbook.ts';
+import { RESULT_SCHEMAS } from './schema/results.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
 import { reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { SCHEMA_NAMES, schemaOf } from './schema/subjects.ts';
+
+const SUBJECTS = new Map<string, (services: readonly string[]) => string | Promise<string>>([
+  ['playbook', playbookSchemaText],
+  ['config', configSchemaText],
+  ['policy', async () => (await import('./schema/policy.ts')).policySchemaText()],
+  ...Object.entries(RESULT_SCHEMAS).map(
+    ([name, schema]) => [name, () => schemaText(`infra ${name}`, convert(schema))] as const,
+  ),
+]);
+const SCHEMA_NAMES = [...SUBJECTS.keys()];
 
 export const command: CommandSpec = {
   operands: [[`<${SCHEMA_NAMES.join('|')}>`, 'the file or output to describe']],
@@ -19,11 +33,25 @@ export const command: CommandSpec = {
 };
 
 async function printSchema({ host, operands: [subject = ''], flags }: Invocation): Promise<ExitCode> {
-  host.stdout.write(
-    await schemaOf(
-      subject,
-      flags.services.flatMap((names) => names.split(',')),
-    ),
-  );
+  const services = flags.services.flatMap((names) => names.split(','));
+  host.stdout.write(await schemaOf(subject, services));
   return EXIT.done;
+}
+
+/** The text of a JSON Schema. `services` are the Google services that the playbook's schema describes in full. */
+async function schemaOf(subject: string, services: readonly string[]): Promise<string> {
+  const textOf = SUBJECTS.get(subject);
+  if (textOf === undefined)
+    throw failure(
+      'USAGE',
+      `infra schema ${subject}: the schemas are ${SCHEMA_NAMES.join(', ')}.`,
+      didYouMean(subject, SCHEMA_NAMES),
+    );
+  if (subject !== 'playbook' && services.length > 0)
+    throw failure(
+      'USAGE',
+      `--service has no meaning for infra schema ${subject}.`,
+      'use it with infra schema playbook',
+    );
+  return textOf(services);
 }

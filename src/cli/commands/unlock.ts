@@ -1,9 +1,12 @@
-import { EXIT } from '../../library/exit-codes.ts';
-import { parseFormat } from '../../library/flag-values.ts';
-import { ANSWER_FLAGS, reworded } from '../../library/flags.ts';
-import { unlock } from '../../library/methods/unlock.ts';
+import type { Caller } from '../../library/caller.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
+import { callMethod } from '../../library/methods.ts';
 import { block, escapeText } from '../../views/text.ts';
-import type { CommandSpec } from '../command.ts';
+import type { CommandSpec, Invocation } from '../command.ts';
+import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
+import type { Host } from '../host/host.ts';
+import { listenForInterrupts } from '../host/signals.ts';
 import { printAnswer } from '../output/answer.ts';
 
 export const command: CommandSpec = {
@@ -18,10 +21,24 @@ export const command: CommandSpec = {
     ...ANSWER_FLAGS,
   ],
   examples: ['infra unlock 0123456789ab'],
-  async run(invocation) {
-    parseFormat(invocation.flags.format);
-    const { text, unlocked } = await unlock(invocation);
-    printAnswer(invocation, 'unlock', { text: block([escapeText(text)]), keys: { unlocked } });
-    return EXIT.done;
-  },
+  run: unlock,
 };
+
+async function unlock(invocation: Invocation): Promise<ExitCode> {
+  const { host, flags } = invocation;
+  const [id = ''] = invocation.operands;
+  parseFormat(flags.format);
+  const { description, unlocked } = await callMethod('unlock', { ...flags, id }, callerWithoutProgress(host));
+  printAnswer(invocation, 'unlock', { text: block([escapeText(`Unlocked ${description}.`)]), keys: { unlocked } });
+  return EXIT.done;
+}
+
+/** `unlock` has no events: it prints one answer. */
+function callerWithoutProgress(host: Host): Caller {
+  const ignore = (): void => {};
+  return {
+    host,
+    listener: { isStreaming: false, emit: ignore, stream: ignore, note: ignore, warnNow: ignore },
+    listenForInterrupts: (awaitsSteps) => listenForInterrupts(host, awaitsSteps),
+  };
+}

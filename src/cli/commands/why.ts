@@ -1,7 +1,11 @@
-import { LOG_FLAGS, OUTPUT_FLAGS, reworded } from '../../library/flags.ts';
-import { why } from '../../library/methods/why.ts';
+import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { LOG_FLAGS, reworded } from '../../library/flags.ts';
+import type { ResultOf } from '../../library/methods.ts';
+import { whyDocument } from '../../views/json/reports.ts';
+import { whyView } from '../../views/model/verbs/why.ts';
 import type { CommandSpec } from '../command.ts';
-import { withOutput } from '../with-output.ts';
+import { OUTPUT_FLAGS } from '../formats.ts';
+import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
   operands: [['<resource>', "a step's name or address, or the resource's URN, current or former"]],
@@ -16,5 +20,13 @@ export const command: CommandSpec = {
     'out',
   ],
   examples: ['infra why db/instance --stack prod', 'infra why google:cloudresourcemanager:project:acme-dns-prod'],
-  run: withOutput('why', why),
+  run: calling('why', ({ operands: [subject = ''] }) => ({ subject }), show),
 };
+
+async function show(report: ResultOf<'why'>, { output }: MethodRun): Promise<ExitCode> {
+  await output.result(report, {
+    view: () => whyView(report),
+    json: () => whyDocument(report.subject, report.entries, report.diagnostics),
+  });
+  return EXIT.done;
+}

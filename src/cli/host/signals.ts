@@ -1,5 +1,5 @@
+import type { Interrupts } from '../../library/caller.ts';
 import { EXIT, type SignalName } from '../../library/exit-codes.ts';
-import type { Interrupts } from '../../library/run/call.ts';
 import { fitted } from '../../views/human/fit.ts';
 import { type Host, styleOf } from './host.ts';
 

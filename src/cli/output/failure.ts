@@ -1,7 +1,7 @@
 import { type Hint, hinted } from '../../core/advice.ts';
 import { DiagnosticError, diagnostic } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
-import { PIPELINE_FORMATS } from '../../library/flag-values.ts';
+import { PIPELINE_FORMATS } from '../formats.ts';
 import { type Host, styleOf } from '../host/host.ts';
 
 /**

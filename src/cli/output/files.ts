@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { type Format, PICTURE_FORMATS, parseFormat } from '../../library/flag-values.ts';
+import { type Format, PICTURE_FORMATS, parseFormat } from '../formats.ts';
 
 export interface OutputFile {
   readonly format: Format;

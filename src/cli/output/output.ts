@@ -3,9 +3,7 @@ import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
 import type { Difference, EngineEvent, StreamEvent } from '../../core/documents/events.ts';
 import { FORMAT_VERSION } from '../../core/documents/plan.ts';
-import { type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
-import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../../library/flag-values.ts';
-import type { Diagnosed, Renderers, Reporter, ViewOf } from '../../library/run/reporter.ts';
+import type { Listener } from '../../library/caller.ts';
 import { checkWritable, refuseExisting, writeNew } from '../../library/system/new-files.ts';
 import { VERSION } from '../../library/version.ts';
 import { renderRefusal } from '../../views/human/diagnostics.ts';
@@ -16,12 +14,20 @@ import { failureEvents, ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
-import type { View } from '../../views/model/view.ts';
+import type { Detail, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
+import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../formats.ts';
 import { type StreamTraits, styleOf } from '../host/host.ts';
 import { type OutputFile, parseOut } from './files.ts';
 import { openProgress } from './progress.ts';
 import type { Progress, StderrLog } from './stderr-log.ts';
+
+type ViewOf = (detail: Detail) => View;
+
+/** A result in each form. `human` is for a result that is a text in itself, such as a playbook. NDJSON is written as events. */
+type Renderers = { json(): object } & ({ readonly view: ViewOf } | { human(options: HumanOptions): string });
+
+type Diagnosed = { readonly diagnostics: readonly Diagnostic[]; readonly steps?: readonly Diagnosed[] };
 
 type Result = Renderers & Pick<View, 'diagnostics'>;
 
@@ -58,7 +64,7 @@ interface OutputSettings extends Invocation {
 }
 
 /** Sends a verb's result to stdout and the `--out` files, and everything else to stderr. */
-export class Output implements Reporter {
+export class Output implements Listener {
   readonly progress: Progress;
   readonly log: StderrLog;
   /** Whether stdout or a file takes NDJSON. */
@@ -88,6 +94,10 @@ export class Output implements Reporter {
   emit(event: EngineEvent): void {
     this.stream(event);
     this.progress.show(event);
+  }
+
+  note(text: string): void {
+    this.log.note(text);
   }
 
   /** Prints a warning that can't wait for the result, also under `--quiet`. */
@@ -129,8 +139,8 @@ export class Output implements Reporter {
     await this.writeFiles((wanted) => this.#render(result, wanted));
   }
 
-  /** The reasons go to stderr in every format. Returns their exit code. */
-  async failure(reasons: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<ExitCode> {
+  /** The reasons go to stderr in every format. */
+  async failure(reasons: readonly Diagnostic[], differences: readonly Difference[] | null = null): Promise<void> {
     const { host, flags, format, command, isPlaybook } = this.#settings;
     this.progress.stop();
     for (const event of failureEvents(reasons, differences)) this.stream(event);
@@ -145,7 +155,6 @@ export class Output implements Reporter {
     else host.stderr.write(await this.#render(result, 'human', host.stderr));
     // A failed import writes no playbook file, which would block the next attempt.
     await this.writeFiles((wanted) => (isPlaybook && wanted === 'human' ? null : this.#render(result, wanted)));
-    return exitOfDiagnostics(reasons);
   }
 
   /** Writes the `--out` files, skipping null texts. A failure is printed, not thrown: the run's changes remain. */

@@ -1,5 +1,4 @@
 import { relative, resolve, sep } from 'node:path';
-import type { ViewFormat } from '../../library/flag-values.ts';
 import { VERSION } from '../../library/version.ts';
 import { locate } from '../../library/wiring/places.ts';
 import { renderMarkdown } from '../../views/markdown/render.ts';
@@ -10,6 +9,7 @@ import { renderGithub } from '../../views/pipeline/github.ts';
 import { renderJunit } from '../../views/pipeline/junit.ts';
 import { renderSarif } from '../../views/pipeline/sarif.ts';
 import type { Invocation } from '../command.ts';
+import type { ViewFormat } from '../formats.ts';
 
 type Renderer = (view: View, context: RunContext) => string;
 

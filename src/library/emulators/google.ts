@@ -24,7 +24,7 @@ export async function startEmbeddedEmulator({
   await (mayWrite ? folder.prepare() : folder.check());
   const steps = playbooks.flatMap(({ playbook }) => playbook.steps);
   const roots = rootsOf(steps);
-  const onAssumed = once((names) => call.output.log.note(`the emulator assumes what no step creates: ${names}`));
+  const onAssumed = once((names) => call.listener.note(`the emulator assumes what no step creates: ${names}`));
   const seed: SeedWithAssumptions = {
     ...roots,
     assumed: assumedBy(steps, roots),

@@ -1,54 +1,45 @@
 import { failure } from '../../core/diagnostics.ts';
-import type { PlanStep } from '../../core/documents/plan.ts';
-import { acceptedLines } from '../../verbs/adopt.ts';
-import { acceptedTexts } from '../../views/model/verbs/adopt.ts';
-import { withClosing } from '../../views/model/view.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
-import { type Flags, PLAYBOOK_FLAGS, reworded } from '../flags.ts';
-import { planOrApply } from '../run/apply-plan.ts';
-import type { Call, Method } from '../run/call.ts';
-import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
+import { type ApplyReport, isPending, type Plan } from '../../core/documents/plan.ts';
+import type { PlaybookEdit } from '../../core/documents/playbook-edit.ts';
+import { type AcceptedLine, acceptedLines } from '../../verbs/adopt.ts';
+import { applyCommandFor } from '../hints/next-command.ts';
+import { type Applied, planOrApply, runOnLiveResources } from '../run/apply-plan.ts';
+import type { Call } from '../run/call.ts';
+import type { Planned, PlaybookRun } from '../run/playbook-run.ts';
 
-export const method: Method = {
-  flags: [
-    reworded('confirm', 'the digest of the reviewed adoption'),
-    ...PLAYBOOK_FLAGS,
-    'preflight',
-    'save',
-    'write',
-    'baseline',
-  ],
-  run: adopt,
+type AdoptResult = (Planned | Applied) & {
+  /** The playbook lines that differ from the adopted values. */
+  readonly differs: readonly AcceptedLine[];
+  /** Null without `--write`. */
+  readonly edit: PlaybookEdit | null;
+  /** The command that confirms the edit, if no step is pending and so the plan itself names no command. */
+  readonly editCommand: string | null;
 };
 
-async function adopt(call: Call): Promise<ExitCode> {
-  if (!call.flags.write) return planOrApply(call, (run) => ({ appendix: differingLines(run) }));
-  if (call.flags.baseline)
+export async function adopt(call: Call): Promise<AdoptResult> {
+  const { write, baseline } = call.flags;
+  if (write && baseline)
     throw failure(
       'USAGE',
       '--baseline accepts no declared field, so --write has nothing to edit.',
       'run them one after the other',
     );
-  const { editingPart } = await import('./adopt/write.ts');
-  return planOrApply(call, (run) => editingPart(run, differingLines(run)));
+  const editing = write ? await import('./adopt/write.ts') : null;
+  return runOnLiveResources(call, async (run) => {
+    const result = await planOrApply(run, async (plan) => editing?.checkEditable(run, plan));
+    const { report } = result;
+    const edit = (await editing?.editPlaybook(run, report)) ?? null;
+    const editCommand = edit === null || edit.isWritten ? null : confirmingCommand(run, report);
+    return { ...result, differs: differingLines(run, report), edit, editCommand };
+  });
 }
 
-/** Lists the playbook lines that differ from the adopted values. */
-function differingLines({ loaded, flags, catalogues }: PlaybookRun): Appendix {
-  return async ({ steps }) => {
-    const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
-    const differs = acceptedLines(loaded.playbook, adopted, catalogues);
-    return {
-      addTo: (view) => withClosing(view, acceptedTexts(differs)),
-      keys: { differs },
-      exit: exitOfAbsent(steps, flags),
-    };
-  };
+function differingLines({ loaded, catalogues }: PlaybookRun, { steps }: Plan | ApplyReport): readonly AcceptedLine[] {
+  const adopted = steps.filter((step) => ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt'));
+  return acceptedLines(loaded.playbook, adopted, catalogues);
 }
 
-function exitOfAbsent(steps: readonly PlanStep[], { confirm, detailedExitcode }: Flags): ExitCode {
-  const absent = steps.filter(({ diagnostics }) => diagnostics.some(({ code }) => code === 'ADOPT_ABSENT'));
-  // An absent resource is blocked when it is the only one selected.
-  if (confirm === null && absent.some(({ change }) => change === 'blocked')) return EXIT.refused;
-  return absent.length > 0 && (confirm !== null || detailedExitcode) ? EXIT.pending : EXIT.done;
+function confirmingCommand(run: PlaybookRun, { digest, steps }: Plan | ApplyReport): string | null {
+  if (digest === null || steps.some(isPending)) return null;
+  return `${applyCommandFor('adopt', run, false)} --confirm ${digest}`;
 }

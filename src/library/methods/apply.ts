@@ -1,36 +1,32 @@
 import { type Advice, advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { hasChanges, isPending, type PlanStep } from '../../core/documents/plan.ts';
+import { hasChanges, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
-import { planView } from '../../views/model/verbs/plan.ts';
-import { EXIT, type ExitCode, exitOfPlan, interruptedBy, strongest } from '../exit-codes.ts';
-import { flagWords, PLAYBOOK_FLAGS, PRUNE_FLAGS } from '../flags.ts';
+import { MethodFailure } from '../caller.ts';
+import { flagWords } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';
 import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { changedPlaybookWarning, reviewedPlan } from '../playbooks/stored-plan.ts';
-import { applyPlan } from '../run/apply-plan.ts';
-import type { Call, Method } from '../run/call.ts';
+import { type Applied, applyPlan } from '../run/apply-plan.ts';
+import type { Call } from '../run/call.ts';
 import { makePlan, type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
 
-export const method: Method = {
-  flags: ['confirm', ...PLAYBOOK_FLAGS, ...PRUNE_FLAGS, 'replaces', 'preflight', 'maxAgeMs'],
+/** Only a caller with a prompter gets a result without a report. */
+type ApplyResult =
+  | Applied
+  /** The person said no. */
+  | { readonly kind: 'declined' }
+  /** The plan that the prompter showed has nothing to apply, or the preflight or a policy refuses it. */
+  | { readonly kind: 'shown'; readonly plan: Plan };
+
+export async function apply(given: Call): Promise<ApplyResult> {
   // A digest alone means its stored plan, whichever stack infra.yaml has as its default.
-  run: async (call) => apply(call.flags.confirm !== null && call.flags.stack === null ? call : await inStack(call)),
-};
-
-/** The playbook is not loaded yet, so nothing tells whether a value of `--set` is secret. */
-function planCommand({ operands, hasStackPlaybooks, flags }: Call): Advice {
-  const playbooks = hasStackPlaybooks ? [] : operands.map(pathWord);
-  const sets = flags.sets.flatMap((set) => ['--set', { placeholder: `${set.split('=', 1)[0]}=<value>` }]);
-  return infra('plan', ...playbooks, ...flagWords(flags, 'stack', 'workloads'), ...sets);
-}
-
-async function apply(call: Call): Promise<ExitCode> {
-  const { host, operands } = call;
+  const call = given.flags.confirm !== null && given.flags.stack === null ? given : await inStack(given);
+  const { host, playbooks } = call;
   const { confirm, offline, maxAgeMs } = call.flags;
-  const hasPlaybook = operands.length > 0;
-  if (confirm === null && !(hasPlaybook && call.canAsk())) {
+  const hasPlaybook = playbooks.length > 0;
+  if (confirm === null && !(hasPlaybook && call.prompter?.canAsk())) {
     const hint = hasPlaybook
       ? advice`run ${planCommand(call)}, review it, and confirm its digest`
       : infra('apply', '--confirm', { placeholder: '<digest>' });
@@ -42,20 +38,27 @@ async function apply(call: Call): Promise<ExitCode> {
   }
   if (confirm === null) return runPlaybook(call, await openPlaybook(call), askAndApply);
   const loaded = await (hasPlaybook ? openPlaybook(call) : openStoredPlan(call, confirm));
-  return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run) => {
+  return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run): Promise<ApplyResult> => {
     const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
-    if (!hasPlaybook && !(await mayApplyStoredFiles(run))) return declined(run);
+    if (!hasPlaybook && !(await mayApplyStoredFiles(run))) return { kind: 'declined' };
     return applyPlan(run, { confirm, reviewed });
   });
+}
+
+/** The playbook is not loaded yet, so nothing tells whether a value of `--set` is secret. */
+function planCommand({ playbooks: paths, hasStackPlaybooks, flags }: Call): Advice {
+  const playbooks = hasStackPlaybooks ? [] : paths.map(pathWord);
+  const sets = flags.sets.flatMap((set) => ['--set', { placeholder: `${set.split('=', 1)[0]}=<value>` }]);
+  return infra('plan', ...playbooks, ...flagWords(flags, 'stack', 'workloads'), ...sets);
 }
 
 /** Warns if the files have changed since the plan stored them. Only a person at a terminal is asked. */
 async function mayApplyStoredFiles(run: PlaybookRun): Promise<boolean> {
   const warning = await changedPlaybookWarning(run);
   if (warning === null) return true;
-  run.output.warnNow(warning);
-  return !run.canAsk() || (await agreed(run, 'Apply the earlier plan all the same?'));
+  run.listener.warnNow(warning);
+  return !run.prompter?.canAsk() || (await agreed(run, 'Apply the earlier plan all the same?'));
 }
 
 function requireSavedSince(savedAt: string | null, earliest: number): void {
@@ -69,25 +72,19 @@ function requireSavedSince(savedAt: string | null, earliest: number): void {
 }
 
 /** On a terminal without a digest: shows the plan, asks, and applies only what was shown. */
-async function askAndApply(run: PlaybookRun): Promise<ExitCode> {
+async function askAndApply(run: PlaybookRun): Promise<ApplyResult> {
   const reviewed = await makePlan(run);
   const { plan } = reviewed;
-  const applyCommand = applyCommandFor('apply', run, false);
-  run.output.preview((options) => planView(completeReport(run, plan), { ...options, applyCommand }));
-  if (plan.digest === null) return run.output.failure(plan.steps.flatMap(whyUnread));
+  run.prompter?.showPlan(completeReport(run, plan), applyCommandFor('apply', run, false));
+  if (plan.digest === null) throw new MethodFailure(plan.steps.flatMap(whyUnread));
   const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
-  if (isRefused || policyErrorsOf(plan.steps).length > 0 || !hasChanges(plan)) return exitOfPlan(plan, false);
-  if (plan.steps.some(isPending) && !(await agreed(run, 'Apply exactly this?'))) return declined(run);
+  if (isRefused || policyErrorsOf(plan.steps).length > 0 || !hasChanges(plan)) return { kind: 'shown', plan };
+  if (plan.steps.some(isPending) && !(await agreed(run, 'Apply exactly this?'))) return { kind: 'declined' };
   return applyPlan(run, { confirm: plan.digest, reviewed });
 }
 
-function declined(run: PlaybookRun): ExitCode {
-  run.output.log.note('Nothing was changed.');
-  return strongest([EXIT.declined, interruptedBy(run.interruptedBy())]);
-}
-
-function agreed(run: PlaybookRun, question: string): Promise<boolean> {
-  return run.agrees(question, run.request.settings.stop);
+async function agreed({ prompter, request }: PlaybookRun, question: string): Promise<boolean> {
+  return (await prompter?.agrees(question, request.settings.stop)) === true;
 }
 
 function whyUnread({ change, held, diagnostics, address, source }: PlanStep): readonly Diagnostic[] {

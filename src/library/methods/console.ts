@@ -7,18 +7,18 @@ import { openPlaybook } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';
 
 /** The playbook's tokens are hidden in all of it. */
-export interface Evaluation {
+interface Evaluation {
   /** Undefined if the expression has none; `errors` says why. */
   readonly value: Json | undefined;
   readonly warnings: readonly Diagnostic[];
   readonly errors: readonly Diagnostic[];
 }
 
-/** Loads a playbook, and returns the function that evaluates an expression against it. */
-export async function openConsole(call: Call, path: string): Promise<(expression: string) => Evaluation> {
-  const { scope } = await openPlaybook(call, [path]);
+/** Loads a playbook, against which the result evaluates expressions. */
+export async function openConsole(call: Call): Promise<{ evaluate(expression: string): Evaluation }> {
+  const { scope } = await openPlaybook(call);
   await scope.variables.compiler.loadParser();
-  return (expression) => evaluate(expression, scope);
+  return { evaluate: (expression) => evaluate(expression, scope) };
 }
 
 function evaluate(expression: string, scope: RenderContext): Evaluation {

@@ -1,31 +1,28 @@
 import { unprunedIn } from '../../core/documents/plan.ts';
 import { isTargeted } from '../../ownership/selection.ts';
-import { withPruneOffer } from '../../views/model/undeclared.ts';
-import { EXIT } from '../exit-codes.ts';
-import { PLAYBOOK_FLAGS, reworded } from '../flags.ts';
 import { applyCommandFor } from '../hints/next-command.ts';
-import { planOrApply } from '../run/apply-plan.ts';
-import type { Method } from '../run/call.ts';
-import type { Appendix, PlaybookRun } from '../run/playbook-run.ts';
+import { type Applied, planOrApply, runOnLiveResources } from '../run/apply-plan.ts';
+import type { Call } from '../run/call.ts';
+import type { Planned } from '../run/playbook-run.ts';
 
-const CONFIRM = reworded('confirm', 'the digest of the reviewed destruction');
-
-export const method: Method = {
-  flags: [CONFIRM, ...PLAYBOOK_FLAGS, 'prune', 'preflight', 'save'],
-  run: (call) => planOrApply(call, (run) => ({ appendix: leftoversOf(run) })),
+type DestroyResult = (Planned | Applied) & {
+  /** The same command with `--prune`, if that would delete resources which this run leaves. */
+  readonly pruneCommand: string | null;
+  /** A confirmed destroy of whole playbooks has left some of their resources owned. */
+  readonly hasLeftovers: boolean;
 };
 
-/** Offers `--prune`, and lets a confirmed, untargeted destroy exit 0 only if nothing of its playbooks stays owned. */
-function leftoversOf(run: PlaybookRun): Appendix {
-  const { flags } = run;
-  const pruneCommand = applyCommandFor('destroy', { ...run, flags: { ...flags, prune: true } }, false);
-  return async (shown) => {
-    const unpruned = unprunedIn(shown);
-    const leavesAny = unpruned.length > 0 || shown.diagnostics.some(({ code }) => code === 'STILL_OWNED');
+export function destroy(call: Call): Promise<DestroyResult> {
+  return runOnLiveResources(call, async (run) => {
+    const { flags } = run;
+    const result = await planOrApply(run);
+    const hasUnpruned = unprunedIn(result.report).length > 0;
+    const leavesAny = hasUnpruned || result.report.diagnostics.some(({ code }) => code === 'STILL_OWNED');
+    const pruning = { ...run, flags: { ...flags, prune: true } };
     return {
-      addTo: (view) => (unpruned.length > 0 && !flags.prune ? withPruneOffer(view, pruneCommand) : view),
-      keys: {},
-      exit: leavesAny && flags.confirm !== null && !isTargeted(flags) ? EXIT.pending : EXIT.done,
+      ...result,
+      pruneCommand: hasUnpruned && !flags.prune ? applyCommandFor('destroy', pruning, false) : null,
+      hasLeftovers: leavesAny && result.kind === 'applied' && !isTargeted(flags),
     };
-  };
+  });
 }

@@ -8,10 +8,7 @@ import { describeLease } from '../../eventlog/leases/lease.ts';
 import { listLocks } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
 import { brokenChain } from '../../eventlog/rows/chain.ts';
-import { doctorDocument } from '../../views/json/reports.ts';
-import { doctorView } from '../../views/model/verbs/doctor.ts';
 import { count } from '../../views/text.ts';
-import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
 import { completeAdvice, completeHints } from '../hints/next-command.ts';
 import type { Call } from '../run/call.ts';
 import { readTargetState } from '../run/log-target.ts';
@@ -21,7 +18,7 @@ import { localLogWarning, openWorkspace, type Workspace } from '../workspace/wor
 import { checkCloud } from './doctor/cloud.ts';
 import { type Finding, failed, ok, skipped, warned } from './doctor/finding.ts';
 
-export async function doctor(call: Call, nodeVersion: string): Promise<ExitCode> {
+export async function doctor(call: Call, { nodeVersion }: { readonly nodeVersion: string }): Promise<DoctorReport> {
   await call.catalogues.loadAll();
   const workspace = await openWorkspace(call);
   // Throws for a mistyped --endpoint or --credential, which is a usage error and no finding.
@@ -32,12 +29,7 @@ export async function doctor(call: Call, nodeVersion: string): Promise<ExitCode>
   const checks = findings.map(({ name, status, detail }) => ({ name, status, detail: completeAdvice(call, detail) }));
   const problems = findings.flatMap(({ why }) => why ?? []);
   const diagnostics = [...workspace.config.notices, ...completeHints(call, problems)];
-  const report: DoctorReport = { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
-  await call.output.result(report, {
-    view: () => doctorView(report),
-    json: () => doctorDocument(report),
-  });
-  return exitOfDiagnostics(diagnostics);
+  return { format_version: FORMAT_VERSION, command: 'doctor', checks, diagnostics };
 }
 
 const OLDEST_NODE = 20;

@@ -1,26 +1,32 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { ExecLine } from '../../verbs/exec/lines.ts';
-import { execPlaybook } from '../../verbs/exec.ts';
-import { type ExitCode, exitOfExec } from '../exit-codes.ts';
+import { type ExecReport, execPlaybook } from '../../verbs/exec.ts';
 import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import type { Call } from '../run/call.ts';
 import { runPlaybook } from '../run/playbook-run.ts';
 
-/** `exec` has no result document: it tells of each step as it ends. */
-interface ExecListener {
-  line(line: object): void;
-  end(lines: readonly object[], diagnostics: readonly Diagnostic[]): Promise<void>;
+interface ExecOptions {
+  /** Gets each step's JSON line as the step ends. */
+  readonly onLine: (line: object) => void;
 }
 
-export async function runExec(call: Call, listener: ExecListener): Promise<ExitCode> {
+interface ExecResult {
+  readonly report: ExecReport;
+  /** The report's lines, as `onLine` got them. */
+  readonly lines: readonly object[];
+  /** The warnings from loading the playbook, and the report's diagnostics. */
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export async function exec(call: Call, { onLine }: ExecOptions): Promise<ExecResult> {
   return runPlaybook(call, await openPlaybook(call), async (run) => {
     const completed = ({ error, ...line }: ExecLine) => ({
       ...line,
       error: error && { ...error, message: completeCommands(run, error.message) },
     });
-    const report = await execPlaybook(run.ports, run.request, (line) => listener.line(completed(line)));
-    await listener.end(report.lines.map(completed), [...run.loaded.notices, ...completeHints(run, report.diagnostics)]);
-    return exitOfExec(report, run.interruptedBy());
+    const report = await execPlaybook(run.ports, run.request, (line) => onLine(completed(line)));
+    const diagnostics = [...run.loaded.notices, ...completeHints(run, report.diagnostics)];
+    return { report, lines: report.lines.map(completed), diagnostics };
   });
 }

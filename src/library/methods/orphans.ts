@@ -2,51 +2,39 @@ import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { type OrphansReport, orphansGaps } from '../../core/documents/reports.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
-import type { OwnershipModel } from '../../core/log/fold.ts';
 import { jsonEquals } from '../../core/values/value.ts';
-import { dependenciesOfOwned } from '../../ownership/dependencies.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/watching/unmanaged.ts';
-import { orphansDocument } from '../../views/json/reports.ts';
-import { withOwned } from '../../views/model/resources.ts';
-import { orphansView, type WrittenRemoval } from '../../views/model/verbs/orphans.ts';
-import { EXIT, type ExitCode, exitOfDiagnostics, strongest } from '../exit-codes.ts';
-import { REPORT_FLAGS, reworded, WATCH_FLAGS } from '../flags.ts';
+import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
 import { inStack } from '../playbooks/stacks.ts';
-import type { Call, Method } from '../run/call.ts';
+import { type Call, keepingResult, streamCounts } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
-import { streamCounts } from '../run/reporter.ts';
+import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
-import { readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
-import { configuredPaths } from '../workspace/configured-playbooks.ts';
+import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
 import { writeRemoval } from './orphans/plan-destroy.ts';
 
-export const method: Method = {
-  flags: [
-    reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
-    'unmanaged',
-    reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
-    ...WATCH_FLAGS,
-    'planDestroy',
-    reworded('includeFound', 'with --plan-destroy: also resources that existed before the stack declared them'),
-    reworded('targets', 'only this URN (repeatable)', '--target <urn>'),
-    reworded('steps', 'the same as --target', '--step <urn>'),
-    reworded('excludes', 'not this URN (repeatable)', '--exclude <urn>'),
-    ...REPORT_FLAGS,
-  ],
-  run: async (call) => listOrphans(await inStack(call)),
-};
+interface OrphansResult {
+  readonly report: OrphansReport;
+  /** The playbook that `--plan-destroy` wrote. Null without that flag. */
+  readonly removal: WrittenRemoval | null;
+  readonly owned: OwnedResources;
+}
 
-async function listOrphans(call: Call): Promise<ExitCode> {
+export function orphans(call: Call): Promise<OrphansResult> {
+  return keepingResult(async (keep) => listOrphans(await inStack(call), keep));
+}
+
+async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansResult): Promise<OrphansResult> {
   const { flags } = call;
   const catalogues = await call.catalogues.loadAll();
   const playbooks = await openEach(call);
@@ -83,7 +71,9 @@ async function listOrphans(call: Call): Promise<ExitCode> {
     const problems = [...found.report.diagnostics, ...(await ownedAtOtherTargets(log, state, found.report))];
     const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, problems)];
     const removal = file === null ? null : await writeRemoval(run, { ...found, file, authority });
-    return printReport(call, { ...found.report, diagnostics }, removal, state.model);
+    const report = { ...found.report, diagnostics };
+    streamReport(call, report);
+    return keep({ report, removal, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {
     throw new DiagnosticError(completeHints(run, diagnosticsOf(error)));
   });
@@ -106,34 +96,20 @@ function scopeNamed(scope: string): UnmanagedRequest['from'] {
   return { provider: 'google', scope, settings: {} };
 }
 
-async function printReport(
-  { host, output, catalogues }: Call,
-  report: OrphansReport,
-  removal: WrittenRemoval | null,
-  model: OwnershipModel,
-): Promise<ExitCode> {
+function streamReport({ listener }: Call, report: OrphansReport): void {
   const { orphans, conflicts, aliases, grants } = report;
-  for (const orphan of orphans) output.stream({ type: 'orphan_result', orphan });
+  for (const orphan of orphans) listener.stream({ type: 'orphan_result', orphan });
   const unmanaged = report.unmanaged?.resources;
-  for (const grant of grants) output.stream({ type: 'grant_result', grant });
-  for (const resource of unmanaged ?? []) output.stream({ type: 'unmanaged_result', resource });
+  for (const grant of grants) listener.stream({ type: 'grant_result', grant });
+  for (const resource of unmanaged ?? []) listener.stream({ type: 'unmanaged_result', resource });
   const coverage = { gaps: orphansGaps(report), searched: report.unmanaged };
-  streamCounts(output, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) }, coverage);
-  await output.result(report, {
-    view: ({ verbose }) =>
-      withOwned(orphansView(report, removal, { verbose, now: host.now() }), model, () =>
-        dependenciesOfOwned(catalogues, model),
-      ),
-    json: () => orphansDocument(report),
-  });
-  const pending = [orphans, grants, unmanaged ?? []].some(({ length }) => length > 0);
-  return strongest([exitOfDiagnostics(report.diagnostics), pending ? EXIT.pending : EXIT.done]);
+  streamCounts(listener, { orphans, conflicts, aliases, grants, ...(unmanaged && { unmanaged }) }, coverage);
 }
 
 /** Opens the given playbooks, or those of infra.yaml. Each must load, or its resources would look orphaned. */
 async function openEach(call: Call): Promise<readonly LoadedPlaybook[]> {
-  const listing = call.operands.length > 0 ? null : (await openWorkspace(call)).config;
-  const paths = listing === null ? call.operands : await configuredPaths(call.host.cwd, listing);
+  const listing = call.playbooks.length > 0 ? null : (await openWorkspace(call)).config;
+  const paths = listing === null ? call.playbooks : await configuredPaths(call.host.cwd, listing);
   const config = listing?.file ?? null;
   const playbooks: LoadedPlaybook[] = [];
   const problems: Diagnostic[] = [];

@@ -1,67 +1,49 @@
 import { failure, throwErrors } from '../../core/diagnostics.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import { type JsonObject, scalarText } from '../../core/values/value.ts';
-import { readOutputs } from '../../verbs/output.ts';
-import { envelope } from '../../views/json/diagnostic.ts';
-import { outputsTable } from '../../views/model/outputs.ts';
-import { view } from '../../views/model/view.ts';
-import { escapeText } from '../../views/text.ts';
-import { type ExitCode, exitOfDiagnostics } from '../exit-codes.ts';
-import { INPUT_FLAGS } from '../flags.ts';
+import type { JsonObject } from '../../core/values/value.ts';
+import { type OutputReport, readOutputs } from '../../verbs/output.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { inStack, isPlaybookWord } from '../playbooks/stacks.ts';
-import type { Call, Method } from '../run/call.ts';
+import { type Call, streamCounts } from '../run/call.ts';
 import { type PlaybookRun, runPlaybook } from '../run/playbook-run.ts';
-import { streamCounts } from '../run/reporter.ts';
 
-export const method: Method = {
-  flags: [
-    ...INPUT_FLAGS,
-    'stack',
-    'config',
-    'timeoutMs',
-    'emulator',
-    'parallelism',
-    'allowEndpoints',
-    'impersonate',
-    'yc',
-    'allowPaths',
-  ],
-  run: showOutputs,
-};
-
-async function showOutputs(given: Call): Promise<ExitCode> {
-  const [call, name] = await playbookAndName(given);
-  return runPlaybook(call, await openPlaybook(call), (run) => printOutputs(run, name));
+interface OutputOptions {
+  /** Read only this output. */
+  readonly name: string | undefined;
 }
 
-async function playbookAndName(given: Call): Promise<readonly [Call, string | null]> {
-  if (given.outputName !== undefined) return [await inStack(given), given.outputName];
-  const [first, second = null] = given.operands;
-  const isName = first !== undefined && second === null && !isPlaybookWord(given.host.cwd, first);
-  const stacked = await inStack({ ...given, operands: isName ? [] : given.operands.slice(0, 1) });
+interface OutputResult {
+  readonly report: OutputReport;
+  /** The one output that was asked for. Null: all. */
+  readonly name: string | null;
+}
+
+export async function output(given: Call, options: OutputOptions): Promise<OutputResult> {
+  const [call, name] = options.name === undefined ? await playbookOrName(given) : [await inStack(given), options.name];
+  return runPlaybook(call, await openPlaybook(call), async (run) => ({ report: await read(run, name), name }));
+}
+
+/** The one word of `infra output url` may name a playbook, or an output of the stack's playbook. */
+async function playbookOrName(given: Call): Promise<readonly [Call, string | null]> {
+  const [word] = given.playbooks;
+  if (word === undefined || isPlaybookWord(given.host.cwd, word)) return [await inStack(given), null];
+  const stacked = await inStack({ ...given, playbooks: [] });
   // Without a stack's playbooks, a single word can only be a playbook.
-  return isName && stacked.operands.length === 0 ? [given, null] : [stacked, isName ? first : second];
+  return stacked.playbooks.length === 0 ? [given, null] : [stacked, word];
 }
 
-async function printOutputs(run: PlaybookRun, name: string | null): Promise<ExitCode> {
-  const { ports, request, output, loaded } = run;
+async function read(run: PlaybookRun, name: string | null): Promise<OutputReport> {
+  const { ports, request, listener, loaded } = run;
   const { outputs, diagnostics: found } = await readOutputs(ports, request, name);
   const diagnostics = [...loaded.notices.filter(({ severity }) => severity !== 'note'), ...completeHints(run, found)];
   if (name !== null) {
     throwErrors(diagnostics);
     refuseSecret(outputs, name);
   }
-  output.stream({ type: 'output_result', outputs });
-  streamCounts(output, { outputs: Object.keys(outputs) });
-  const summary = Object.keys(outputs).length === 0 ? 'The playbook has no outputs.' : null;
-  const shown =
-    name === null
-      ? { view: () => view({ sections: [outputsTable(outputs)], diagnostics, summary }) }
-      : { human: () => bare(outputs, name) };
-  await output.result({ diagnostics }, { ...shown, json: () => envelope('output', { outputs }, diagnostics) });
-  return exitOfDiagnostics(diagnostics);
+  listener.stream({ type: 'output_result', outputs });
+  streamCounts(listener, { outputs: Object.keys(outputs) });
+  return { outputs, diagnostics };
 }
 
 /** A script would take the placeholder for the value. */
@@ -69,9 +51,4 @@ function refuseSecret(outputs: JsonObject, name: string): void {
   if (outputs[name] !== REDACTED) return;
   const detail = `The output "${name}" is a secret (${REDACTED}), and infra prints none.`;
   throw failure('SECRET_MISPLACED', detail, "output the secret's name, and read it from the secret manager");
-}
-
-/** Lines and tabs stay, so that a certificate or a script can be piped into a file. */
-function bare(outputs: JsonObject, name: string): string {
-  return `${scalarText(outputs[name] ?? '').replace(/[^\n\t]+/g, escapeText)}\n`;
 }

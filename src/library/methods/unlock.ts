@@ -1,35 +1,29 @@
 import { dirname } from 'node:path';
-import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { type DiagnosticError, failure } from '../../core/diagnostics.ts';
 import { describeLease, type Lease } from '../../eventlog/leases/lease.ts';
 import { listLocks, removeLock } from '../../eventlog/leases/lock.ts';
 import { describeHolder } from '../../eventlog/leases/lock-holder.ts';
-import { completeHints } from '../hints/next-command.ts';
 import type { Call } from '../run/call.ts';
 import { removeLeftCopies } from '../system/left-copies.ts';
-import { ProviderCatalogues } from '../wiring/catalogues.ts';
 import { type OpenedLogs, withLog } from '../wiring/logs.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
-type Request = Pick<Call, 'host' | 'flags' | 'operands'>;
-
-/** The lock or lease that was removed: in words, and as JSON. */
+/** The lock or lease that was removed. */
 interface Unlocked {
-  readonly text: string;
+  /** In words: `stack prod, which was held by ...`. */
+  readonly description: string;
+  /** As JSON. */
   readonly unlocked: object;
 }
 
-export async function unlock(request: Request): Promise<Unlocked> {
-  const { flags } = request;
-  const [id = ''] = request.operands;
-  const workspace = await openWorkspace(request, { mustWrite: true });
-  return withLog({ ...request, catalogues: new ProviderCatalogues() }, workspace, (log) =>
-    'breakLease' in log ? breakLease(log, id, flags.force) : removeLockFile(request, dirname(log.url), id),
-  ).catch((error: unknown) => {
-    throw new DiagnosticError(completeHints(request, diagnosticsOf(error)));
-  });
+export async function unlock(call: Call, { id }: { readonly id: string }): Promise<Unlocked> {
+  const workspace = await openWorkspace(call, { mustWrite: true });
+  return withLog(call, workspace, (log) =>
+    'breakLease' in log ? breakLease(log, id, call.flags.force) : removeLockFile(call, dirname(log.url), id),
+  );
 }
 
-async function removeLockFile({ host, flags }: Request, folder: string, id: string): Promise<Unlocked> {
+async function removeLockFile({ host, flags }: Call, folder: string, id: string): Promise<Unlocked> {
   const holder = await removeLock(folder, id, host.hostname, flags.force);
   if (holder === null) {
     const held = (await listLocks(folder, host.hostname)).map((lock) => `${lock.holder.id} (${lock.holder.locks})`);
@@ -37,8 +31,8 @@ async function removeLockFile({ host, flags }: Request, folder: string, id: stri
   }
   await removeLeftCopies(host);
   const { locks, user, pid, since } = holder;
-  const text = `Unlocked ${locks}, which was held by ${describeHolder(holder)}.`;
-  return { text, unlocked: { id, locks, user, host: holder.host, pid, since } };
+  const description = `${locks}, which was held by ${describeHolder(holder)}`;
+  return { description, unlocked: { id, locks, user, host: holder.host, pid, since } };
 }
 
 async function breakLease(log: NonNullable<OpenedLogs['shared']>, id: string, force: boolean): Promise<Unlocked> {
@@ -50,7 +44,7 @@ async function breakLease(log: NonNullable<OpenedLogs['shared']>, id: string, fo
   }
   const { actor, since, digest } = lease;
   const unlocked = { id, locks: locksOf(lease), ...actor, pid: null, since, digest };
-  return { text: `Unlocked the ${describeLease(lease)}.`, unlocked };
+  return { description: `the ${describeLease(lease)}`, unlocked };
 }
 
 function unknownLock(place: string, id: string, held: readonly string[]): DiagnosticError {

@@ -4,9 +4,7 @@ import { claimsOn } from '../../core/log/fold.ts';
 import { innerAddresses, isWithin, withoutKeys } from '../../core/steps/address.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
-import { whyDocument } from '../../views/json/reports.ts';
-import { historyView } from '../../views/model/verbs/log.ts';
-import { EXIT, type ExitCode } from '../exit-codes.ts';
+import type { WhyReport } from '../../views/model/verbs/why.ts';
 import { completeCommands } from '../hints/next-command.ts';
 import type { StepUrn } from '../playbooks/declared-urns.ts';
 import { requireKnownStack } from '../playbooks/stacks.ts';
@@ -16,13 +14,12 @@ import { targetOf } from '../workspace/authority.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { historyEntries } from './log/show.ts';
 
-export async function why(call: Call): Promise<ExitCode> {
-  const [subject = ''] = call.operands;
+export async function why(call: Call, { subject }: { readonly subject: string }): Promise<WhyReport> {
   const isUrn = /^[a-z]+:/.test(subject);
   const workspace = await openWorkspace(call);
   const { stack } = call.flags;
   await requireKnownStack(call, workspace.config);
-  const report = await withLogs(call, workspace, async ({ log, parts }) => {
+  const { entries, diagnostics } = await withLogs(call, workspace, async ({ log, parts }) => {
     const likeliest = targetOf(call);
     const first = await log.read(likeliest);
     const others = await Promise.all(first.targets.filter((name) => name !== likeliest).map((name) => log.read(name)));
@@ -35,18 +32,11 @@ export async function why(call: Call): Promise<ExitCode> {
     const rows = await historyOf(parts, [...urns, ...aliases], stack);
     return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
   });
-  const { entries, diagnostics } = report;
   for (const { item } of entries)
-    if (item.kind === 'fact') call.output.stream({ type: 'fact', provider_fact: item.fact });
-  const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${completeCommands(call, infra('log owned'))}\` lists the owned resources.`;
+    if (item.kind === 'fact') call.listener.stream({ type: 'fact', provider_fact: item.fact });
   const mayBeRenamed = !isUrn && workspace.config.file === null;
-  const renames = mayBeRenamed ? ' To follow a renamed step, why needs an infra.yaml that lists its playbook.' : '';
-  const title = entries.length === 0 ? unknown + renames : subject;
-  await call.output.result(report, {
-    view: () => historyView(title, entries, diagnostics),
-    json: () => whyDocument(subject, entries, diagnostics),
-  });
-  return EXIT.done;
+  const ownedCommand = completeCommands(call, infra('log owned'));
+  return { subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics };
 }
 
 /** Each step that the log names, with each resource that it has ever written. A null stack means all. */

@@ -32,7 +32,7 @@ import { asDamagedPlan, planToApply } from './stored-plan.ts';
  */
 export async function openPlaybook(
   call: Call,
-  paths = call.operands,
+  paths = call.playbooks,
   variablesFor = (env: Configuration['env']) => env,
 ): Promise<LoadedPlaybook> {
   const { host, flags } = call;

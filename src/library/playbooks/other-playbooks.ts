@@ -4,7 +4,7 @@ import type { Playbook } from '../../core/steps/step.ts';
 import { linkSteps } from '../../plan/prepare/link.ts';
 import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
-import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configured-playbooks.ts';
+import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';

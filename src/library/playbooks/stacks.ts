@@ -10,8 +10,14 @@ import { expandGlobs } from '../../playbook/files/globs.ts';
 import { isObjectPath } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import { withLogs } from '../wiring/logs.ts';
-import { type Configuration, readConfiguration, settingsOfStack, stackNames } from '../workspace/configuration.ts';
-import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configured-playbooks.ts';
+import {
+  type Configuration,
+  configuredPaths,
+  readConfiguration,
+  refuseMissedPlaybooks,
+  settingsOfStack,
+  stackNames,
+} from '../workspace/configuration.ts';
 import { warnOfUnusedConfigs } from '../workspace/unused-configs.ts';
 import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
 
@@ -20,13 +26,13 @@ import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
  * Throws DiagnosticError.
  */
 export async function inStack<Given extends Call>(call: Given): Promise<Given> {
-  const { flags, operands, host, command } = call;
-  if (operands.length > 0 && flags.stack === null) return call;
-  const config = await readConfiguration(call, operands[0]);
+  const { flags, playbooks: given, host, command } = call;
+  if (given.length > 0 && flags.stack === null) return call;
+  const config = await readConfiguration(call, given[0]);
   if (stackNames(config).length === 0) return call;
   await requireKnownStack(call, config);
   // The playbooks may say nothing of a stack that only the log knows, such as the bootstrap.
-  if (operands.length > 0 || (command === 'drift' && config.selected === null)) return call;
+  if (given.length > 0 || (command === 'drift' && config.selected === null)) return call;
   const stack = chosenStack(call, config);
   await refuseMissedPlaybooks(config);
   const paths = await configuredPaths(host.cwd, config);
@@ -37,7 +43,7 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   // A playbook in a subfolder may have another infra.yaml nearer to it, or find none.
   const isFound = async (path: string) => (await readConfiguration(call, path)).file === config.file;
   const pinned = (await Promise.all(paths.map(isFound))).includes(false) ? { config: config.file } : {};
-  return { ...call, operands: paths, hasStackPlaybooks: true, flags: { ...flags, stack, ...pinned } };
+  return { ...call, playbooks: paths, hasStackPlaybooks: true, flags: { ...flags, stack, ...pinned } };
 }
 
 function chosenStack({ flags, command }: Call, config: Configuration): string {

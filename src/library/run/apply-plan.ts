@@ -1,12 +1,10 @@
 import { advice, finished, hinted, infra } from '../../core/advice.ts';
 import { type Diagnostic, failure } from '../../core/diagnostics.ts';
-import { isPending, type Plan } from '../../core/documents/plan.ts';
+import { type ApplyReport, isPending, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
-import { applyDocument } from '../../views/json/plan.ts';
-import { applyView } from '../../views/model/verbs/apply.ts';
-import { type ExitCode, exitOfApply, exitOfDiagnostics, strongest } from '../exit-codes.ts';
+import { MethodFailure } from '../caller.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { inStack } from '../playbooks/stacks.ts';
@@ -14,26 +12,35 @@ import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan
 import { readConfiguration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
-import { type Appendix, NO_APPENDIX, type PlaybookRun, printPlan, runPlaybook } from './playbook-run.ts';
+import { type Planned, type PlaybookRun, planAndStore, runPlaybook } from './playbook-run.ts';
 
-/** A verb's own part of a run. */
-export interface VerbPart {
-  readonly appendix: Appendix;
-  /** Throws DiagnosticError to stop a confirmed plan before its first step. */
-  check?(plan: Plan): Promise<void>;
+/** The result of `apply`, and of `adopt` and `destroy` with `--confirm`. */
+export interface Applied {
+  readonly kind: 'applied';
+  readonly report: ApplyReport;
+  /** The command that resumes the apply, without ` --confirm <digest>`. */
+  readonly applyCommand: string;
+  readonly recoverCommand: string;
 }
 
-const NO_PART: VerbPart = { appendix: NO_APPENDIX };
+/** Throws DiagnosticError to stop a confirmed plan before its first step. */
+type PlanCheck = (plan: Plan) => Promise<void>;
 
-/** Runs `adopt` or `destroy`: prints the plan, or applies it if `--confirm` is given. */
-export async function planOrApply(given: Call, partOf?: (run: PlaybookRun) => VerbPart): Promise<ExitCode> {
-  const { offline, confirm } = given.flags;
-  if (offline) throw failure('USAGE', `--offline: infra ${given.command} has to read the live resources.`);
+/** Opens the playbooks of `adopt` or `destroy`, which decide on live resources, and runs `body`. */
+export async function runOnLiveResources<Result>(
+  given: Call,
+  body: (run: PlaybookRun) => Promise<Result>,
+): Promise<Result> {
+  if (given.flags.offline) throw failure('USAGE', `--offline: infra ${given.command} has to read the live resources.`);
   const { call, loaded } = await open(given);
-  return runPlaybook(call, call.flags.write ? await coveringFiles(call, loaded) : loaded, async (run) => {
-    if (confirm === null) return printPlan(run, partOf?.(run).appendix);
-    return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, partOf?.(run));
-  });
+  return runPlaybook(call, call.flags.write ? await coveringFiles(call, loaded) : loaded, body);
+}
+
+/** Plans, or applies the plan if `--confirm` is given. */
+export async function planOrApply(run: PlaybookRun, check?: PlanCheck): Promise<Planned | Applied> {
+  const { confirm } = run.flags;
+  if (confirm === null) return planAndStore(run);
+  return applyPlan(run, { confirm, reviewed: await reviewedPlan(run, confirm) }, check);
 }
 
 /** The edit of `--write` follows from the files and the plan, so the digest covers both. */
@@ -45,7 +52,7 @@ async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<Lo
 
 /** An ephemeral stack is destroyed from the log, unless playbooks are given: its branch may be gone. */
 async function open(given: Call) {
-  const config = given.command === 'destroy' && given.operands.length === 0 ? await readConfiguration(given) : null;
+  const config = given.command === 'destroy' && given.playbooks.length === 0 ? await readConfiguration(given) : null;
   if (config?.selected?.isEphemeral) {
     const call = { ...given, flags: { ...given.flags, stack: config.selected.name } };
     return { call, loaded: await (await import('../playbooks/stack-from-log.ts')).openStackFromLog(call, config) };
@@ -59,13 +66,9 @@ interface Confirmed {
   readonly reviewed: (PlanResult & { readonly savedAt?: string }) | null;
 }
 
-/** Applies a confirmed plan, and prints the report or the refusal. */
-export async function applyPlan(
-  run: PlaybookRun,
-  confirmed: Confirmed,
-  { appendix, check } = NO_PART,
-): Promise<ExitCode> {
-  const { loaded, host, output } = run;
+/** Applies a confirmed plan. Throws MethodFailure if the engine refuses it. */
+export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: PlanCheck): Promise<Applied> {
+  const { loaded, host } = run;
   const request: ApplyRequest = {
     ...run.request,
     ...confirmed,
@@ -79,19 +82,13 @@ export async function applyPlan(
   const result = await applyPlaybook(run.ports, request);
   if (result.kind === 'refused') {
     const reasons = loaded.options.emulator ? result.diagnostics.map(withEmulatorHint) : result.diagnostics;
-    await output.failure(completeHints(run, reasons), result.differences);
-    return exitOfDiagnostics(reasons, run.interruptedBy());
+    throw new MethodFailure(completeHints(run, reasons), result.differences, run.interruptedBy());
   }
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
-  const { addTo, keys, exit } = await appendix(report);
-  await output.result(report, {
-    view: (options) => addTo(applyView(report, { ...options, applyCommand, recoverCommand })),
-    json: () => ({ ...applyDocument(report), ...keys }),
-  });
-  return strongest([exitOfApply(report, run.interruptedBy()), exit]);
+  return { kind: 'applied', report, applyCommand, recoverCommand };
 }
 
 /** The emulator keeps the organisation name of its first run, so a changed guard needs a reset. */

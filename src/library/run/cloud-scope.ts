@@ -4,7 +4,7 @@ import type { Json } from '../../core/values/value.ts';
 import type { OwnAuthority } from '../../ownership/readers.ts';
 import type { InventoryProvider } from '../../providers/lifecycle-provider.ts';
 import { unmanagedQuery } from '../../verbs/watching/unmanaged.ts';
-import { CONNECTION_FLAGS, FLAGS, type FlagList, type Flags, reworded } from '../flags.ts';
+import type { Flags } from '../flags.ts';
 import { withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
 import { noAuth, stackAuthority, targetOf } from '../workspace/authority.ts';
@@ -22,16 +22,6 @@ interface OpenedScope extends OwnAuthority {
   /** Set under `--unmanaged`. */
   readonly unmanaged: UnmanagedQuery | undefined;
 }
-
-export const SCOPE_FLAGS: FlagList = [
-  { ...FLAGS.provider, unset: 'google' },
-  'from',
-  'kinds',
-  'folder',
-  reworded('stack', "use this stack's credential (stacks.<stack> in your config.yaml)"),
-  ...CONNECTION_FLAGS,
-  'config',
-];
 
 /** Opens a reader on the scope that the flags name. Throws DiagnosticError without a scope or usable auth. */
 export async function withScope<T>(call: Call, body: (scope: OpenedScope) => Promise<T>): Promise<T> {
@@ -64,7 +54,7 @@ async function readOwned(call: Call, workspace: Workspace, provider: string): Pr
   const state = await withLogs(call, workspace, ({ log }) => log.read(targetOf(call)));
   throwErrors(state.diagnostics);
   if (state.model.owned.size === 0)
-    call.output.log.note('The event log records no owned resource here, so everything is unmanaged.');
+    call.listener.note('The event log records no owned resource here, so everything is unmanaged.');
   return unmanagedQuery(state.model, provider, { ignores: workspace.config.ignore, now: call.host.now() });
 }
 

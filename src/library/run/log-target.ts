@@ -52,11 +52,11 @@ export async function authorityAt(
 }
 
 /** Names the log's other targets, with the flag that selects each. */
-function noteOtherTargets({ output }: Call, { targets }: LogState, target: string): void {
+function noteOtherTargets({ listener }: Call, { targets }: LogState, target: string): void {
   const others = targets.filter((other) => other !== target);
   if (others.length === 0) return;
   const shown = others.map((other) => `${other} (${flagOf(other)})`).join(', ');
-  output.log.note(
+  listener.note(
     targets.includes(target)
       ? `Showing only ${target}; the log also has rows for ${shown}.`
       : `The log has no rows for ${target}, only for ${shown}.`,

@@ -5,6 +5,7 @@ import type { Translator } from '../../core/documents/translation.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { PolicyCatalogue } from '../../core/policies/catalogue.ts';
 import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import { googleCatalogue } from '../../providers/google/catalogue.ts';
 import type { LiveImport, TerraformDocument } from '../../providers/kit/terraform/document.ts';
@@ -78,4 +79,14 @@ export async function policyCatalogues(types: readonly string[]): Promise<Readon
   ]);
   if (types.every((type) => /^google\.|\//.test(type))) return catalogues;
   return catalogues.set('yandex', (await import('../../providers/yandex/policies.ts')).yandexPolicies);
+}
+
+export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
+  const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
+  const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
+  return [googleSchema(services), yandexSchema()];
+}
+
+export async function googleNames() {
+  return (await import('../../providers/google/describe/completion.ts')).NAMES;
 }

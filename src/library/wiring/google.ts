@@ -83,7 +83,7 @@ export function googleCloud(context: CloudContext): GoogleCloud {
 
 /** Google itself, or an endpoint that the caller allows. */
 async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuthority): Promise<Connection | Unusable> {
-  const { host, flags, output } = context.call;
+  const { host, flags, listener } = context.call;
   const { credentials, allowedEndpoints } = context.workspace.config;
   const caller = { credentials, allowedEndpoints, environment: host.env, impersonate: flags.impersonate };
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
@@ -92,7 +92,7 @@ async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuth
   const { tokenSource, quotaProject, endpoints, proxy } = credential;
   const onWait = (service: string, ms: number, limited: boolean): void => {
     const why = limited ? 'the cloud limits the rate' : 'no usable answer';
-    output.log.note(`${service}: ${why}, trying again in ${Math.round(ms / 1000)} s`);
+    listener.note(`${service}: ${why}, trying again in ${Math.round(ms / 1000)} s`);
   };
   return openClient(context, { endpoints, credential: tokenSource, quotaProject, proxy, onWait });
 }

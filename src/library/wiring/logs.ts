@@ -64,7 +64,7 @@ const STARTERS: ReadonlySet<string> = new Set(['plan', 'apply', 'adopt', 'destro
 
 /** A mistyped path would look like "nothing is owned", so other verbs refuse a missing log. */
 async function checkExists(
-  { command, output }: Call,
+  { command, listener }: Call,
   workspace: Workspace,
   source: LogSource,
   log: AnyLog,
@@ -77,7 +77,7 @@ async function checkExists(
   if (!isAbsent) return;
   if (source !== workspace.eventlog || !STARTERS.has(command))
     throw failure('FILE_UNREADABLE', `There is no event log at ${log.url}.`);
-  output.log.note(`There is no event log at ${log.url} yet: a new log is started there.`);
+  listener.note(`There is no event log at ${log.url} yet: a new log is started there.`);
 }
 
 /** On a fresh CI runner, an empty report would pass for "all is well". Throws DiagnosticError. */

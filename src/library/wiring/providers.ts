@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { firstOf } from '../../apply/time-limit.ts';
 import { diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
-import type { ProviderSchema } from '../../core/values/json-schema.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import type { ReaderPool } from '../../ownership/readers.ts';
@@ -39,13 +38,13 @@ export function withPorts<T>(
 }
 
 /** The ports of a verb that calls no cloud. */
-export function logPorts({ host, output, catalogues }: Call, log: InspectableLog): Omit<Ports, 'pool'> {
+export function logPorts({ host, listener, catalogues }: Call, log: InspectableLog): Omit<Ports, 'pool'> {
   return {
     catalogues,
     log,
     clock: { now: () => host.now() },
     randomHex: (bytes) => randomBytes(bytes).toString('hex'),
-    emit: (event) => output.emit(event),
+    emit: (event) => listener.emit(event),
   };
 }
 
@@ -100,14 +99,4 @@ function unknownCloud(provider: string): Cloud {
 function missingAuth({ call, playbooks }: CloudContext, { auth }: ProviderRequest): Unusable | null {
   if (auth !== null || playbooks.length > 0 || call.flags.offline || call.flags.emulator) return null;
   return { kind: 'unusable', why: noAuth(call.command, 'stacks.<stack>.credential there, or the playbook') };
-}
-
-export async function providerSchemas(services: readonly string[]): Promise<readonly ProviderSchema[]> {
-  const { googleSchema } = await import('../../providers/google/describe/json-schema.ts');
-  const { yandexSchema } = await import('../../providers/yandex/json-schema.ts');
-  return [googleSchema(services), yandexSchema()];
-}
-
-export async function googleNames() {
-  return (await import('../../providers/google/describe/completion.ts')).NAMES;
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { lstat } from 'node:fs/promises';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, type JsonObject, once } from '../../core/values/value.ts';
@@ -8,6 +9,7 @@ import { type CallerConfig, loadCallerConfig, NO_CALLER_CONFIG } from '../../pla
 import type { ConfigResult } from '../../playbook/config/config-file.ts';
 import { CONFIG_NAME, type DriftIgnore, loadProjectConfig, type ProjectConfig } from '../../playbook/config/project.ts';
 import { entryOfStack, type StackSettings } from '../../playbook/config/stacks.ts';
+import { expandGlobs } from '../../playbook/files/globs.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
 import { child } from '../../playbook/yaml/tree.ts';
 import type { Flags } from '../flags.ts';
@@ -146,4 +148,29 @@ export function endpointOrigin(word: string, where: string): string {
   const url = URL.canParse(word) ? new URL(word) : null;
   if (url?.username === '' && url.password === '' && ['http:', 'https:'].includes(url.protocol)) return url.origin;
   throw failure('USAGE', `${where}: an origin is written like http://127.0.0.1:8089, without user and password.`);
+}
+
+/** The files that `playbooks:` of infra.yaml names, relative to the current folder. */
+export async function configuredPaths(cwd: string, { file, playbooks }: Configuration): Promise<readonly string[]> {
+  if (file === null) return [];
+  const folder = dirname(file);
+  const paths = (await expandGlobs(folder, playbooks)).map((path) => join(folder, path));
+  return paths.filter((path) => path !== file).map((path) => relative(cwd, path));
+}
+
+/** A playbook that `playbooks:` misses by a typo or behind a symbolic link would have its resources pruned. */
+export async function refuseMissedPlaybooks({ file, playbooks }: Configuration): Promise<void> {
+  if (file === null) return;
+  const problems: string[] = [];
+  for (const pattern of playbooks) {
+    const found = await expandGlobs(dirname(file), [pattern], (link) => {
+      if (/\.(ya?ml|json)$/.test(link)) problems.push(`${link} is a symbolic link, which is not followed`);
+      return lstat(join(dirname(file), link));
+    });
+    if (found.length === 0) problems.push(`"${pattern}" matches no file`);
+  }
+  const hint = 'Correct or remove the entry.';
+  throwErrors(
+    problems.map((problem) => diagnostic('CONFIG_INVALID', `In playbooks: of infra.yaml, ${problem}.`, { hint })),
+  );
 }

@@ -8,25 +8,25 @@ import { type PlaybookFile, readTextFile } from '../../playbook/files/playbook-f
 import { Findings } from '../../playbook/yaml/findings.ts';
 import { readYaml } from '../../playbook/yaml/read.ts';
 import { literalValue } from '../../playbook/yaml/shape.ts';
-import type { Reporter } from '../run/reporter.ts';
+import type { Listener } from '../caller.ts';
 import type { Configuration, ConfigurationRequest } from './configuration.ts';
 
 type Playbooks = readonly Pick<PlaybookFile, 'fullPath'>[];
 
 const MISSPELT_NAME = 'infra.yml';
 /** The details that a run has printed. Some verbs open several playbooks. */
-const SAID = new WeakMap<Reporter, Set<string>>();
+const SAID = new WeakMap<Listener, Set<string>>();
 
 /** Warns at once: the result of an apply comes after its writes. */
 export async function warnOfUnusedConfigs(
-  call: ConfigurationRequest & { readonly output: Reporter },
+  call: ConfigurationRequest & { readonly listener: Listener },
   config: Configuration,
   playbooks: Playbooks,
 ): Promise<void> {
-  const said = SAID.get(call.output) ?? new Set();
-  SAID.set(call.output, said);
+  const said = SAID.get(call.listener) ?? new Set();
+  SAID.set(call.listener, said);
   for (const warning of await unusedConfigs(call, config, playbooks)) {
-    if (!said.has(warning.detail)) call.output.warnNow(warning);
+    if (!said.has(warning.detail)) call.listener.warnNow(warning);
     said.add(warning.detail);
   }
 }

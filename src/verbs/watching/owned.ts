@@ -1,13 +1,12 @@
+// The parts that the reports on owned resources share: `drift`, `orphans` and `log owned`.
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, throwErrors } from '../../core/diagnostics.ts';
 import { type Gap, gapsOf } from '../../core/documents/gaps.ts';
-import { FORMAT_VERSION } from '../../core/documents/plan.ts';
-import type { OrphanEntry, OwnedReport } from '../../core/documents/reports.ts';
-import { forStack, type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
+import type { OrphanEntry } from '../../core/documents/reports.ts';
+import { type Owned, type OwnershipModel, stacksOf } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
-import { Ownership } from '../../ownership/identity.ts';
-import { byUrn } from '../../ownership/orphans.ts';
+import type { Ownership } from '../../ownership/identity.ts';
 import type { CloudAccess } from '../../ownership/readers.ts';
 import type { Selection } from '../../ownership/selection.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
@@ -18,39 +17,6 @@ export interface ReportRequest extends CloudAccess, Selection {
   readonly state: LogState;
   readonly target: string;
   readonly options: VerbOptions;
-}
-
-export interface OwnedRequest {
-  readonly catalogues: Catalogues;
-  /** The log, folded up to `at`. */
-  readonly state: LogState;
-  readonly target: string;
-  /** Null: every stack. */
-  readonly stack: string | null;
-  /** Null: now. */
-  readonly at: Date | null;
-}
-
-/** `infra log owned`: the owned resources, by URN. */
-export function listOwned(request: OwnedRequest): OwnedReport {
-  const { state, target, stack, at } = request;
-  const model = stack === null ? state.model : forStack(state.model, stack);
-  const ownership = new Ownership(request.catalogues, state.model);
-  const items = [...model.owned.values()].sort(byUrn);
-  return {
-    format_version: FORMAT_VERSION,
-    command: 'log owned',
-    target,
-    stack,
-    at: at === null ? null : at.toISOString(),
-    owned: items.map((item) => ({
-      ...reportEntry(ownership, state, item),
-      provider: item.provider,
-      resource_id: item.resourceId,
-    })),
-    tombstoned: model.tombstones.size,
-    diagnostics: [...state.diagnostics, ...stackNotice(state.model, stack)],
-  };
 }
 
 /** An owned resource as `log owned` and `orphans` show it. */

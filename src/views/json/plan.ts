@@ -78,6 +78,10 @@ export function planSummary({ summary, undeclared }: Pick<Plan, 'summary' | 'und
 }
 
 /** The JSON of plan, and of adopt and destroy without `--confirm`. */
+export function planOrApplyDocument(report: Plan | ApplyReport): object {
+  return 'execution_id' in report ? applyDocument(report) : planDocument(report);
+}
+
 export function planDocument(plan: Plan): object {
   return {
     ...sharedKeys(plan, planSummary(plan), plan.steps.map(stepDocument)),

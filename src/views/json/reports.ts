@@ -19,7 +19,9 @@ import {
 } from '../../core/documents/reports.ts';
 import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
 import type { Forgotten } from '../model/verbs/forget.ts';
-import type { VerifyReport } from '../model/verbs/log.ts';
+import type { ImportReport } from '../model/verbs/import.ts';
+import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';
+import type { Outputs } from '../model/verbs/output.ts';
 import { envelope } from './diagnostic.ts';
 import { fieldDetails, notChecked } from './plan.ts';
 
@@ -129,6 +131,10 @@ export function rowsDocument(entries: readonly HistoryEntry[], diagnostics: read
   return envelope('log show', { rows: entries.map(({ json }) => json) }, diagnostics);
 }
 
+export function copiedDocument({ from, to, rows, copied, head, diagnostics }: CopiedLog): object {
+  return envelope('log copy', { from, to, rows, copied, head }, diagnostics);
+}
+
 export function whyDocument(urn: string, entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): object {
   return envelope('why', { urn, history: entries.map(({ json }) => json) }, diagnostics);
 }
@@ -186,4 +192,23 @@ export function graphDocument({ playbooks, steps, diagnostics }: GraphReport): o
     return { address, step, action, provider, urn, stack, depends_on, after, source: { file, line, column } };
   });
   return envelope('graph', { playbooks: playbooks.map((path) => ({ path })), steps: documents }, diagnostics);
+}
+
+export function outputDocument({ outputs, diagnostics }: Outputs): object {
+  return envelope('output', { outputs }, diagnostics);
+}
+
+export function importDocument(report: ImportReport): object {
+  const { provider, scope, text: playbook, steps, warnings } = report;
+  const left_out = report.leftOut.map(({ why, what }) => ({ why, what }));
+  return envelope('import', { provider, scope, playbook, steps, left_out, ...originKeys(report) }, warnings);
+}
+
+function originKeys({ terraform, notSearched = [] }: ImportReport): object {
+  if (terraform === undefined) return searchedKeys({ notSearched });
+  const { resources, held, removed, plan } = terraform;
+  if (plan === null) return { resources, held, removed };
+  const { steps, differing, gaps } = plan;
+  const counts = { steps, as_declared: steps - differing.length, differing };
+  return { resources, held, removed, plan: counts, ...notChecked(gaps) };
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { formatsOf } from '../../../src/library/flag-values.ts';
+import { formatsOf } from '../../../src/cli/formats.ts';
 import { FILTERS } from '../../../src/playbook/template/filters.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { google, yamlText } from '../../support/e2e/playbooks.ts';

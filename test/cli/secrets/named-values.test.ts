@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { formatsOf } from '../../../src/cli/formats.ts';
 import { REDACTED } from '../../../src/core/secrets/redaction.ts';
 import { digestOf, type JsonObject } from '../../../src/core/values/value.ts';
-import { formatsOf } from '../../../src/library/flag-values.ts';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { merging } from '../../providers/google/support/merging.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';

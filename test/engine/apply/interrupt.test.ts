@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exitOfApply } from '../../../src/library/exit-codes.ts';
+import { exitOfApply } from '../../../src/cli/exit-codes.ts';
 import { at, codesOf, digestOf, House, outcomesOf } from '../../support/in-memory/house.ts';
 import { box, boxUrn, playbookOf, readBox } from '../../support/in-memory/playbooks.ts';
 

@@ -44,12 +44,11 @@ async function callWith(yc: string): Promise<Call> {
   return {
     ...invocation,
     command: 'orphans',
-    output,
+    playbooks: [],
+    listener: output,
     deadline: new AbortController().signal,
     catalogues: new ProviderCatalogues(),
     listenForInterrupts: (settles) => listenForInterrupts(invocation.host, settles),
-    canAsk: () => false,
-    agrees: async () => false,
   };
 }
 

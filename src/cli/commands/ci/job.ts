@@ -1,7 +1,7 @@
 import type { Forge } from '../../../forge/forge.ts';
 import type { ExitCode } from '../../../library/exit-codes.ts';
-import type { Call } from '../../../library/run/call.ts';
 import type { System } from '../../../library/system/system.ts';
+import type { Invocation } from '../../command.ts';
 
 /** The job's log, and the program that writes to it. */
 export interface JobRunner {
@@ -13,7 +13,7 @@ export interface JobRunner {
   annotate(commands: string): void;
 }
 
-export interface JobRequest extends Pick<Call, 'host' | 'flags'> {
+export interface JobRequest extends Pick<Invocation, 'host' | 'flags'> {
   readonly runner: JobRunner;
   /** It names the comment and the issue. */
   readonly name: string;

@@ -3,9 +3,7 @@
 import { readdir } from 'node:fs/promises';
 import { CODES, DiagnosticError } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
-import type { Call } from '../../../library/run/call.ts';
-import { ProviderCatalogues } from '../../../library/wiring/catalogues.ts';
-import { googleNames } from '../../../library/wiring/providers.ts';
+import { googleNames, ProviderCatalogues } from '../../../library/wiring/catalogues.ts';
 import { readConfiguration, stackNames } from '../../../library/workspace/configuration.ts';
 import { workspaceOf } from '../../../library/workspace/workspace.ts';
 import { isPattern } from '../../../playbook/config/stacks.ts';
@@ -15,9 +13,10 @@ import { loadPlaybooks } from '../../../playbook/load.ts';
 import { shippedNames } from '../../../playbook/modules/shipped-modules.ts';
 import { isOneLine } from '../../../playbook/syntax/scalars.ts';
 import { child, childrenOf, scalarOf } from '../../../playbook/yaml/tree.ts';
+import type { Invocation } from '../../command.ts';
 
 /** The operands and flags are those of an unfinished command line. */
-interface Request extends Pick<Call, 'host' | 'flags' | 'operands'> {
+interface Request extends Pick<Invocation, 'host' | 'flags' | 'operands'> {
   /** The beginning of the value. */
   readonly typed: string;
 }

@@ -4,11 +4,11 @@ import { advice, finished } from '../../../core/advice.ts';
 import { DiagnosticError, failure, messageOf } from '../../../core/diagnostics.ts';
 import type { GoogleEmulator } from '../../../emulator/google/server.ts';
 import type { FakeYcSeed } from '../../../emulator/yc/options.ts';
-import type { Call } from '../../../library/run/call.ts';
 import { openWorkspace } from '../../../library/workspace/workspace.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
+import type { Invocation } from '../../command.ts';
 
-type Request = Pick<Call, 'host' | 'flags'>;
+type Request = Pick<Invocation, 'host' | 'flags'>;
 
 /** The default seed: one folder, and any image id is accepted. */
 const YC_SEED: FakeYcSeed = { folders: [{ id: 'b1gexamplefolder0001' }], knobs: { anyImage: true } };

@@ -3,11 +3,10 @@ import { dirname, join, relative } from 'node:path';
 import type { Hint } from '../../../core/advice.ts';
 import { failure, messageOf } from '../../../core/diagnostics.ts';
 import { lazily } from '../../../core/values/value.ts';
-import type { Call } from '../../../library/run/call.ts';
 import type { System } from '../../../library/system/system.ts';
-import { type Configuration, readConfiguration } from '../../../library/workspace/configuration.ts';
-import { configuredPaths } from '../../../library/workspace/configured-playbooks.ts';
+import { type Configuration, configuredPaths, readConfiguration } from '../../../library/workspace/configuration.ts';
 import { eventlogSource } from '../../../library/workspace/workspace.ts';
+import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type Ask, collectAnswers } from './answers.ts';
 import { scaffoldOf } from './scaffold.ts';
@@ -25,7 +24,7 @@ const DEFAULT_LOG = '.infra/eventlog.jsonl';
 const schemaText = lazily(() => playbookSchemaText());
 
 /** Never changes a file. Null if the person gave up, and nothing was written. */
-export async function init(request: Pick<Call, 'host' | 'flags'>, ask: Ask): Promise<Initialised | null> {
+export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask): Promise<Initialised | null> {
   const { host, flags } = request;
   const config = (await exists(join(host.cwd, 'infra.yaml'))) ? await readConfiguration(request) : null;
   const stack = flags.stack ?? config?.stack ?? null;

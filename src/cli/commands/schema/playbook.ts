@@ -8,7 +8,7 @@ import {
   SCALAR_DEFINITIONS,
 } from '../../../core/values/json-schema.ts';
 import { omit } from '../../../core/values/value.ts';
-import { providerSchemas } from '../../../library/wiring/providers.ts';
+import { providerSchemas } from '../../../library/wiring/catalogues.ts';
 import { CALLER_KEYS } from '../../../playbook/config/caller.ts';
 import { PROJECT_KEYS, REFUSED_DEFAULTS } from '../../../playbook/config/project.ts';
 import { USE_KEYS } from '../../../playbook/modules/use-step.ts';

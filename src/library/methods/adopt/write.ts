@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { differencesOf, isModifier } from '../../../core/changes/differences.ts';
 import type { FieldDanger } from '../../../core/changes/field-dangers.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../../core/diagnostics.ts';
-import { type ApplyReport, isPending, type Plan, type PlanStep } from '../../../core/documents/plan.ts';
+import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
@@ -18,32 +18,15 @@ import type { EditedFile } from '../../../playbook/edit/trial.ts';
 import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
 import { secretPlaceText } from '../../../playbook/files/storable.ts';
 import type { TokenOf } from '../../../playbook/secrets/tokens.ts';
-import { playbookEditDocument, withPlaybookEdit } from '../../../views/model/playbook-edit.ts';
-import { EXIT, strongest } from '../../exit-codes.ts';
-import { applyCommandFor } from '../../hints/next-command.ts';
 import { knownTokens } from '../../playbooks/credentials.ts';
 import { loadPlaybook } from '../../playbooks/load-playbook.ts';
 import { otherStacksReading } from '../../playbooks/other-stacks.ts';
-import type { VerbPart } from '../../run/apply-plan.ts';
-import type { Appendix, PlaybookRun } from '../../run/playbook-run.ts';
+import type { PlaybookRun } from '../../run/playbook-run.ts';
 import { checkReplaceable, checkWritable, replaceFile } from '../../system/new-files.ts';
 
-export function editingPart(run: PlaybookRun, others: Appendix): VerbPart {
-  const appendix: Appendix = async (shown) => {
-    const [edit, { keys, exit }] = [await editPlaybook(run, shown), await others(shown)];
-    const needsCommand = !edit.isWritten && shown.digest !== null && !shown.steps.some(isPending);
-    const confirmation = needsCommand ? `${applyCommandFor('adopt', run, false)} --confirm ${shown.digest}` : null;
-    const isPendingEdit = run.flags.detailedExitcode && !edit.isWritten && edit.files.length > 0;
-    return {
-      addTo: (view) => withPlaybookEdit(view, edit, confirmation),
-      keys: { ...keys, write: playbookEditDocument(edit) },
-      exit: strongest([exit, isPendingEdit ? EXIT.pending : EXIT.done]),
-    };
-  };
-  const check = async (plan: Plan) => {
-    for (const { fullPath, path } of (await workOutEdit(run, plan)).files) await checkReplaceable(fullPath, path);
-  };
-  return { appendix, check };
+/** Throws DiagnosticError if a file of the edit can't be replaced, so that the adoption does not start. */
+export async function checkEditable(run: PlaybookRun, plan: Plan): Promise<void> {
+  for (const { fullPath, path } of (await workOutEdit(run, plan)).files) await checkReplaceable(fullPath, path);
 }
 
 async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
@@ -93,7 +76,7 @@ async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, 
 }
 
 /** Works out the edit for the steps that are adopted, and makes it if the adoption is confirmed. */
-async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promise<PlaybookEdit> {
+export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport): Promise<PlaybookEdit> {
   const { loaded, flags } = run;
   const { values, files } = await workOutEdit(run, shown);
   const isConfirmed = flags.confirm !== null;

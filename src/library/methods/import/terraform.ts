@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import { DiagnosticError, diagnosticsOf, failure } from '../../../core/diagnostics.ts';
-import type { Coverage } from '../../../core/documents/events.ts';
 import { gapsOf } from '../../../core/documents/gaps.ts';
 import type { Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { Translator } from '../../../core/documents/translation.ts';
@@ -10,17 +9,13 @@ import type { OwnAuthority } from '../../../ownership/readers.ts';
 import { limitedBytes, TOO_LARGE } from '../../../playbook/files/read-bytes.ts';
 import type { InventoryProvider } from '../../../providers/lifecycle-provider.ts';
 import { importTerraform, type TerraformSource } from '../../../verbs/import/terraform.ts';
-import type { ImportResult } from '../../../verbs/import.ts';
 import { planPlaybook } from '../../../verbs/plan.ts';
-import { notChecked } from '../../../views/json/plan.ts';
-import { verdictLine } from '../../../views/model/all-clear.ts';
-import { count } from '../../../views/text.ts';
-import { EXIT } from '../../exit-codes.ts';
+import type { ImportReport } from '../../../views/model/verbs/import.ts';
 import { flagWords } from '../../flags.ts';
 import { completeCommands } from '../../hints/next-command.ts';
 import { openSource, optionsOf, readText } from '../../playbooks/open.ts';
 import type { Call } from '../../run/call.ts';
-import { runPlaybook } from '../../run/playbook-run.ts';
+import { withPlaybookRun } from '../../run/playbook-run.ts';
 import { offlineTranslator, readTerraform } from '../../wiring/catalogues.ts';
 import { withReaders } from '../../wiring/providers.ts';
 import { authText, endpointText, noAuth, stackAuthority } from '../../workspace/authority.ts';
@@ -28,13 +23,6 @@ import { literalDefault } from '../../workspace/configuration.ts';
 import { openWorkspace, type Workspace } from '../../workspace/workspace.ts';
 
 type LiveImport = Parameters<InventoryProvider['translateLive']>[0];
-
-/** An import with its own JSON keys, and its last lines for people. */
-export interface ImportReport extends ImportResult {
-  readonly keys: object;
-  readonly notes: readonly string[];
-  readonly coverage?: Coverage;
-}
 
 /** `infra import --from-terraform`. Throws DiagnosticError. */
 export async function fromTerraform(call: Call, file: string): Promise<ImportReport> {
@@ -55,7 +43,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const sources: TerraformSource[] = [];
   for (const provider of catalogues.keys()) sources.push(await sourceOf(call, workspace, provider, request));
   const stored = document.isPlan ? 'plan' : 'state';
-  const result = await importTerraform({
+  const { resources, held, removed, ...result } = await importTerraform({
     path,
     valuesFrom: flags.live ? 'cloud' : stored,
     sources,
@@ -63,16 +51,12 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
     stack,
     completeCommands: flags.emulator ? (line) => completeCommands(call, line) : undefined,
   });
-  const { resources, held, removed } = result;
-  const counts = `${count(result.steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
-  if (!flags.live) return { ...result, keys: { resources, held, removed }, notes: [counts] };
+  const origin = { path, resources, held, removed };
+  if (!flags.live) return { ...result, terraform: { ...origin, plan: null } };
   const { steps, gaps: ofPlan = [] } = await planOf(call, workspace, result.text);
   const gaps = [...ofPlan, ...gapsOf({ not_imported: resources.left_out })];
   const differing = steps.filter((step) => !isAsDeclared(step)).map(({ address, change }) => ({ address, change }));
-  const plan = { steps: steps.length, as_declared: steps.length - differing.length, differing };
-  const verdict = verdictLine(`${plan.as_declared} of ${plan.steps} steps are as declared.`, gaps);
-  const notes = [counts, ...differing.map(({ address, change }) => `${address}: the plan says ${change}.`), verdict];
-  return { ...result, keys: { resources, held, removed, plan, ...notChecked(gaps) }, notes, coverage: { gaps } };
+  return { ...result, terraform: { ...origin, plan: { steps: steps.length, differing, gaps } } };
 }
 
 /** The first apply gives a Yandex resource its ownership labels, which no step declares. */
@@ -149,14 +133,12 @@ function liveTranslator(
 }
 
 /** Plans the new playbook, and stores nothing. */
-async function planOf(call: Call, { config }: Workspace, text: string): Promise<Pick<Plan, 'steps' | 'gaps'>> {
+async function planOf(call: Call, { config }: Workspace, text: string): Promise<Plan> {
   const path = 'imported.yaml';
   const source = { files: [{ path, fullPath: resolve(call.host.cwd, path), text, data: {} }], sets: [], workloads: [] };
   const loaded = await openSource(call, { config, source, options: optionsOf(call.flags, config) });
-  let plan: Pick<Plan, 'steps' | 'gaps'> = { steps: [] };
-  await runPlaybook({ ...call, command: 'plan' }, loaded, async ({ ports, request }) => {
-    ({ plan } = await planPlaybook({ ...ports, emit: () => {} }, request));
-    return EXIT.done;
-  });
+  const { plan } = await withPlaybookRun({ ...call, command: 'plan' }, loaded, ({ ports, request }) =>
+    planPlaybook({ ...ports, emit: () => {} }, request),
+  );
   return plan;
 }

@@ -2,18 +2,19 @@ import { infra } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
 import { copyLog } from '../../../eventlog/copy.ts';
 import { Environment } from '../../../playbook/render/environment.ts';
-import { envelope } from '../../../views/json/diagnostic.ts';
-import { view } from '../../../views/model/view.ts';
-import { count, escapeText } from '../../../views/text.ts';
-import { EXIT, type ExitCode } from '../../exit-codes.ts';
+import type { CopiedLog } from '../../../views/model/verbs/log.ts';
 import type { Call } from '../../run/call.ts';
 import { withLog, withLogs } from '../../wiring/logs.ts';
 import { eventlogSource, openWorkspace } from '../../workspace/workspace.ts';
 
+interface CopyOptions {
+  readonly fromUrl: string | undefined;
+  readonly toUrl: string | undefined;
+}
+
 /** `infra log copy FROM TO`. */
-export async function copyRows(call: Call): Promise<ExitCode> {
-  const { host, output } = call;
-  const [, fromUrl, toUrl] = call.operands;
+export async function logCopy(call: Call, { fromUrl, toUrl }: CopyOptions): Promise<CopiedLog> {
+  const { host, listener } = call;
   if (fromUrl === undefined || toUrl === undefined)
     throw failure(
       'USAGE',
@@ -27,22 +28,13 @@ export async function copyRows(call: Call): Promise<ExitCode> {
     mapForeign: call.catalogues.toOurs,
     secrets: new Environment(workspace.config.env, false).secretTexts,
   };
-  const { diagnostics, ...summary } = await withLogs(call, source, ({ chained: from }) =>
+  const report = await withLogs(call, source, ({ chained: from }) =>
     withLog(call, target, async (to) => {
       if (from === null || !('extend' in to))
         throw failure('USAGE', "A NoETL server's log has no chain to copy.", 'read it with --read-eventlog');
       return { from: from.url, to: to.url, ...(await copyLog(from, to, options)), head: await to.head() };
     }),
   );
-  const { rows, copied, to, head } = summary;
-  const text = escapeText(`Copied ${count(copied, 'row')} to ${to}, which now has ${rows}. Head: ${head ?? 'none'}`);
-  output.stream({ type: 'summary', summary: { rows, copied } });
-  await output.result(
-    { diagnostics },
-    {
-      view: () => view({ title: text, diagnostics }),
-      json: () => envelope('log copy', summary, diagnostics),
-    },
-  );
-  return EXIT.done;
+  listener.stream({ type: 'summary', summary: { rows: report.rows, copied: report.copied } });
+  return report;
 }

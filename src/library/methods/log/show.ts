@@ -5,17 +5,19 @@ import { isWithin } from '../../../core/steps/address.ts';
 import { type ExactJson, isJsonObject, type Json, type JsonObject } from '../../../core/values/value.ts';
 import { type HasHistory, type HistoryRow, newestRows, startWindow, type Warn } from '../../../eventlog/history.ts';
 import { Environment } from '../../../playbook/render/environment.ts';
-import { rowsDocument } from '../../../views/json/reports.ts';
-import { historyView } from '../../../views/model/verbs/log.ts';
-import { EXIT, type ExitCode } from '../../exit-codes.ts';
 import type { Flags } from '../../flags.ts';
 import type { Call } from '../../run/call.ts';
 import { withLogs } from '../../wiring/logs.ts';
 import { openWorkspace } from '../../workspace/workspace.ts';
 
+interface History {
+  readonly entries: readonly HistoryEntry[];
+  readonly diagnostics: readonly Diagnostic[];
+}
+
 /** `infra log show`: the rows of all targets, in stored order. */
-export async function showRows(call: Call): Promise<ExitCode> {
-  const { flags, output } = call;
+export async function logShow(call: Call): Promise<History> {
+  const { flags, listener } = call;
   const { limit } = flags;
   const workspace = await openWorkspace(call);
   const diagnostics: Diagnostic[] = [];
@@ -27,15 +29,9 @@ export async function showRows(call: Call): Promise<ExitCode> {
   const entries: readonly HistoryEntry[] = historyEntries(rows, workspace.config.env);
   for (const [index, { item }] of entries.entries()) {
     const target = rows[index]?.entry.target;
-    if (item.kind === 'fact') output.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
+    if (item.kind === 'fact') listener.stream({ type: 'fact', provider_fact: item.fact, ...(target && { target }) });
   }
-  const title = entries.length === 0 ? 'There is no such row.' : null;
-  const report = { diagnostics };
-  await output.result(report, {
-    view: () => historyView(title, entries, diagnostics),
-    json: () => rowsDocument(entries, diagnostics),
-  });
-  return EXIT.done;
+  return { entries, diagnostics };
 }
 
 async function filtered(log: HasHistory, { stack, targets, limit }: Flags, warn: Warn): Promise<readonly HistoryRow[]> {

@@ -126,3 +126,19 @@ function sealWords(rows: number, unsealed: number): string {
   if (unsealed === rows) return `: ${rows === 1 ? 'it' : 'they'} ${proof}.`;
   return `: ${unsealed} ${proof}; the others are unchanged.`;
 }
+
+export interface CopiedLog {
+  readonly from: string;
+  readonly to: string;
+  /** How many rows the copy has now. */
+  readonly rows: number;
+  /** How many of them it did not have before. */
+  readonly copied: number;
+  readonly head: string | null;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export function copiedView({ rows, copied, to, head, diagnostics }: CopiedLog): View {
+  const title = escapeText(`Copied ${count(copied, 'row')} to ${to}, which now has ${rows}. Head: ${head ?? 'none'}`);
+  return view({ title, diagnostics });
+}

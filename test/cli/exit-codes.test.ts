@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { exitOfApply, exitOfExec, exitOfPlan } from '../../src/cli/exit-codes.ts';
 import { diagnostic } from '../../src/core/diagnostics.ts';
 import {
   type AppliedStep,
@@ -9,14 +10,7 @@ import {
   summarize,
   summarizeOutcomes,
 } from '../../src/core/documents/plan.ts';
-import {
-  type ExitCode,
-  exitOfApply,
-  exitOfDiagnostics,
-  exitOfExec,
-  exitOfPlan,
-  strongest,
-} from '../../src/library/exit-codes.ts';
+import { type ExitCode, exitOfDiagnostics, strongest } from '../../src/library/exit-codes.ts';
 import type { ExecLine } from '../../src/verbs/exec/lines.ts';
 
 const STEP: PlanStep = {

@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import type { CallRequest } from './call.ts';
+import type { Caller } from '../caller.ts';
 
 /** Makes a program's `signal` act as the first Ctrl-C does on the command line. Throws DiagnosticError (INTERRUPTED). */
 export class AbortListener {
@@ -7,6 +7,7 @@ export class AbortListener {
   readonly #signal: AbortSignal;
   /** Takes the listeners. On a signal that eleven calls share, they would make Node print a warning. */
   readonly #follower: AbortSignal;
+  readonly #disposers: (() => void)[] = [];
   #mayHaveWritten = false;
 
   constructor(signal = new AbortController().signal) {
@@ -15,7 +16,7 @@ export class AbortListener {
     this.requireWholeResult();
   }
 
-  readonly listen: CallRequest['listenForInterrupts'] = (settles) => {
+  readonly listen: Caller['listenForInterrupts'] = (settles) => {
     this.requireWholeResult();
     this.#mayHaveWritten ||= settles;
     const [stop, abort] = [new AbortController(), new AbortController()];
@@ -25,13 +26,19 @@ export class AbortListener {
       if (!settles) abort.abort();
     };
     this.#follower.addEventListener('abort', interrupt, { once: true });
+    const dispose = (): void => this.#follower.removeEventListener('abort', interrupt);
+    this.#disposers.push(dispose);
     return {
       stop: stop.signal,
       abort: abort.signal,
       received: () => (stop.signal.aborted ? 'SIGINT' : null),
-      dispose: () => this.#follower.removeEventListener('abort', interrupt),
+      dispose,
     };
   };
+
+  dispose(): void {
+    for (const dispose of this.#disposers) dispose();
+  }
 
   /** Half a plan or half a drift check is no result. The report of an apply is one: it says which steps were done. */
   requireWholeResult(): void {

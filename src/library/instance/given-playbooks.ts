@@ -1,15 +1,15 @@
 import { failure } from '../../core/diagnostics.ts';
 import { objectPath } from '../../playbook/files/playbook-files.ts';
-import type { CallRequest } from '../run/call.ts';
+import type { Call } from '../run/call.ts';
 
 /** Far beyond any playbook, and far below the limit of the stack. */
 const DEEPEST = 200;
 
 /** Reads the option `playbooks`. An object becomes a text at once, so that later changes to it have no effect. */
-export function givenPlaybooks(given: unknown = []): Required<Pick<CallRequest, 'operands' | 'playbookTexts'>> {
+export function givenPlaybooks(given: unknown = []): Pick<Call, 'playbooks' | 'playbookTexts'> {
   if (!Array.isArray(given)) throw failure('USAGE', 'The option playbooks must be an array of paths and objects.');
   const playbookTexts = new Map<string, string>();
-  const operands = Array.from(given, (playbook: unknown, index) => {
+  const playbooks = Array.from(given, (playbook: unknown, index) => {
     if (typeof playbook === 'string') return playbook;
     const place = `playbooks[${index}]`;
     if (!isPlainObject(playbook)) throw failure('USAGE', `${place} must be a path or a plain object.`);
@@ -17,7 +17,7 @@ export function givenPlaybooks(given: unknown = []): Required<Pick<CallRequest, 
     playbookTexts.set(objectPath(index), JSON.stringify(playbook, null, 2));
     return objectPath(index);
   });
-  return { operands, playbookTexts };
+  return { playbooks, playbookTexts };
 }
 
 /** JSON.stringify would turn a Map or a promise into `{}` and NaN into null, and the plan would declare that. */

@@ -1,0 +1,80 @@
+// The caller's side of a method: what the command line or a program supplies, and the errors that it gets back.
+import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
+import type { Difference, EngineEvent, StreamEvent } from '../core/documents/events.ts';
+import type { Plan } from '../core/documents/plan.ts';
+import { type ExitCode, exitOfDiagnostics, type SignalName } from './exit-codes.ts';
+import type { System } from './system/system.ts';
+
+export interface Caller {
+  readonly host: System;
+  readonly listener: Listener;
+  /** A caller without a prompter is never asked anything. */
+  readonly prompter?: Prompter;
+  /**
+   * With `awaitsSteps`, an interrupted run waits for its running steps, which `waitingFor` lists. Otherwise it just
+   * ends. The caller stops listening once it has shown the result, so that a signal can't cut off an apply's report.
+   */
+  listenForInterrupts(awaitsSteps: boolean, waitingFor?: () => readonly string[]): Interrupts;
+}
+
+/** Hears of a method's progress while it runs. */
+export interface Listener {
+  /** Whether anybody reads whole events. */
+  readonly isStreaming: boolean;
+  /** An event that also shows as progress. */
+  emit(event: EngineEvent): void;
+  /** An event that only `--format ndjson` and `onEvent` show. */
+  stream(event: StreamEvent): void;
+  /** A remark for a person who watches the run. */
+  note(text: string): void;
+  /** A warning that can't wait for the result. */
+  warnNow(diagnostic: Diagnostic): void;
+}
+
+/** Puts the questions of `apply` to a person. */
+export interface Prompter {
+  /** Whether a person is there to answer. */
+  canAsk(): boolean;
+  /** Shows the plan that the next question is about. */
+  showPlan(plan: Plan, applyCommand: string): void;
+  agrees(question: string, signal: AbortSignal): Promise<boolean>;
+}
+
+/** The two stages of an interrupt. */
+export interface Interrupts {
+  /** Nothing new starts. */
+  readonly stop: AbortSignal;
+  /** Requests in flight are abandoned. */
+  readonly abort: AbortSignal;
+  /** The first signal, if any. */
+  received(): SignalName | null;
+  /** Stops listening. A second call does nothing. */
+  dispose(): void;
+}
+
+/** A method has no result, for an expected reason. The hints of its diagnostics are ready to print. */
+export class MethodFailure extends DiagnosticError {
+  /** For a stale digest: how the plan differs from the reviewed plan. Null if the reviewed plan is not stored. */
+  readonly differences: readonly Difference[] | null;
+  readonly exitCode: ExitCode;
+
+  constructor(
+    reasons: readonly Diagnostic[],
+    differences: readonly Difference[] | null = null,
+    interruptedBy: SignalName | null = null,
+  ) {
+    super(reasons);
+    this.differences = differences;
+    this.exitCode = exitOfDiagnostics(reasons, interruptedBy);
+  }
+}
+
+/** A method had its result, and then failed while it closed a log or wrote a recording. `cause` is that failure. */
+export class FailureAfterResult extends Error {
+  readonly result: unknown;
+
+  constructor(result: unknown, cause: unknown) {
+    super('A method failed after it had its result.', { cause });
+    this.result = result;
+  }
+}

@@ -1,0 +1,52 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { Gap } from '../../../core/documents/gaps.ts';
+import { type LeftOut, partialListLines } from '../../../core/documents/inventory.ts';
+import { count } from '../../text.ts';
+import { verdictLine } from '../all-clear.ts';
+
+export interface ImportReport {
+  readonly provider: string;
+  readonly scope: string;
+  /** The playbook, as YAML. */
+  readonly text: string;
+  readonly steps: number;
+  readonly leftOut: readonly LeftOut[];
+  /** The kinds that were not looked for. */
+  readonly notSearched?: readonly string[];
+  readonly warnings: readonly Diagnostic[];
+  /** Set under `--from-terraform`. */
+  readonly terraform?: TerraformOrigin;
+}
+
+interface TerraformOrigin {
+  readonly path: string;
+  /** Counts Terraform's instances. */
+  readonly resources: Readonly<Record<'whole' | 'held' | 'left_out', number>>;
+  readonly held: readonly { readonly address: string; readonly why: readonly string[] }[];
+  /** Terraform's `removed` blocks. */
+  readonly removed: string;
+  /** The plan of the new playbook. Null without `--live`. */
+  readonly plan: {
+    readonly steps: number;
+    readonly differing: readonly { readonly address: string; readonly change: string }[];
+    readonly gaps: readonly Gap[];
+  } | null;
+}
+
+/** The lines for people that follow the playbook. They are not escaped yet. */
+export function importNotes({ scope, steps, leftOut, notSearched = [], terraform }: ImportReport): readonly string[] {
+  if (terraform !== undefined) return terraformNotes(steps, terraform);
+  const left = leftOut.reduce((sum, { what }) => sum + what.length, 0);
+  const counts = `${count(steps, 'step')} for ${scope}; ${left} left out, as the playbook's comment says.`;
+  return [counts, ...partialListLines(notSearched)];
+}
+
+function terraformNotes(steps: number, { path, resources, plan }: TerraformOrigin): readonly string[] {
+  const counts = `${count(steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
+  if (plan === null) return [counts];
+  return [
+    counts,
+    ...plan.differing.map(({ address, change }) => `${address}: the plan says ${change}.`),
+    verdictLine(`${plan.steps - plan.differing.length} of ${plan.steps} steps are as declared.`, plan.gaps),
+  ];
+}

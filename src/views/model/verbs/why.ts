@@ -1,0 +1,23 @@
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import type { HistoryEntry } from '../../../core/documents/reports.ts';
+import type { View } from '../view.ts';
+import { historyView } from './log.ts';
+
+export interface WhyReport {
+  /** A URN, or a step's name or address. */
+  readonly subject: string;
+  readonly stack: string | null;
+  readonly entries: readonly HistoryEntry[];
+  /** The subject names a step, and no infra.yaml lists the playbooks in which a renamed step could be found. */
+  readonly mayBeRenamed: boolean;
+  /** `infra log owned`, with the run's flags. */
+  readonly ownedCommand: string;
+  readonly diagnostics: readonly Diagnostic[];
+}
+
+export function whyView({ subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics }: WhyReport): View {
+  if (entries.length > 0) return historyView(subject, entries, diagnostics);
+  const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${ownedCommand}\` lists the owned resources.`;
+  const renames = mayBeRenamed ? ' To follow a renamed step, why needs an infra.yaml that lists its playbook.' : '';
+  return historyView(unknown + renames, entries, diagnostics);
+}
