@@ -127,14 +127,14 @@ if (!(values['if-stale'] && isDistFresh(root))) {
 function chunkOf(id, graph) {
   // zod's index exports its JSON Schema generator, which only `infra schema` calls.
   if (/zod.*json-schema/.test(id)) return null;
-  main ??= reachable(join(root, 'src/cli/main.ts'), graph);
-  offline ??= reachable(join(root, 'src/cli/commands/plan.ts'), graph);
+  main ??= reachable(['src/cli/main.ts'], graph);
+  offline ??= reachable(['src/cli/commands/plan.ts', 'src/library/methods/plan.ts'], graph);
   return main.has(id) ? 'main' : offline.has(id) ? 'workflow' : null;
 }
 
-/** The module and its transitive static imports. */
-function reachable(start, graph) {
-  const found = new Set([start]);
+/** The modules and their transitive static imports. */
+function reachable(paths, graph) {
+  const found = new Set(paths.map((path) => join(root, path)));
   for (const id of found) for (const next of graph.getModuleInfo(id)?.importedIds ?? []) found.add(next);
   return found;
 }

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import { causeOf, DiagnosticError } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { reworded } from '../../library/flags.ts';
 import { replaceFile } from '../../library/system/new-files.ts';
 import { readNonEmptyFile } from '../../playbook/files/playbook-files.ts';
 import { formatPlaybook } from '../../playbook/syntax/format.ts';
 import { Findings } from '../../playbook/yaml/findings.ts';
-import { reworded } from '../../library/flags.ts';
 import { escapeText } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 
