@@ -1,3 +1,4 @@
+import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
@@ -179,7 +180,7 @@ export class Output implements Listener {
     const options = this.#optionsFor(format === 'human' ? stream : FILE);
     if (format === 'human') {
       if ('human' in result) return result.human(options);
-      return renderText(stream.isTTY ? await this.#unseen(result.view(options)) : result.view(options), options);
+      return renderText(stream.isTTY ? this.#unseen(result.view(options)) : result.view(options), options);
     }
     const detail = { ...options, color: false, verbose: options.verbose || WITH_UNCHANGED.includes(format) };
     const view = 'view' in result ? result.view(detail) : verbatimView(result.human(detail));
@@ -190,9 +191,8 @@ export class Output implements Listener {
   }
 
   /** The part of a report that the terminal does not show yet. */
-  async #unseen(report: View): Promise<View> {
+  #unseen(report: View): View {
     if (this.#previewed === null) return this.progress.unseen(report);
-    const { withoutWarningsOf } = await import('../../views/model/verbs/apply.ts');
     return this.progress.unseen(withoutWarningsOf(this.#previewed, report));
   }
 
