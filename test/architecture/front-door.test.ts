@@ -50,11 +50,13 @@ test('the library knows exit codes only for its errors', () => {
   ]);
 });
 
-test('a method renders nothing: of the views it runs only the helpers for words and shell commands', () => {
-  const rendering = IMPORTS.filter(
-    ({ file, target, isTypeOnly }) =>
-      /^src\/library\/(?!instance)/.test(file) && /^src\/views\/(?!(text|shell)\.ts$)/.test(target) && !isTypeOnly,
-  );
+test('the library makes no view, and only `openInfra` makes a JSON document', () => {
+  // These three count, quote a suggested command, and write the file of `--record`.
+  const helpers = ['src/views/text.ts', 'src/views/shell.ts', 'src/views/json/render.ts'];
+  const rendering = IMPORTS.filter(({ file, target, isTypeOnly }) => {
+    if (!LIBRARY.includes(file) || !target.startsWith('src/views/') || isTypeOnly) return false;
+    return !helpers.includes(target) && !(file.startsWith('src/library/instance') && target.includes('/json/'));
+  });
   expect(rendering.map(({ place, target }) => `${place} imports ${target}`)).toEqual([]);
 });
 
