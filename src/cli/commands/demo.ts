@@ -1,13 +1,13 @@
 import { failure } from '../../core/diagnostics.ts';
 import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { flagWords } from '../../library/flags.ts';
 import { commandLines, paragraph } from '../../views/human/fit.ts';
 import { paint } from '../../views/human/style.ts';
-import { flagWords } from '../../library/flags.ts';
 import { shellCommand } from '../../views/shell.ts';
 import { block } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
-import { hostWith, styleOf } from '../host/host.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
+import { hostWith, styleOf } from '../host/host.ts';
 import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from './demo/files.ts';
 
 export const command: CommandSpec = {

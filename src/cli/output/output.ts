@@ -1,4 +1,3 @@
-import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
 import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, diagnostic, messageOf } from '../../core/diagnostics.ts';
@@ -15,6 +14,7 @@ import { failureEvents, ndjsonLine } from '../../views/json/events.ts';
 import { renderJson } from '../../views/json/render.ts';
 import { failureView } from '../../views/model/failure.ts';
 import { verbatimView } from '../../views/model/verbatim.ts';
+import { withoutWarningsOf } from '../../views/model/verbs/apply.ts';
 import type { Detail, View } from '../../views/model/view.ts';
 import type { Invocation } from '../command.ts';
 import { type Format, formatsOf, PICTURE_FORMATS, parseFormat } from '../formats.ts';

@@ -1,6 +1,6 @@
-import { nameSourceInStack } from '../system/source-stack.ts';
 import type { Diagnostic, Difference, InfraError as Promised } from '../../../types/library.d.ts';
 import type { ExitCode } from '../exit-codes.ts';
+import { nameSourceInStack } from '../system/source-stack.ts';
 
 /** The JSON document that the command line prints for a failure. */
 export interface FailureDocument {
