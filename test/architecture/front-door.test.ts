@@ -18,6 +18,7 @@ const SURFACE = [
   'system/system.ts',
   'system/new-files.ts',
   'system/package-root.ts',
+  'system/source-stack.ts',
   'version.ts',
   // infra.yaml, for `ci`, `init`, `emulator` and `completion`.
   'workspace/configuration.ts',
