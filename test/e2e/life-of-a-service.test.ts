@@ -131,8 +131,8 @@ async function growDisk(shop: Shop): Promise<void> {
   // Google's own resize is still running, so the update has to wait for it.
   shop.tool('sql').input.settings.dataDiskSizeGb = 50;
   const { steps, cloud } = await shop.change();
-  // The instance's address is known only after its update. It stays, so nothing is sent to the app.
-  expect(steps).toEqual({ sql: 'update', app: 'update' });
+  // A resize can't change the instance's address, so the app that uses the address is unchanged.
+  expect(steps).toEqual({ sql: 'update' });
   expect(cloud).toEqual({ 'instances/shop': { 'settings.dataDiskSizeGb': '50' } });
 }
 

@@ -2,7 +2,7 @@
 import type { DriftEntry, DriftReport } from '../../../types/library.d.ts';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSame, valueAt } from '../values.ts';
-import { labelOf, type Thing } from '../world/things.ts';
+import { labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { isCreateOnly } from './reports.ts';
 import { Breach, type Command, namesField, thingsLabelled } from './seen.ts';
@@ -18,7 +18,7 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     if (entry.drift === 'unchecked') continue;
     const present = thingsLabelled(things, label);
     const thing = present.find((one) => ledger.biographyOf(one) === applied.biography);
-    if (present.length === 0 && entry.drift === 'in_sync')
+    if (present.length === 0 && entry.drift === 'in_sync' && !waitsInDeletedHolder(applied.thing, things))
       throw new Breach(5, 'drift does not see a deleted resource', label);
     if (thing === undefined) continue;
     judgeFields(applied, thing, entry, document);
@@ -37,6 +37,11 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     !document.violations?.length;
   if (isQuiet && exitCode !== 0) throw new Breach(5, 'an untouched stack is not quiet', `exit ${exitCode}`);
   if (drift.argv.includes('--grants')) judgeGrants(ledger, drift);
+}
+
+/** A deleted folder or project keeps its grants for an undelete. Drift reports the folder or project itself. */
+function waitsInDeletedHolder({ type, parent }: Thing, things: Things): boolean {
+  return type === 'grant' && parent !== null && /^(folders|projects)\/[^/]+$/.test(parent) && !things.has(parent);
 }
 
 function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: DriftReport): void {
