@@ -95,25 +95,24 @@ async function call<Name extends MethodName>(instance: Instance, name: Name, giv
   const listener = new EventFeed(onEvent, () => host.now());
   for (const warning of warnings) listener.warnNow(warning);
   const abort = new AbortListener(signal);
-  const documentAfter = async (events: readonly StreamEvent[], document: object): Promise<object> => {
-    const early = await listener.end(events);
-    return detached(withDiagnostics(document, early));
-  };
   const ended = await callMethod(name, options, { host, listener, listenForInterrupts: abort.listen })
     .then((result) => result as ProgramResult<Name>, expectedFailure)
     .finally(() => abort.dispose());
-  const document = await (ended instanceof MethodFailure
-    ? documentAfter(
-        failureEvents(ended.diagnostics, ended.differences),
-        failureDocument(name, ended.diagnostics, ended.differences),
-      )
-    : documentAfter(
-        ended.report.diagnostics.map((diagnostic) => ({ type: 'diagnostic', diagnostic })),
-        DOCUMENTS[name](ended),
-      ));
+  const { events, json } = endingOf(name, ended);
+  const document = detached(withDiagnostics(json, await listener.end(events)));
   abort.requireWholeResult();
   if (ended instanceof MethodFailure) throw new InfraError(document as FailureDocument, ended.exitCode);
   return document;
+}
+
+/** The last events of a call, and its JSON document. */
+function endingOf<Name extends MethodName>(name: Name, ended: ProgramResult<Name> | MethodFailure) {
+  if (ended instanceof MethodFailure) {
+    const { diagnostics, differences } = ended;
+    return { events: failureEvents(diagnostics, differences), json: failureDocument(name, diagnostics, differences) };
+  }
+  const events = ended.report.diagnostics.map((diagnostic): StreamEvent => ({ type: 'diagnostic', diagnostic }));
+  return { events, json: DOCUMENTS[name](ended) };
 }
 
 /** A call either resolves or rejects, so a failure after the result takes the result's place. Rethrows a bug. */

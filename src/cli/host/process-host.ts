@@ -68,7 +68,10 @@ function openStream(fd: 1 | 2): ProcessStream {
       }
     },
     flush: async () => {
-      if (errorCode === null && device?.writableLength) await new Promise((done) => device.write('', done));
+      if (device === null) return;
+      if (errorCode === null && device.writableLength) await new Promise((done) => device.write('', done));
+      // Node emits the error of a failed write a tick later, and the result may be the last thing that a verb does.
+      await new Promise((done) => setImmediate(done));
     },
     failure: () => (CLOSED_BY_READER.includes(errorCode) ? null : errorCode),
   };
