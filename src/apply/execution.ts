@@ -21,7 +21,7 @@ export const FRESH_MS = 5000;
  */
 const FEWEST_BULK_CREATES = 50;
 
-/** Writes at once in all lanes together, unless the user sets `parallelism`. */
+/** The most writes that run at once, to all providers together, unless the user sets `parallelism`. */
 const DEFAULT_PARALLELISM = 50;
 
 export function hasFailed(run: StepRun): boolean {
@@ -50,8 +50,8 @@ export interface Execution extends ExecutionRequest {
   readonly hooks: WriteHooks;
   readonly recent: RecentChanges;
   /**
-   * The stacks in which a write has failed and that will be rolled back, so no further write starts in them. The value
-   * is the diagnostic for their remaining steps.
+   * The stacks in which a write has failed whose provider can roll back. No further write starts in them, even under
+   * `--no-rollback`. The value is the diagnostic for their remaining steps.
    */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
@@ -142,7 +142,10 @@ export function notStarted(why: Diagnostic): StepEnd {
   return ended('skipped', { ...why, severity: 'note' });
 }
 
-/** Why the run may start no more steps, or null if it may. */
+/**
+ * Why the run may start no more steps: the log can't be written, the run was interrupted, `--timeout` is over, or a
+ * step has failed under `--fail-fast`. Null if the run may go on.
+ */
 export function whyStopped({ journal, settings, abort, failed }: Execution): Diagnostic | null {
   if (journal.failure !== null) return journal.failure;
   if (settings.stop.aborted) return diagnostic('INTERRUPTED', 'the run was interrupted: nothing new was started.');

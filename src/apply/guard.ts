@@ -14,7 +14,10 @@ import { dependenciesOf, type Execution, providerOf } from './execution.ts';
 type NewPlaces = Execution['newPlaces'];
 
 /**
- * Checks all steps against their guards before the first write. Each returned error names the steps that it concerns.
+ * Before the first write, asks the cloud whether the containers and accounts that the steps use satisfy the steps'
+ * `guard`, such as its pinned organisation. Returns the errors, each of which names the steps that it concerns. It
+ * skips blocked steps, ensure steps with nothing to do, and the containers and accounts in `created`, which this plan
+ * has yet to create.
  */
 export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {
   const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
@@ -47,7 +50,7 @@ export async function guardStep(run: StepRun, session: ReadSession): Promise<voi
 
 /**
  * The containers and accounts that the plan creates, each with the step that creates it. They can't be read yet, so the
- * guard checks their parents instead.
+ * guard checks their parents instead. Empty if no step has a `guard`.
  */
 export function newPlaces(runs: readonly StepRun[]): NewPlaces {
   const places = new Map<string, StepRun>();
@@ -62,8 +65,9 @@ export function newPlaces(runs: readonly StepRun[]): NewPlaces {
 }
 
 /**
- * Just before a step's request, checks the containers and accounts that `guardPlan` could not check, because they did
- * not exist or their ids were unknown. It skips the places that this run has written under the same guard.
+ * Just before a step's request, checks against the step's `guard` the containers and accounts that `guardPlan` could
+ * not check, because they did not exist or their ids were unknown. `desired` has the step's values as they are known
+ * now. It skips a container or account that a step with the same guard has written in this run. Returns the violations.
  */
 export async function guardLatePlaces(execution: Execution, run: StepRun, desired: ValueObject) {
   const { catalogue, declaration, step } = run.item;
@@ -86,8 +90,10 @@ function existingPlaces({ item, desired, live }: StepRun, created: NewPlaces): r
 }
 
 /**
- * Whether the guard's live check covers the step. It covers writes, read steps, held steps, and deletes of absent
- * resources. It does not cover an ensure step that has nothing to do.
+ * Whether the apply checks the step's `guard` against the cloud before the first write. False for a step without a
+ * guard, a blocked step, a step whose change is `unknown`, and the destroy of a resource that the stack does not own.
+ * Also false for an ensure step that is not held and has nothing to write or record. True for all others, including
+ * read steps, held steps, and deletes of absent resources.
  */
 function isGuarded(run: StepRun): boolean {
   const { item, change } = run;

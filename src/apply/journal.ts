@@ -174,12 +174,18 @@ function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBo
   return { type: 'provider.intent', ...request, provider_fact: fact };
 }
 
-/** False if somebody else may have made the resource: the write found it there, or no answer named it. */
+/**
+ * Whether the write's `result` lets the log treat the resource as this write's work. False if somebody else may have
+ * made the resource: no request was needed (`noop`), or no answer said that the create made it (`isUnproven`). True for
+ * every other result, even a failure.
+ */
 function provesAuthorship(result: WriteResult): boolean {
   return result.kind !== 'noop' && !('isUnproven' in result && result.isUnproven);
 }
 
 /**
+ * The rows that end a write, in the order in which to append them. The `outcome` comes first, unless it is `failed` or
+ * nothing proves that the write made the resource (`isProven` is false); then the `facts` come first.
  * A crash may cut an append short, so the first row must not say too much by itself. A lone `failed` would close the
  * intent of a half-made resource. A lone `done` would tell the next run that the cloud confirmed the create as ours.
  */

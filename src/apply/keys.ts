@@ -20,8 +20,9 @@ function versionsOf({ steps }: Execution, { item }: StepRun): readonly StepRun[]
 }
 
 /**
- * If the step would make a key whose secret could not be stored, returns how the step ends without making the key. That
- * happens when a version step can't write, or a dependency of a version step has failed. Otherwise null.
+ * For a step that would create a key, such as a service account key, whose secret could not be stored: how the step
+ * ends without creating the key, as blocked or skipped. That happens if a secret-version step that is to store the
+ * secret has no create or update planned, or if a dependency of that step has failed or was skipped. Otherwise null.
  */
 export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null {
   if (!run.issuesKey) return null;
@@ -37,8 +38,9 @@ export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null
 }
 
 /**
- * Creates the key, stores its secret, and deletes the older keys. It ends the key's step, and also the secret version
- * steps if the key was created.
+ * Creates the step's key, stores its secret through the secret-version steps, and then deletes the step's older keys.
+ * Unless every version step succeeds, the older keys stay and the step fails. If surely no version has the secret, the
+ * new key is deleted again. It ends the key's step, and also the version steps that it ran.
  */
 export async function issueKey(execution: Execution, run: StepRun, writer: Writer): Promise<void> {
   const { abort, settings, hooks, ports } = execution;

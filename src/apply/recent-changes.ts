@@ -41,7 +41,10 @@ export class RecentChanges {
     return this.#changes.some((change) => isRecentFor(stack, change, now));
   }
 
-  /** The recent changes of this run and of the stack's earlier runs, newest first. */
+  /**
+   * The changes of the last ten minutes, newest first: all writes of this run, in whichever stack, and the resources
+   * that earlier runs created in `stack`.
+   */
   of(stack: string): readonly RecentChange[] {
     const now = this.#now();
     return this.#changes

@@ -25,9 +25,11 @@ import { guardLatePlaces } from './guard.ts';
 // The reads that an apply makes: the last check before each write, and the read steps that had to wait for a write.
 
 /**
- * Prepares a step for its write: fills in the results of earlier steps, and reads the resource again if the plan's read
- * is old or came from a list. Returns null if the write may be sent. Otherwise it returns how the step ends without a
- * write, for example as `STALE`. Throws DiagnosticError.
+ * Prepares a step for its write: fills in the results of earlier steps, and checks the step's guard and the policies
+ * again. It also reads the resource again if the plan's read is older than `FRESH_MS` or came from a list, unless the
+ * write makes its own read, as a grant's may. Returns null if the write may be sent. Otherwise it returns how the step
+ * ends without a write: for example, refused as `STALE`, or as `noop` if the change has happened meanwhile. Throws
+ * DiagnosticError.
  */
 export async function refresh(execution: Execution, run: StepRun): Promise<StepEnd | null> {
   const { item } = run;
@@ -117,8 +119,10 @@ async function observeAgain(execution: Execution, run: StepRun, desired: ValueOb
 }
 
 /**
- * How the new read `now` departs from the planned step, in words for the `STALE` error. Null if the write is still as
- * planned. In addition to `departureFrom`, a delete requires that the resource's state and etag are unchanged.
+ * How the step as it was just read again (`now`) departs from the planned step (`run`), in words for the `STALE` error,
+ * such as "labels changed". Null if the write would still do no more than the plan showed. For a delete, a changed
+ * state or etag is a departure too, unless this run may have changed the etag itself by deleting the resource's
+ * contents.
  */
 function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepRun): string | null {
   if (now.change !== run.change)

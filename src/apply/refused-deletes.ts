@@ -12,8 +12,9 @@ function traitsOf({ item }: StepRun) {
 }
 
 /**
- * For a delete of a resource that the cloud also removes with its container, such as a Cloud SQL database: the step of
- * this run that has yet to delete the container. Otherwise undefined.
+ * For a delete step whose kind has the trait `yieldsToContainer`, as a Cloud SQL database has: the step of this run
+ * that has yet to delete the resource's container, which removes the resource too. Undefined for other kinds, and if
+ * there is no such step.
  */
 export function containerToGo({ steps }: Execution, run: StepRun): StepRun | undefined {
   if (run.change !== 'delete' || traitsOf(run).yieldsToContainer !== true) return undefined;
@@ -24,9 +25,10 @@ export function containerToGo({ steps }: Execution, run: StepRun): StepRun | und
 }
 
 /**
- * If the cloud refused a delete as in use, as for a database with open sessions, postpones the step until its
- * container's delete has ended. Otherwise the refusal would keep the container, which costs money. Returns false if the
- * step was not postponed, so that the refusal is final.
+ * Postpones a delete that the cloud refused as in use (`refusal`), if this run has yet to delete a container that takes
+ * the resource along. An example is a Cloud SQL database with open sessions, whose instance is deleted too; only kinds
+ * with the trait `yieldsToContainer` qualify. Otherwise the refusal would keep the container, which costs money.
+ * Returns whether the step was postponed; if not, the caller must end it.
  */
 export function leaveToContainer(execution: Execution, run: StepRun, refusal: StepEnd): boolean {
   const isInUse = refusal.outcome === 'failed' && refusal.diagnostics.some(({ code }) => code === 'IN_USE');
@@ -58,9 +60,12 @@ export function resumePostponed(execution: Execution): readonly StepRun[] {
 }
 
 /**
- * Whether the delete `run` may go ahead although the delete `earlier`, which it waits for, has not succeeded. It may if
- * the cloud itself holds the earlier resource for hours or days, and only the order of creation ties the two. For
- * example, a reserved range may be deleted while the cloud still holds a subnet.
+ * Whether the delete `run` may go ahead although the delete `earlier`, which it waits for, has not succeeded. For
+ * example, a reserved range may be deleted while the cloud still holds a subnet. All of these must be true:
+ * - `run` is part of a destroy or a prune, and is no delete step that the user wrote.
+ * - The plan has read the list of the users of `run`'s resource, and the resource of `earlier` is not among them.
+ * - `earlier` did not succeed only because the cloud itself holds its resource, or a resource whose delete it waits
+ *   for, for hours or days.
  */
 export function mayOvertake(execution: Execution, run: StepRun, earlier: StepRun): boolean {
   // Only an order that reverses the order of creation may be overtaken. A `depends_on` that the user wrote on a delete
@@ -71,9 +76,10 @@ export function mayOvertake(execution: Execution, run: StepRun, earlier: StepRun
 }
 
 /**
- * Whether the resource of `run` must stay because the update or delete of `user` has failed. If that delete failed only
- * because the cloud itself holds `user`, then `user` serves nobody any more, and keeps only the resources that it is
- * inside of or attached to.
+ * Whether the resource of the delete `run` must stay for `user`, a step whose resource uses it and had to be updated or
+ * deleted first. True if `user` did not succeed. There is one exception: the delete of `user` failed only because the
+ * cloud itself holds that resource for a while. It then serves nobody any more, and the result is true only if the read
+ * of `run` lists it as being inside or attached.
  */
 export function stillNeeds(user: StepRun, run: StepRun): boolean {
   return hasFailed(user) && (!isHeld(user) || isOccupiedBy(run, user));

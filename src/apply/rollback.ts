@@ -10,9 +10,10 @@ import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecy
 import { type Execution, finish } from './execution.ts';
 
 /**
- * In each stack where a write failed, deletes the resources that this run created, newest first. Only a resource on
- * which the cloud stores the run's nonce can be rolled back. Returns a diagnostic for each stack whose rollback is
- * incomplete.
+ * In each stack where a write failed, deletes the resources that this run created, newest first. That applies only to a
+ * provider that stores a create's nonce on the resource (`recovery`); the failures and creates of other providers are
+ * ignored. Protected resources stay, with the resources that they need. Nothing is deleted under `--no-rollback`, after
+ * a second interrupt, or after `--timeout`. Returns a diagnostic for each stack whose rollback is incomplete.
  */
 export async function rollBack(execution: Execution): Promise<readonly Diagnostic[]> {
   if (!execution.prepared.options.rollback) return [];

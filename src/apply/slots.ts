@@ -1,9 +1,9 @@
 import type { Lane } from '../providers/lifecycle-provider.ts';
 
-/** Operations in flight for each slot. */
+/** A write that sleeps between polls holds no slot. This many writes for each slot may be unfinished at once. */
 const OPERATIONS_PER_SLOT = 10;
 
-/** Runs a write's pause without its slots. */
+/** Runs `pause`, such as the sleep between two polls, with the write's slots given up. Then waits to get them back. */
 export type Idle = (pause: () => Promise<void>) => Promise<void>;
 
 interface Usage {
@@ -30,7 +30,12 @@ export class Slots {
     this.#total = { name: '', width: () => total };
   }
 
-  /** Whether another write may start in these lanes. A width of one means one step at a time. */
+  /**
+   * Whether another write may start now: the total limit and each of the `lanes` must have a free slot. A lane is a
+   * group of writes that share a limit, such as the writes to one API. Sleeping writes hold no slot, but a lane takes
+   * only `OPERATIONS_PER_SLOT` unfinished writes for each slot. Where the limit is one, a write must end before the
+   * next starts.
+   */
   hasRoom(lanes: readonly Lane[] = []): boolean {
     return [this.#total, ...lanes].every((lane) => {
       const [width, { awake, started }] = [lane.width(), this.#usageOf(lane)];
@@ -38,12 +43,16 @@ export class Slots {
     });
   }
 
-  /** The slots that are taken in these lanes. */
+  /** The number of slots that are taken, summed over the `lanes`. A write that is in two of them counts twice. */
   takenIn(lanes: readonly Lane[]): number {
     return lanes.reduce((sum, lane) => sum + this.#usageOf(lane).awake, 0);
   }
 
-  /** Starts at once: a write asks `hasRoom` first, a read does not. */
+  /**
+   * Runs `work` at once, and counts it against the total limit and the limits of `ownLanes` until it ends. It never
+   * waits for a free slot, so a caller that must keep to the limits asks `hasRoom` first. `work` gets `idle`, with
+   * which it frees its slots during a pause.
+   */
   async run(ownLanes: readonly Lane[], work: (idle: Idle) => Promise<void>): Promise<void> {
     const lanes = [this.#total, ...ownLanes];
     this.#count(lanes, 'awake', 1);

@@ -4,9 +4,9 @@ import { DEFAULT_POLL, type PollSpec, type Step } from '../core/steps/step.ts';
 const LONG_POLL: PollSpec = { maxAttempts: Number.POSITIVE_INFINITY, intervalMs: 10_000, maxWaitSecs: 7200 };
 
 /**
- * The limits for polling a step's long-running operation. The step's own `poll` wins. The default is two hours, or the
- * step's `timeout`, even if that is longer. Under `exec` the default is two minutes, as in NoETL's provider tool,
- * unless the action has `waitsLong`.
+ * The limits for polling a step's long-running operation. Each key of the step's own `poll` wins. By default the
+ * polling lasts as long as the step's `timeout`, or two hours if it has none. Under `exec` the default is two minutes
+ * instead, whatever the `timeout`, as in NoETL's provider tool, unless the action has `waitsLong`.
  */
 export function pollLimits(step: Pick<Step, 'poll' | 'timeoutMs'>, spec: ActionSpec, verb: string): PollSpec {
   const { poll, timeoutMs } = step;

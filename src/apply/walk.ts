@@ -21,7 +21,11 @@ import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
 import { writeBatch } from './write.ts';
 import { WriteQueue } from './write-queue.ts';
 
-/** Carries out the planned steps, each after its dependencies. A failed step stops only the steps that depend on it. */
+/**
+ * Carries out the planned steps, each after its dependencies, and in parallel where it can. A failed step blocks the
+ * steps that depend on it, and the others go on. But no further write starts at all under `--fail-fast`, and none in
+ * the failed step's stack if its provider can roll back.
+ */
 export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   return new Walker(execution, runs).run();
 }

@@ -34,15 +34,20 @@ export class WriteQueue {
     this.#execution = execution;
   }
 
-  /** A step joins the waiting write of its batch, if there is one. */
+  /**
+   * Queues the step's write. If a waiting write can share its request, as grants in one IAM policy can, the step joins
+   * it.
+   */
   add(run: StepRun): void {
     const key = batchOf(run);
     (this.#writes.get(key) ?? this.#open(key, run)).runs.push(run);
   }
 
   /**
-   * Takes the next write that has room and whose lock is free, or returns null. The emptiest lanes go first, so that
-   * one API does not take every slot while steps of other APIs wait.
+   * Removes and returns the next write that may start, or null if none may. Its limits must have a free slot, and
+   * `isLocked` must be false for its `lock`. The writes whose limits have the fewest slots taken go first, so that one
+   * API does not take every slot while steps of other APIs wait. A batch of slow writes (`waitsLong`) is handed out
+   * step by step.
    */
   take(isLocked: (lock: string) => boolean): QueuedWrite | null {
     const { slots } = this.#execution;
@@ -82,7 +87,11 @@ export class WriteQueue {
   }
 }
 
-/** A `parallelism` that the user has set is the only bound, so the write then has no lanes. */
+/**
+ * The limits, besides the run's total, that the step's write counts against, such as one for its API in its project. A
+ * provider that names none gets one limit of `DEFAULT_WIDTH` for all its writes. Empty if the user has set
+ * `parallelism`, which is then the only limit.
+ */
 function lanesOf(execution: Execution, run: StepRun): readonly Lane[] {
   const { provider } = run;
   if (execution.settings.parallelism !== null || provider === null) return [];
@@ -90,7 +99,10 @@ function lanesOf(execution: Execution, run: StepRun): readonly Lane[] {
   return own ?? [{ name: provider.identity.providerId, width: () => DEFAULT_WIDTH }];
 }
 
-/** The result of an earlier step may name the place of the resource. */
+/**
+ * The step's desired values, with the results of earlier steps filled in, because such a result may name the project
+ * whose limit the write counts against. If filling them in fails, returns the values as planned.
+ */
 function knownValues({ steps }: Execution, run: StepRun): ValueObject {
   try {
     return run.desiredWith((address) => steps.get(address)?.result);

@@ -45,7 +45,10 @@ function sendAlone(execution: Execution, run: StepRun): Promise<void> {
   return run.issuesKey ? issueKey(execution, run, { send, writeBatch, operationOf }) : send(execution, [run]);
 }
 
-/** Replaces a resource: runs `deletion`, then the create of `run`, and reports the two as one step. */
+/**
+ * Replaces a resource: runs `deletion`, and only if the old resource is then gone, the create of `run`. It reports the
+ * two as one step. Nothing is deleted if the secrets that the create needs can't be read.
+ */
 async function replace(execution: Execution, run: StepRun, deletion: StepRun): Promise<void> {
   const { ports, journal } = execution;
   const startedAt = ports.clock.now();
@@ -262,8 +265,9 @@ function unrecorded(failure: Diagnostic): StepEnd {
 }
 
 /**
- * Ends a step after its write, or postpones a refused delete. If the write failed and the provider can roll back, no
- * further write starts in the step's stack.
+ * Ends a step with `end` after its write. But a delete that the cloud refused as in use is postponed instead, if the
+ * delete of its container will take it along. If the write failed and the provider can roll back, no further write
+ * starts in the step's stack.
  */
 function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
   if (leaveToContainer(execution, run, end)) return;

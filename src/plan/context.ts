@@ -58,8 +58,9 @@ export interface PlanContext extends Planning, Pick<Target, 'readsAlone' | 'peer
 }
 
 /**
- * Builds the state that planning starts from. It indexes the log's resources, and asks the cloud, with each step's own
- * auth, which URNs mean the same resource, such as a project's id and its number.
+ * Builds the state that planning starts from, out of the prepared steps (`offline`) and the `log`. If the log and the
+ * steps may spell one resource in two ways, such as by a project's id and by its number, it reads the cloud with the
+ * step's own auth to find out. It reads nothing else from the cloud. For `older`, see `OlderClaims`.
  */
 export async function startPlanning(
   ports: EnginePorts,
@@ -97,8 +98,9 @@ export async function startPlanning(
 }
 
 /**
- * Chooses how to treat an older claim of this stack on a resource that another stack wrote last. A destroy or a prune
- * must see the claim as its own, to give it up. Any other run only respects the claim.
+ * Chooses how the run treats a resource that several stacks claim, if a release up to 0.3.0 recorded it last. Returns
+ * `own` for a destroy and for a run with pruning on: the run's stack then counts as the owner, so that it can give its
+ * claim up. Otherwise returns `respected`: the stack that wrote last stays the owner.
  */
 function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
   return verb === 'destroy' || (options.prune ?? playbook.prune) ? 'own' : 'respected';
@@ -106,6 +108,7 @@ function olderClaimsIn({ verb, options, playbook }: Prepared): OlderClaims {
 
 /**
  * Returns a function that opens a step's provider. Steps with the same auth, endpoint and settings share one provider.
+ * In an offline plan, the function opens nothing and always answers `unusable`.
  */
 function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext['open'] {
   const opened = new Map<string, Promise<OpenedProvider>>();
@@ -120,8 +123,9 @@ function providerOpener(ports: EnginePorts, { options }: Prepared): PlanContext[
 }
 
 /**
- * Blocks each delete step whose resource may be, or may contain, a protected resource that the log has under another
- * URN. This applies when the read that would tell the two URNs apart has failed.
+ * Returns `prepared` with each delete step blocked that might delete a protected resource under another URN.
+ * `unresolved` has the URNs that may mean one resource, but where the read that would tell has failed. For example, a
+ * step deletes a project by its id, the log protects a project by its number, and neither project could be read.
  */
 export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: Aliases): Prepared {
   const steps = new Map(prepared.steps);

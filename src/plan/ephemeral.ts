@@ -17,16 +17,19 @@ function hasDisposableResource({ ownership, urn }: StepRun): boolean {
 }
 
 /**
- * Whether an ephemeral stack may turn the cloud's deletion protection off for this step. That holds for the ensure
- * steps of infra's shipped modules, unless they say `protect: true`.
+ * Whether an ephemeral stack may turn the cloud's deletion protection off for this step. True only for an ensure step
+ * that comes from one of infra's shipped modules and does not say `protect: true`. It does not check that the step's
+ * stack is ephemeral.
  */
 export function followsEphemeralStack({ step, spec }: PreparedStep): boolean {
   return spec.kind === 'ensure' && step.module?.isShipped === true && step.protect !== true;
 }
 
 /**
- * For a step of an ephemeral stack, returns a copy that declares the cloud's deletion protection off, or null if that
- * does not apply. The planner uses the copy only if `isDisposableOrNew` holds once the resource is read.
+ * Returns a copy of the step that declares the cloud's deletion protection off, so that a preview can be deleted again.
+ * Null unless the step turns that protection on, belongs to an ephemeral stack, comes from a shipped module, and does
+ * not say `protect: true`. The planner uses the copy only for a new resource, or for a resource that this ephemeral
+ * stack created and that no other stack has claimed.
  */
 export function withoutCloudGuard(item: PreparedStep, { model }: Ownership): PreparedStep | null {
   if (item.stack === null || !model.isEphemeral?.(item.stack) || !followsEphemeralStack(item)) return null;
@@ -39,8 +42,9 @@ export function isDisposableOrNew(run: StepRun): boolean {
 }
 
 /**
- * Marks the delete step of a disposable resource, so that the provider may first remove the contents that would block
- * the delete, such as a bucket's objects.
+ * Sets `isDisposable` on the declaration of a delete step, if the step's stack is ephemeral, created the resource, and
+ * never shared it. The provider may then first remove the contents that would block the delete, such as a bucket's
+ * objects. Does nothing for any other step.
  */
 export function markDisposable(run: StepRun): void {
   if (run.kind !== 'delete' || !isInEphemeralStack(run) || !hasDisposableResource(run)) return;
@@ -48,9 +52,10 @@ export function markDisposable(run: StepRun): void {
 }
 
 /**
- * Whether the step would record this stack's first claim on a resource that another stack made. The resource would stop
- * being disposable, and its maker could no longer delete it. Grants and enabled APIs are exempt: they have no name that
- * a preview could vary and no protection, so stacks may share them.
+ * Whether an ensure step with nothing to change would record this stack's first claim on a resource that another stack
+ * created or adopted. `others` are the other stacks' claims. The resource would stop being disposable, and its maker
+ * could no longer delete it. False for grants, enabled APIs and service identities: they have no name that a preview
+ * could vary and no protection, so stacks may share them.
  */
 function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
   const { kind, change, held, item, ownership } = run;
@@ -60,8 +65,9 @@ function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
 }
 
 /**
- * The error for a step of an ephemeral stack that would change, take or delete another stack's resource. An ordinary
- * stack only gets a warning for such a change. An ephemeral stack is refused, even under `--take-over`.
+ * The `NOT_OURS` error for a step of an ephemeral stack that would change, adopt, share or delete another stack's
+ * resource, even under `--take-over`. A delete that would take such a resource along counts too. Empty for a read step,
+ * and for every step of an ordinary stack.
  */
 export function whyTouchesOtherStack(run: StepRun): readonly Diagnostic[] {
   if (run.kind === 'read' || !isInEphemeralStack(run)) return [];

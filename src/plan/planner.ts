@@ -55,8 +55,9 @@ export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
 }
 
 /**
- * Plans every step, in parallel where the dependencies allow, and returns the plan with its digest. It only reads:
- * nothing is written to the cloud or the log.
+ * Plans every selected step, in parallel where the dependencies allow, together with the deletes that `--prune` and
+ * authoritative steps add. It only reads: nothing is written to the cloud or the log. The returned plan has no digest
+ * if the change of a step that is not held stays `unknown`, as in an offline plan.
  */
 export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
   const { ports, prepared, ownership, sessionOf } = planning;
@@ -188,8 +189,8 @@ export async function runPlan(planning: Planning, verb: PlanVerb): Promise<PlanR
 type PlanAll = (context: PlanContext, items: readonly PreparedStep[]) => Promise<readonly StepRun[]>;
 
 /**
- * The addresses of the authoritative steps, and of all the steps that depend on them. Empty unless the verb is `plan`
- * or `apply`, because no other verb removes undeclared grants.
+ * The addresses of the authoritative steps, which remove the grants that they don't list, and of all the steps that
+ * depend on them. Empty unless the verb is `plan` or `apply`, because no other verb removes undeclared grants.
  */
 function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
   const steps = isConverging(prepared) ? [...prepared.steps] : [];
@@ -200,7 +201,8 @@ function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
 
 /**
  * Finds the owned resources that the playbook no longer declares. Then plans the extra delete steps: the grants that
- * authoritative steps remove, and the resources that `--prune` deletes.
+ * authoritative steps remove and, if pruning is on, the undeclared resources. `own` are the playbook's planned steps,
+ * and the returned `runs` are those plus the extra steps. For `adopt` and `destroy` it searches and plans nothing.
  */
 async function planUndeclared(
   context: PlanContext,
@@ -254,8 +256,8 @@ async function planUndeclared(
 }
 
 /**
- * Throws DiagnosticError if two steps manage the same resource. `prepare` checks this too, but some names are resolved
- * only by the log or the cloud.
+ * Throws DiagnosticError if two steps manage the same resource. Held steps, such as those with `dry_run`, don't count.
+ * `prepare` checks this too, but some names are resolved only by the log or the cloud.
  */
 function refuseDuplicates(runs: readonly StepRun[], ownership: Ownership): void {
   const managed = runs.map(({ item, urn, desired }) => ({
@@ -297,8 +299,8 @@ async function requireProviders(context: PlanContext, runs: readonly StepRun[]):
 }
 
 /**
- * A key that is equal for steps whose writes can go into one request: they have the same batch key, credential and
- * endpoint.
+ * A key that is equal for steps whose writes can go into one request, such as grants in one IAM policy: they have the
+ * same `batchKey`, auth and endpoint. For a step without a `batchKey`, it is the step's address.
  */
 export function batchOf({ item: { declaration, step } }: StepRun): string {
   if (declaration.batchKey === null) return step.address;
@@ -331,7 +333,10 @@ function modeOf(runs: readonly StepRun[]): Plan['mode'] {
   return live === runs.length ? 'live' : 'mixed';
 }
 
-/** Whether the step may need a write, but its resource could not be read. A plan with such a step has no digest. */
+/**
+ * Whether the step is not held and its change is `unknown`, because its resource could not be read, as in an offline
+ * plan. A blocked step does not count. A plan with an undecided step has no digest.
+ */
 export function isUndecided({ change, held }: StepRun): boolean {
   return change === 'unknown' && held === null;
 }
@@ -347,7 +352,8 @@ function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {
 
 /**
  * One note for each stack whose new resources a failed apply would delete again, so that the reviewer knows of the
- * rollback beforehand.
+ * rollback beforehand. Only creates through a provider that can roll back (`recovery`) count. Empty under
+ * `--no-rollback`.
  */
 function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonly Diagnostic[] {
   if (!options.rollback) return [];

@@ -30,8 +30,10 @@ const METHODS: Readonly<Record<ChangeKind, readonly Method[]>> = {
 };
 
 /**
- * The policies' findings on a planned step. Unlike `judgeStep` it is asynchronous, because a plan judges many steps in
- * a row with no request in between, and must still notice Ctrl-C.
+ * Checks a planned step against the user's `policies`, and returns the findings as diagnostics. A read step, an
+ * unchanged step and a blocked step have none. For a held step or an adoption, errors become warnings. Unlike
+ * `judgeStep` it is asynchronous, because a plan judges many steps in a row with no request in between, and must still
+ * notice Ctrl-C.
  */
 export async function judgePlanned(policies: Policies, run: StepRun): Promise<readonly Diagnostic[]> {
   const findings: PolicyFinding[] = [];

@@ -97,7 +97,10 @@ export const DEFAULT_OPTIONS: VerbOptions = {
 
 /** The settings of one run that affect neither the plan nor its digest. */
 export interface RunSettings {
-  /** The writes at once in all. Null means that the user has set no number, so the providers' lanes decide. */
+  /**
+   * The most writes that may run at once in the whole run. Null if the user has set no number: a default total and the
+   * providers' own limits then apply.
+   */
   readonly parallelism: number | null;
   /** The time limit for the whole verb, in milliseconds. Null means no limit. */
   readonly timeoutMs: number | null;

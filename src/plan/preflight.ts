@@ -71,8 +71,8 @@ function checkOf(finding: PreflightFinding): WriteCheck {
 }
 
 /**
- * The preflight answer for a step that may need a write, but whose resource was not read: `no` if its API is disabled,
- * else `unknown`. Undefined for any other step.
+ * The preflight answer for an ensure or delete step whose resource could not be read: `no` if its API is disabled, else
+ * `unknown`. Undefined for a step whose resource was read, for a read step, and for a held step.
  */
 function checkOfUnread(run: StepRun, { offline }: VerbOptions): readonly WriteCheck[] | undefined {
   const isUnread = run.change === 'unknown' || (run.change === 'blocked' && run.present === 'unknown');

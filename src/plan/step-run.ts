@@ -239,7 +239,10 @@ export class StepRun {
     return declaration.urn ?? catalogue.urnOf(declaration, this.desired);
   }
 
-  /** The log's entry under exactly this step's URN. An entry for the same resource under another URN is not found. */
+  /**
+   * The log's entry under exactly this step's URN, whichever stack owns it. An entry for the same resource under
+   * another URN is not found.
+   */
   get owned(): Owned | undefined {
     return this.ownership.model.owned.get(this.urn ?? '');
   }
@@ -263,8 +266,8 @@ export class StepRun {
   }
 
   /**
-   * The values that were last applied to the resource: the step's `known_desired` if it has that key, else the last
-   * `desired` in the log.
+   * The values that were last applied to the resource: the step's `known_desired` if the playbook gives that key, else
+   * the last `desired` in the log, from any stack. Null if there is neither.
    */
   get recorded(): Json {
     const { urn, item } = this;
@@ -296,7 +299,8 @@ export class StepRun {
   }
 
   /**
-   * Whether the step's write creates a key. The cloud gives out a key's secret only once, in the answer to that write.
+   * Whether the step's write creates a key, such as a service account key: as a new resource, or as an update that
+   * rotates the key. False for a held step. The cloud gives out a key's secret only once, in the answer to that write.
    */
   get issuesKey(): boolean {
     if (this.item.spec.secrets?.issued === undefined || this.held !== null) return false;
@@ -309,15 +313,17 @@ export class StepRun {
   }
 
   /**
-   * Whether the step's fact may start a new baseline from the live undeclared fields: the step adopts, or the resource
-   * has no baseline yet. Any other fact carries the earlier baseline on.
+   * Whether the step's fact may start a new baseline, the record of the live fields that no step declares. True for an
+   * ensure step that adopts, or whose resource has no baseline yet. Any other ensure step carries the earlier baseline
+   * on.
    */
   get makesBaseline(): boolean {
     return this.kind === 'ensure' && (this.item.reconcile === 'adopt' || this.owned?.memory?.baseline === undefined);
   }
 
   /**
-   * Returns `desired` with the `results` filled in that are known by now. Throws DiagnosticError if the provider
+   * Returns the step's desired values, with each reference to another step filled in whose result is in `results` by
+   * now. The step itself is not changed. Throws DiagnosticError if a reference can't be resolved, or if the provider
    * rejects the filled-in values.
    */
   desiredWith(results: Results): ValueObject {

@@ -7,7 +7,9 @@ import { isJsonObject, type Json, jsonEquals, memberOf, objectOf } from '../../c
 
 /**
  * The dangers for changes that somebody made outside infra since the last apply, and that this step will undo. For
- * example, a machine was resized in the console, and the step sets the declared size again.
+ * example, a machine was resized in the console and the step sets the declared size again, or a resource was deleted
+ * and the step creates it again. Empty for a delete, and for a resource that was never applied. Secret values, and
+ * fields that the last apply did not set, are left out.
  */
 export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger[] {
   const { change, recorded, desired, diff, leaves, dropped = [] } = step;
@@ -39,8 +41,9 @@ function text(value: Json, none: string): string {
 }
 
 /**
- * Whether the live value at this path was changed outside infra. Call it for a path inside a top-level field that the
- * playbook has edited too, where a difference alone does not prove an outside change.
+ * Whether a difference between the step and the live resource, at `path`, comes from a change outside infra and not
+ * just from an edit of the playbook. True if the playbook still has the last applied value there, or if the live value
+ * (`actual`) surely differs from that value. False if the last apply set nothing at `path`.
  */
 function changedOutside(
   { recorded, desired, spellings = [] }: Omit<PlanStep, 'dangers'>,
@@ -53,8 +56,11 @@ function changedOutside(
 }
 
 /**
- * Whether the live value surely differs from the last applied value. False if the two may only be spelled differently:
- * a cloud may omit a value, add defaults to an object, answer a name as a URL, or use another unit.
+ * Whether the `live` value surely differs from the last `applied` value, as 3 does from 2. False wherever the cloud may
+ * only have spelled the value differently:
+ * - Either value is null, an object or a list, or `applied` is a secret.
+ * - `applied` is a text that starts with a digit, and so may have a unit. Even `1Gi` and `2Gi` give false.
+ * - The texts are equal after their last `/`, whatever their case, as a name and its URL are.
  */
 function certainlyDiffer(applied: Json, live: Json): boolean {
   if (typeof applied === 'object' || typeof live === 'object' || applied === REDACTED) return false;

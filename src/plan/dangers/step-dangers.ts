@@ -43,7 +43,11 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['GRANTS_LOST', 'role-lost'],
 ]);
 
-/** All the dangers of one planned step, the gravest first. */
+/**
+ * The dangers of applying one planned step, such as data loss or public access, the gravest first. A step that changes
+ * nothing in the cloud, because it is held, blocked, unchanged or an adoption, has only two sorts: dangerous undeclared
+ * values that its adoption accepts, and fields that have left the playbook.
+ */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
   if (!mayChange(step)) return [...ranked(unmanagedDangers(step.unmanaged_fields)), ...droppedFields(step)];
   const isRemade = step.change === 'create' && context.followsReplacement;
@@ -77,8 +81,9 @@ export function droppedFields({ dropped = [], leaves = [] }: FieldDetails): read
 }
 
 /**
- * Whether applying the step may change the cloud. A step whose resource was not read counts too, so that an offline
- * plan shows the dangers that a pull request asks for.
+ * Whether applying the step may change the cloud: it writes, or its resource is deleted with its container. A step
+ * whose change is `unknown` counts too, so that an offline plan shows the dangers that a pull request asks for. Always
+ * false for a held step.
  */
 function mayChange(step: Step): boolean {
   if (step.held !== null || (step.change === 'delete' && step.present === false)) return false;
@@ -110,8 +115,9 @@ function warningDangers({ diagnostics }: Step): readonly Danger[] {
 }
 
 /**
- * The dangers in the step's field values. For an update or a move, the provider's diff has them already. A create is
- * judged as setting all its fields, and a delete as removing them all.
+ * The dangers in the step's field values, such as a firewall rule that is open to everybody. For an update or a move,
+ * they are taken from the provider's comparison. A delete is judged as removing all its fields, and any other change as
+ * setting them all. A new grant has none if its member has that access already (`gainsNothing`).
  */
 function valueDangers(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
   if (step.change === 'create' && gainsNothing) return [];

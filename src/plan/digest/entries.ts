@@ -21,7 +21,7 @@ import { hashedText } from './words.ts';
 /**
  * The `plan_digest` of one delete or adopt step, which the user copies into the step's `confirm` under `infra exec`. It
  * does not cover the step's address, `dry_run`, `confirm` or `auth`, so a dry step and the step that confirms it have
- * the same digest. Null for any other step.
+ * the same digest. Null for any other step, for a blocked step, and if the resource was not read.
  */
 export function ownDigest(run: PlannedStep): string | null {
   const { item, live, change } = run;

@@ -19,8 +19,9 @@ import type { PlannedStep } from '../step-run.ts';
 import { hashForDigest } from './values.ts';
 
 /**
- * The `expressions` key of a step's digest entry: for each expression that still waits, its fingerprint and the hashes
- * of those of its inputs that the plan already knows. Empty if no expression waits.
+ * The `expressions` key of a step's digest entry. It covers each template expression that waits for a result which only
+ * the apply will know. It maps the expression's fingerprint to the hashes of the results that the expression uses and
+ * that are known already. Returns `{}` if no expression waits, or if the step is blocked or has nothing to change.
  */
 export function digestedExpressions(run: PlannedStep): JsonObject {
   const waiting = run.change === 'blocked' || run.change === 'none' ? [] : undecidedIn(run.desired);
@@ -38,8 +39,9 @@ function knownResults({ dependencies }: PlannedStep, { refs }: LateExpression): 
 }
 
 /**
- * Whether the step still has every expression of the `reviewed` digest entry, and each input that was known at the
- * review has the same value now.
+ * Whether the step still declares every template expression that its `reviewed` digest entry lists as waiting for a
+ * result. Each result that such an expression uses, and that was known at the review, must also have the same value
+ * now. True if the entry lists no expression.
  */
 export function hasReviewedExpressions(run: PlannedStep, reviewed: JsonObject): boolean {
   const declared = undecidedIn(run.item.declaration.desired);

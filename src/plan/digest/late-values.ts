@@ -51,8 +51,9 @@ function resolvedFields(declared: Value, now: Value | undefined): LateValues {
 }
 
 /**
- * A digest has only a hash for a field that is named like a secret, such as `secretKeyRef`. So this pairs the hash of
- * the field's placeholder with the hash of its present value.
+ * For a field whose `key` is named like a secret, such as `secretKeyRef`, and whose `declared` value waits for another
+ * step's result: pairs the hash of its placeholder with the hash of its value `now`. A digest has only the hash of such
+ * a field, so the plain placeholder would not be found there. Empty for any other field.
  */
 function resolvedHash(key: string, declared: Value, now: Value = null): LateValues {
   return isSensitiveKey(key) && !isKnown(declared)

@@ -4,8 +4,9 @@ import { followPath, resultAt } from '../prepare/references.ts';
 import type { DeclaredStep, StepRun } from '../step-run.ts';
 
 /**
- * Throws DiagnosticError for each expression of the step that waits for the apply, as releases up to 0.4.0 did. It is
- * used only to reproduce the digests of their plans.
+ * Throws DiagnosticError if the step has a template expression that uses a result which only the apply will know, as
+ * `isLate` tells. A plain reference to such a result is allowed. Releases up to 0.4.0 blocked these steps, and this
+ * function serves only to reproduce the digests of their plans.
  */
 export function refuseLateExpressions({ desired }: DeclaredStep, isLate: (ref: Reference) => boolean): void {
   const late = undecidedIn(desired).filter(({ refs }) => refs.some(isLate));
@@ -16,8 +17,9 @@ export function refuseLateExpressions({ desired }: DeclaredStep, isLate: (ref: R
 }
 
 /**
- * Whether a release up to 0.4.0 may have planned this step differently: the step has a waiting expression, or uses a
- * result of an updated resource that those releases did not know in the plan.
+ * Whether a release up to 0.4.0 may have planned this step differently. That is so if a template expression of the step
+ * waits for a result of the apply. It is also so if the step refers to a field of a resource that the plan updates, and
+ * the update can't change that field: today's plan knows its value, and those releases did not.
  */
 export function dependsOnNewerRules({ item, desired, dependencies }: StepRun): boolean {
   const isStable = ({ address, path, tailOf = path }: Reference) => {

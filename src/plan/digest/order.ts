@@ -6,8 +6,9 @@ import { firmDependencies } from '../prepare/soft-dependencies.ts';
 // release 0.2.0 already inferred. So any newly inferred dependency must be soft, or stored plans become stale.
 
 /**
- * Sorts the steps for the digest: section by section, in the order that they would have without their soft
- * dependencies.
+ * Sorts the steps for the digest. Steps with the same `sectionOf` stay together, and the groups come in the order of
+ * their first steps. Within a group, the steps get the order that they would have without their soft dependencies
+ * (`item.soft`), which the digest must not cover.
  */
 export function inDigestOrder<T extends { readonly item: PreparedStep }>(
   runs: T[],

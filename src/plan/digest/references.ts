@@ -18,9 +18,11 @@ import { followPath, resolveReferences } from '../prepare/references.ts';
 import { StepRun } from '../step-run.ts';
 
 /**
- * Returns the step as the digest sees it. If an input refers to a step that is still to be written, the digest has the
- * reference and not its value, even where the plan knows the value; release 0.1.0 hashed it that way. The digest still
- * covers the value, in the entry of the step that declares it.
+ * Returns the step as the digest sees it, and leaves `run` unchanged. In the inputs that `writtenFields` selects, a
+ * reference to a step that is still to be written becomes a "(known after apply: ...)" placeholder again, even where
+ * the plan knows its value. Release 0.1.0 hashed it that way. Other inputs keep their values, and so does a field of an
+ * existing resource that the step does not change. The digest still covers the value, in the entry of the step that
+ * declares it.
  * `wasPending` selects further placeholders to put back, so that the step can be compared with an earlier plan that had
  * them.
  */
@@ -61,8 +63,11 @@ export function asDigested(
 }
 
 /**
- * The step's input fields in which release 0.1.0 accepted references to other steps, with those references unresolved.
- * Null for a step without such fields.
+ * The step's inputs in which release 0.1.0 accepted references to other steps, as the playbook wrote them, with those
+ * references unresolved. They are:
+ * - all inputs, if the provider's catalogue has `defer`;
+ * - otherwise a project's `labels` and `display_name`, and a read step's parent and folder.
+ * Null for any other step, and if no result of another step was filled into the step's input in advance.
  */
 export function writtenFields({ step, spec, catalogue }: PreparedStep): ValueObject | null {
   if (step.inputWithReferences === undefined) return null;

@@ -150,7 +150,8 @@ function isExplained(
 }
 
 /**
- * Whether the first half of a replacement has been sent: the old resource is gone, or the cloud is still deleting it.
+ * For a step that was reviewed as a replacement: whether the delete of its old resource has been sent. It has if
+ * today's `change` is a plain create, or if the cloud's operation for that delete may still be running.
  */
 function isPastDelete({ change, deletion }: StepRun): boolean {
   return change === 'create' || deletion?.settlement?.verdict === 'pending';
@@ -164,8 +165,9 @@ function restOfReplacement(then: JsonObject, now: JsonObject): JsonObject {
 }
 
 /**
- * Today's digest entry of a step, rebuilt with the placeholders that the reviewed entry `then` had, so that the two can
- * be compared. Fields that are derived from the placeholders' values are left out.
+ * Today's digest entry of the step at `address`, rebuilt with the "(known after apply: ...)" placeholders that its
+ * reviewed entry `then` had, so that the two can be compared. The `expressions` key is left out. Null if today's plan
+ * has no such step.
  */
 function asReviewed(plan: PlanRun, address: string, then: JsonObject, options: VerbOptions): Json {
   const run = plan.steps.get(address);
@@ -184,7 +186,11 @@ function isSameButForDependencies(then: JsonObject, now: JsonObject, affected: R
   return jsonEquals({ ...then, depends_on: unaffected(then) }, { ...now, depends_on: unaffected(now) });
 }
 
-/** Whether today's entry has nothing left to do, except perhaps to record the same fact as the reviewed entry. */
+/**
+ * Whether the step's digest entry of today (`now`) has nothing left to do: its change is `none`, and it records nothing
+ * in the log. It may still record something if the reviewed entry (`then`) had no change either, and had the same
+ * `record` for the same URN.
+ */
 function isFinished(then: JsonObject, now: JsonObject): boolean {
   const isSameRecord = then['change'] === 'none' && then['record'] === now['record'] && then['urn'] === now['urn'];
   return now['change'] === 'none' && (now['record'] === null || isSameRecord);
@@ -193,8 +199,9 @@ function isFinished(then: JsonObject, now: JsonObject): boolean {
 const GRADUAL: ReadonlySet<unknown> = new Set(CHANGES.filter((change) => CHANGE_TRAITS[change].isGradual));
 
 /**
- * Whether today's entry is the reviewed update, partly carried out: every remaining request was reviewed, and each live
- * field has either its reviewed or its desired value.
+ * Whether today's digest entry (`now`) is the reviewed update, move or undelete (`then`), partly carried out. Every
+ * remaining request must have been reviewed, and each live field must have its reviewed value, its desired value, or a
+ * mix of the two. The rest of the entries must be equal. False for a create or a delete.
  */
 function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
@@ -233,8 +240,10 @@ function isRestOfKeyRotation(then: JsonObject, now: JsonObject, run: StepRun | u
 }
 
 /**
- * Whether a live value is a state on the way from its reviewed value to its desired value. One field may take several
- * requests, such as a policy's `rules`, which are added one by one.
+ * Whether the `live` value is a state on the way from the `reviewed` live value to the `desired` value. One field may
+ * take several requests, such as a policy's `rules`, which are added one by one. A scalar must equal one of the two,
+ * and an object is checked key by key. From the list [a, b] to [b, c], both [b] and [a, b, c] are on the way, but [c]
+ * and [b, d] are not.
  */
 function isBetween(live: Json | undefined, reviewed: Json | undefined, desired: Json | undefined): boolean {
   if (jsonEquals(live ?? null, reviewed ?? null) || jsonEquals(live ?? null, desired ?? null)) return true;
@@ -264,8 +273,8 @@ function fieldDifferences(address: string, then: JsonObject, now: JsonObject): r
 const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces']);
 
 /**
- * Flattens a digest entry by one level, so that a difference is reported for `actual.parent` and not for all of
- * `actual`.
+ * Lifts the members of a digest entry's `NESTED` keys by one level: `{actual: {parent: 1}}` becomes
+ * `{'actual.parent': 1}`. A difference is then reported for `actual.parent`, and not for all of `actual`.
  */
 function flatten(entry: JsonObject): JsonObject {
   return Object.fromEntries(

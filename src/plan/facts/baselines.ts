@@ -22,7 +22,8 @@ import { undeclaredDifferences, withOpenChanges } from './open-changes.ts';
 // changed field, so `drift` still reports it.
 
 /**
- * Gives the fact a new baseline that accepts all the live undeclared fields. Without `undeclared`, as for a kind that
+ * Returns the fact with a new baseline: a record of the live fields that `fact.desired` does not declare, as
+ * `undeclared` finds them. `drift` then takes their present values as right. Without `undeclared`, as for a kind that
  * has no such fields, the fact is returned unchanged.
  */
 export function withFreshBaseline(fact: ProviderFact, undeclared: FindUndeclared | undefined): ProviderFact {
@@ -30,9 +31,12 @@ export function withFreshBaseline(fact: ProviderFact, undeclared: FindUndeclared
 }
 
 /**
- * Gives the fact a baseline that carries on the baseline of `earlier`, the log's newest entry for the resource, without
- * accepting anybody's change. `written` reads the resource after the step's write; the write's own effects on
- * undeclared fields are accepted, because they are no drift.
+ * Returns the fact with a baseline, the record of the live fields that no step declares. It carries on the baseline of
+ * `earlier`, the log's newest entry for the resource: a field that somebody has changed since keeps its old value, so
+ * `drift` still reports it. `written` gives the undeclared fields after the step's write, whose own effects on them are
+ * accepted.
+ * If `earlier` is null, all live values are accepted. If `earlier` has no baseline, the fact starts the first baseline,
+ * unless an undeclared value is dangerous.
  */
 export function withCarriedBaseline(
   run: DecidedStep,
@@ -65,8 +69,9 @@ export function withCarriedBaseline(
 }
 
 /**
- * Removes from the baseline of an intent's fact the fields that the write will clear because they left the playbook.
- * That baseline comes from a read before the write, which still shows those fields.
+ * Returns the fact without those fields in its baseline that the step's write will clear because they left the
+ * playbook. It is for a fact that is built before the write, from a read that still shows those fields. `earlier` is
+ * the log's newest entry for the resource, which tells which fields were declared before.
  */
 export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earlier: Owned | null): ProviderFact {
   const [live, baseline] = [run.live, fact.memory?.baseline];
@@ -79,8 +84,10 @@ export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earli
 }
 
 /**
- * Records in the fact that the resource still has drift. This is for a fact that repeats the values of `earlier`
- * whatever the live values are, so both declared and undeclared fields may differ.
+ * Returns the fact with a note of each field, declared or not, in which the live resource still differs from the fact.
+ * The note (`memory.open_changes`) has the time span in which the field changed, so that `drift --who` still finds the
+ * author. It is for a fact that repeats the values of `earlier`, the log's previous entry, whatever the live values
+ * are.
  */
 export function withRemainingDrift(run: DecidedStep, fact: ProviderFact, earlier: Owned): ProviderFact {
   const { live, item } = run;
@@ -114,7 +121,10 @@ export function baselineAfter(write: Write, earlier: Baseline, pending: readonly
   return withoutAccepting([...pending, ...meanwhile.map(({ path }) => path)], before, write.after);
 }
 
-/** The changes of undeclared fields that an adoption would accept. */
+/**
+ * The live fields that no step declares and that have changed since the baseline of `earlier`, the log's newest entry
+ * for the resource. An adoption would accept these changes. Empty if the resource has no baseline.
+ */
 export function changesToAccept(run: ObservedStep, earlier: Owned | null): readonly UnmanagedField[] {
   const [seen, baseline] = [run.live?.undeclared, earlier?.memory?.baseline];
   if (seen === undefined || earlier === null || baseline === undefined) return [];
@@ -126,8 +136,10 @@ export function changesToAccept(run: ObservedStep, earlier: Owned | null): reado
 }
 
 /**
- * The undeclared values that `adopt --baseline` would accept and that a reviewer should see. Null if there is nothing
- * to record: the baseline is complete, or the kind has no undeclared fields.
+ * The live values that no step declares, that `adopt --baseline` would accept, and that a reviewer should see:
+ * - Without a baseline in `memory`: only the dangerous values, and a machine's SSH keys. The list may be empty.
+ * - With a baseline that never recorded the machine's SSH keys: those keys, and all changes since that baseline.
+ * Null if there is nothing to record: the baseline is complete, or the kind has no undeclared fields.
  */
 export function valuesToAccept(run: ObservedStep, { memory }: Owned): readonly UnmanagedField[] | null {
   const now = run.live?.undeclared?.(run.recorded);

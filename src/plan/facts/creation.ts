@@ -12,8 +12,12 @@ import type { DecidedStep } from '../step-run.ts';
 type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade'>;
 
 /**
- * The creation keys for the step's fact. `entries` are the log's entries for the step's resource. Only a create or an
- * adoption records a new creation mark; any other fact repeats the logged mark.
+ * The keys of the step's fact that tell how its resource was created:
+ * - `creation_mark`, such as a uid, tells the resource from a later resource of the same name. An adoption records the
+ *   live mark. A create has at most its container's mark here, and gets its own in `asCreated`. Any other fact repeats
+ *   the mark of `entries`, the log's entries for the resource.
+ * - `ephemeral` says that an ephemeral stack created the resource, and is still ephemeral.
+ * - `remade` is set for a create of a resource that other stacks claim or once claimed (`isShared`).
  */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
   if (!isCreate(run))
@@ -30,8 +34,9 @@ export function isCreate({ change }: DecidedStep): boolean {
 }
 
 /**
- * The creation mark of the data store in which the step creates its resource, such as a database's instance. Undefined
- * unless one of the step's dependencies has created or read that store.
+ * The creation mark, such as the creation time, of the data store that contains the step's resource: for a database,
+ * its instance's. Undefined unless the cloud deletes the resource with that store, and the step depends on a step that
+ * has created or read the store.
  */
 function containersMark(run: DecidedStep): CreationMark | undefined {
   const stores = run.dependencies.filter(({ item }) => run.ownership.hasTrait(item.spec, 'holdsData'));
@@ -48,8 +53,10 @@ export function markingContainers({ ownership, item, urn, desired }: DecidedStep
 }
 
 /**
- * The creation keys that a new fact repeats from the log's `entries`. The logged mark is repeated even if the live
- * resource has another mark, so that the live resource still counts as a namesake.
+ * The `creation_mark` and `ephemeral` keys that a new fact repeats from `entries`, the log's entries for the resource.
+ * Entries with another cloud id than the live resource's are ignored. The logged mark is repeated even if the live mark
+ * differs, so that later runs still see that somebody has made the resource anew. `ephemeral` is repeated only while
+ * the stack is ephemeral.
  */
 function repeatedFromLog(run: DecidedStep, entries: readonly Owned[]): Making {
   const known = entries.filter((entry) => !hasOtherId(entry, run.observation));
@@ -68,8 +75,9 @@ export function wasMadeWhileEphemeral(run: DecidedStep, entries: readonly Owned[
 }
 
 /**
- * Adds the new resource's creation mark to the fact of a create. If no answer proves that this create made the resource
- * (`isUnproven`), somebody else may have made it, so the fact does not mark it as disposable.
+ * Returns the fact of a create with the new resource's `creationMark`, such as its uid. If no answer proves that this
+ * create made the resource (`isUnproven`), somebody else may have made it. The fact then loses its `ephemeral` key, so
+ * that the resource keeps its default protection.
  */
 export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Creation): ProviderFact {
   const { ephemeral: _ephemeral, ...lasting } = fact;
@@ -77,8 +85,9 @@ export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Crea
 }
 
 /**
- * Corrects the fact of a create that found its resource already there: removes the keys which say that the step made
- * it. The creation mark is taken from the log's `entries`, because the live resource may be a namesake.
+ * Corrects the fact of a create that found its resource already there: removes `ephemeral` and `remade`, which say that
+ * the step made the resource. The `creation_mark` is replaced by the mark in the log's `entries`, or removed if they
+ * have none, because the live resource may be another resource of the same name.
  */
 export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = []): ProviderFact {
   const { ephemeral: _ephemeral, remade: _remade, creation_mark: _mark, ...found } = fact;

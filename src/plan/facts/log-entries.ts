@@ -6,7 +6,8 @@ import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 
 /**
- * The log's entry by which the step's stack owns the live resource. Null if another stack owns it, or if the entry is
+ * The log's entry under exactly the step's URN (`owned`), if the step's `stack` is its owner. Null if there is no
+ * entry, if another stack owns the resource, or if the live resource's id or creation mark shows that the entry is
  * about an earlier resource of the same name.
  */
 export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | null {
@@ -14,8 +15,9 @@ export function ownEntry({ owned, stack, observation }: ObservedStep): Owned | n
 }
 
 /**
- * The log's entry for the step's resource, whichever stack applied it last. `drift` compares the live resource with
- * this entry.
+ * The log's entry for the step's resource, whichever stack applied it last: the entry under the step's URN, or else
+ * under another URN of the resource. `drift` compares the live resource with this entry. Entries with another cloud id
+ * than the live resource's are ignored. Null if no entry is left.
  */
 export function newestEntry(run: DecidedStep): Owned | null {
   const entries = entriesOfStep(run).filter((entry) => !hasOtherId(entry, run.observation));
@@ -31,12 +33,18 @@ export interface Author {
   readonly ownership: Ownership;
 }
 
-/** The stacks that own the step's resource, under any URN. */
+/**
+ * The owning stack of each log entry for the step's resource; a resource has one entry for each URN under which it was
+ * recorded. Further stacks that only share a claim in an entry are not listed: see `otherClaims`.
+ */
 export function owningStacks(run: DecidedStep): readonly string[] {
   return entriesOfStep(run).map(({ stack }) => stack);
 }
 
-/** The claims of other stacks on the step's resource, newest first. */
+/**
+ * The claims that stacks other than the step's have on the step's resource, under any of its URNs. Among the claims
+ * under one URN, the newest comes first.
+ */
 export function otherClaims(run: DecidedStep): readonly Owned[] {
   return entriesOfStep(run)
     .flatMap((entry) => claimsOn(entry).toReversed())

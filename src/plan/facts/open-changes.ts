@@ -19,8 +19,9 @@ export interface Difference {
 }
 
 /**
- * The undeclared fields that differ from the baseline, and those that could not be read. If `now` is from after the
- * step's write, pass the step's earlier read as `read`.
+ * The fields that no step declares and whose values `now` differ from the `baseline`, plus the fields that could not be
+ * read. If `now` is from after the step's write, pass the step's read from before the write as `read`: a difference
+ * whose value appeared between the two then gets `isLate`.
  */
 export function undeclaredDifferences(
   baseline: Baseline,
@@ -57,8 +58,8 @@ export function withOpenChanges(
 }
 
 /**
- * Limits the number of time spans recorded for one field, by merging the two oldest. The merged span then also covers
- * infra's own write between them.
+ * Takes the time spans in which one field was changed, oldest first. If there are more than `MOST_PER_FIELD`, merges
+ * the two oldest into one span, which then also covers infra's own write between them.
  */
 function withOldestMerged(changes: readonly OpenChange[]): readonly OpenChange[] {
   const [first, second, ...rest] = changes;

@@ -4,8 +4,9 @@ import { type JsonObject, objectOf } from '../../core/values/value.ts';
 import type { ObservedStep } from '../step-run.ts';
 
 /**
- * Adds to an adoption's values each live label that has left the playbook. An apply removes only labels that the last
- * fact has, so without this the label would stay for good.
+ * Returns the values that an adoption records (`adopted`), plus each live label that `fields` marks for removal: a
+ * label that the stack applied earlier and that has left the playbook. An apply removes only labels that the last fact
+ * has, so without this the label would stay for good.
  */
 export function withPendingRemovals(adopted: JsonObject, { live }: ObservedStep, { fields }: Declaration): JsonObject {
   const maps = Object.keys(fields).flatMap((field) => {

@@ -7,9 +7,13 @@ import type { DeclaredStep } from '../step-run.ts';
 const MOST_RECORDED = 200;
 
 /**
- * The URNs that the step's fact lists in `depends_on`, so that `--prune` still knows the order of deletion after the
- * steps have left the playbook. Dependencies that a provider can infer from any fact are left out: containers, and the
- * order among the built-in kinds.
+ * The URNs that an ensure step's fact lists in `depends_on`, so that `--prune` still knows the order of deletion after
+ * the steps have left the playbook. Empty for other steps. It lists only the dependencies that a provider can't infer
+ * from the fact later: mostly the ensure steps that this step names in `depends_on` or refers to, also by way of a read
+ * step.
+ * Resources without which this resource can't exist, such as its project, are always left out. A generic kind, whose
+ * input is the API's own JSON, also lists its inferred dependencies whose writes can take hours. Any other kind leaves
+ * out grants.
  */
 export function recordedDependencies({ kind, item, dependencies }: DeclaredStep): readonly string[] {
   if (kind !== 'ensure' || dependencies.length === 0) return [];

@@ -78,8 +78,9 @@ function isShared(run: DecidedStep, all: readonly Owned[]): boolean {
 }
 
 /**
- * The origin, `created` or `adopted`, that the next owner inherits when this claim ends. Null if the resource was only
- * found, by this claim's stack and by every former owner.
+ * The origin that the next owner inherits when this `claim` ends. Null if its stack and every former owner only found
+ * the resource already there. Otherwise `adopted` if the claim's stack adopted the resource, and `created` in every
+ * other case, also if the origin is unknown.
  */
 function madeOrigin(claim: Owned): Origin | null {
   if (originOf(claim) === 'found' && claim.sharing?.wasMade !== true) return null;
@@ -118,8 +119,9 @@ function originAfterWrite(run: DecidedStep): Origin | null {
 }
 
 /**
- * Adds a baseline to the fact, without accepting changes that others made to undeclared fields. `written` reads the
- * resource after the step's write.
+ * Returns the fact with a baseline, the record of the live fields that no step declares. `written` gives those fields
+ * after the step's write. For an existing resource, the earlier baseline is carried on, so that other people's changes
+ * stay drift. A create or a replacement starts a new baseline from `written`. A delete's fact is returned unchanged.
  */
 function withKeptBaseline(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
   if (run.kind === 'delete') return fact;
@@ -170,8 +172,9 @@ function partialFact(run: DecidedStep, id: string | null | undefined): ProviderF
 }
 
 /**
- * The facts that a step records although it sends no request: a claim on an existing resource, a new `protect`, a
- * tombstone, a new URN, a claim given up, or an adoption.
+ * The facts that a step records although it sends no request: a claim on an existing resource, a new `protect`, that
+ * the resource is gone, a new URN, a claim given up, or an adoption. Empty for a step that writes or is held, and for
+ * an unchanged step about which the log knows everything already.
  */
 export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   const { item } = run;
@@ -209,14 +212,18 @@ export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): Recor
   return isTaking || altersFold(run.ownership.model, rest) ? 'own' : 'protect';
 }
 
-/** Picks a step's main fact from all its facts. The other facts only give up a former URN or another stack's claim. */
+/**
+ * Picks a step's main fact from all its `facts`: the last fact that does not just give up a former URN or a claim. If
+ * all of them do, it is the last fact. Null for an empty list.
+ */
 export function ownFact(facts: readonly ProviderFact[]): ProviderFact | null {
   return facts.findLast((fact) => fact.renamed_to === undefined && fact.forgotten !== true) ?? facts.at(-1) ?? null;
 }
 
 /**
- * The facts which record that an owned resource is gone. They keep the logged id if the live id is missing or a
- * namesake's, because other facts may refer to the resource by that id.
+ * For a delete step that has nothing to delete: the facts which record that its resource is gone. Empty if the log does
+ * not own the resource. They keep the logged cloud id if the read found no resource, or another resource of the same
+ * name, because other facts may refer to the resource by that id.
  */
 function tombstoneFacts(run: DecidedStep): readonly ProviderFact[] {
   const { owned, live } = run;
@@ -278,7 +285,8 @@ function endOfClaim(run: DecidedStep, { urn, stack, resourceId, lastDesired }: O
 }
 
 /**
- * The fact that records a changed `protect` for a resource that is already adopted. Empty if `protect` is unchanged.
+ * The fact that records a changed `protect` for a resource that is already adopted. Empty if the step does not state
+ * `protect`, or states the value that the log has.
  */
 function newProtection(run: DecidedStep): readonly ProviderFact[] {
   const { owned, ownership } = run;
@@ -288,8 +296,9 @@ function newProtection(run: DecidedStep): readonly ProviderFact[] {
 }
 
 /**
- * The fact that records a changed `protect` although the step is blocked by its resource's failed state. Without it, a
- * protected resource that has failed could never be deleted.
+ * For a blocked ensure step whose stack owns a resource that the cloud reports as failed: the fact that records a
+ * changed `protect`. Without it, a protected resource that has failed could never be deleted. Empty for any other step,
+ * and if the step states no `protect` or the value that the log has.
  */
 function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
   const ours = run.kind === 'ensure' && run.live?.failure !== undefined ? ownEntry(run) : null;
@@ -299,8 +308,9 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 }
 
 /**
- * Whether the log already has the resource for the step's stack with its present live values, so that adopting it again
- * would record nothing new.
+ * Whether the step's stack owns the resource, and the log's last values equal the live values of the fields that the
+ * step declares. It does not matter whether the stack created, found or adopted the resource. Fields that the step does
+ * not declare are not compared.
  */
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
@@ -322,8 +332,10 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
 }
 
 /**
- * The values that an adoption records: the live values of the declared fields. Of a merged map such as `labels`, it
- * records only the declared keys, so that infra never removes other people's keys.
+ * The values that an adoption records: the live values of the declared fields, leaving out a field that the live
+ * resource lacks. Of a merged map such as `labels`, it records only the declared keys, so that infra never removes
+ * other people's keys. That last rule does not apply to a provider that marks its resources with labels
+ * (`catalogue.marks`).
  */
 function adoptedDesired(run: ObservedStep): JsonObject {
   const { normalized = {}, diff = {} } = run.live?.change ?? {};
@@ -351,8 +363,10 @@ export function editedDesired({ desired, live }: ObservedStep): JsonObject | nul
 }
 
 /**
- * Returns the fact, together with the facts that give up the resource's former URNs if it was renamed or moved. The
- * fact with the new URN comes first, so the stack still owns the resource if the run is killed between them.
+ * Returns `[fact]` alone, unless the `author`'s stack owns the same resource under another URN, as after a rename or a
+ * move. Then it adds a fact that gives up each former URN. The fact with the new URN comes first, so the stack still
+ * owns the resource if the run is killed between them; it inherits the former origin. If `fact` records a delete, it is
+ * copied for each former URN, and comes last.
  */
 export function withRename(author: Author, fact: ProviderFact): readonly ProviderFact[] {
   const former = formerEntries(author, fact);
@@ -377,8 +391,8 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
 }
 
 /**
- * The tombstone for a resource's former URN, which points to the new URN. If `fact` is `shared`, only this stack's
- * claim moves, and the other stacks' claims stay under the former URN.
+ * The fact that ends the ownership of a renamed resource's former `urn`, and points to the new URN in `fact`. If `fact`
+ * is `shared`, only this stack's claim moves, and the other stacks' claims stay under the former URN.
  */
 function renamedAway({ urn, lastDesired }: Owned, fact: ProviderFact): ProviderFact {
   const { protect: _protect, origin: _origin, ...rest } = fact;

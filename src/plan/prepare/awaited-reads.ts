@@ -20,8 +20,10 @@ export function isRefusedResult({ code }: Diagnostic): boolean {
 }
 
 /**
- * Finds the steps whose provider refused an input because the input must be known before planning, and where read steps
- * could supply all such inputs. Returns the addresses of those read steps, by the address of the waiting step.
+ * Finds the steps that must wait for read steps before they can be planned, such as a step whose `parent` is a folder
+ * that a read step looks up. Such a step has `STATIC_REQUIRED` errors among `diagnostics`, and each refused input
+ * refers to read steps only and names no local file. Returns the addresses of those read steps, by the address of the
+ * waiting step.
  */
 export function awaitedReads(
   catalogues: Catalogues,
@@ -50,9 +52,9 @@ export function awaitedReads(
 }
 
 /**
- * Builds the placeholder declaration for a step that waits for an identifying read. It holds the raw input, and comes
- * with a catalogue that never passes that input to the provider. `linked` is the partial declaration, if the provider
- * could make one.
+ * Builds a placeholder declaration for a step whose resource can't be identified until a read step has answered. Its
+ * `desired` is the step's raw input. It is returned with a copy of the `real` catalogue that neither checks that input
+ * nor makes requests from it. `linked` is the partial declaration, if the provider could make one.
  */
 export function standIn(step: Step, action: ActionSpec, real: ProviderCatalogue, linked: Declaration | undefined) {
   const { address, input } = step;

@@ -70,8 +70,9 @@ export function futureGrantUrn({ catalogue, declaration }: LinkedStep, desired: 
 }
 
 /**
- * An error for each authoritative step under `exec`. That verb confirms no plan, so nobody would review the grants that
- * the step removes.
+ * An error for each authoritative step among `items`, that is, each step that removes the grants which it does not
+ * list. A loop gets one error. Call it only for `exec`: that verb confirms no plan, so nobody would review the
+ * removals.
  */
 export function refusedAuthorities(items: readonly LinkedStep[]): readonly Diagnostic[] {
   const steps = items.filter(({ declaration }) => declaration.authority !== undefined).map(({ step }) => step);
@@ -121,7 +122,8 @@ const EXEC_KEYS = [
 /**
  * An error for each reference to a key that the other step's result can never have, such as a misspelt
  * `resource.emial`. Such a reference would otherwise stop an apply half-way. A reference that a `default` or a
- * condition guards is not checked.
+ * condition guards is not checked. `mayUseExecKeys` tells whether the referring step may also use the keys that only
+ * `infra exec` adds, such as `plan_digest`.
  */
 export function impossibleReferences(
   catalogues: Catalogues<ActionCatalogue & PlanCatalogue>,

@@ -18,8 +18,9 @@ export interface Removal {
 }
 
 /**
- * Builds and links a delete step for each resource, from its fact in the log. `accessOf` supplies each step's auth,
- * endpoint and guard, because the log must never decide where a credential is sent.
+ * Builds a prepared delete step for each of the `resources`, from its entry in the log, and returns them as `removals`.
+ * `undeletable` has, by URN, the reason for each resource whose step could not be built or is invalid. `accessOf`
+ * supplies each step's auth, endpoint and guard, because the log must never decide where a credential is sent.
  */
 export function linkRemovals(
   request: LinkRequest,

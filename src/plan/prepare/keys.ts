@@ -11,9 +11,10 @@ interface LinkedItem extends LinkedStep {
 }
 
 /**
- * Tells each key's step which secret-version steps store the key's secret, and reports an error for any other use of
- * that secret. The key's step also waits for all the dependencies of those version steps, so that the secret can be
- * stored right after the key is made. Returns only the changed key steps.
+ * Ties each step that creates a key, such as a service account key, to the secret-version steps that store the key's
+ * secret. The key's step gets their addresses in `storedBy`, and also waits for all their dependencies, so that the
+ * secret can be stored right after the key is made. Returns only the changed key steps, and an error for each step that
+ * uses a key's secret in any other way.
  */
 export function linkKeys<T extends LinkedItem>(items: ReadonlyMap<string, T>) {
   const storing = new Map<string, T[]>();

@@ -83,8 +83,9 @@ export interface Linked {
 }
 
 /**
- * Links the steps: each provider checks its steps' inputs, and turns them into declarations with their URNs and
- * dependencies.
+ * Turns playbook steps into prepared steps, without any request: each provider checks its steps' inputs, and builds
+ * their declarations with URNs and dependencies. Mistakes are returned as diagnostics, not thrown. `playbook` is the
+ * playbook's name, for the steps that don't carry it themselves.
  */
 export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: readonly Step[], playbook = ''): Linked {
   const isDry = (step: Step) => verb === 'exec' && step.dryRun !== false;

@@ -39,9 +39,9 @@ export function resolveOutput(output: Output, results: Results): { value: Value;
 }
 
 /**
- * The `outputs` of a plan or an apply. They do not enter the digest, and an output that fails is only a warning. An
- * output that refers to a step which `--target` leaves out is omitted, because this apply will not know its value
- * either.
+ * The `outputs` of a plan or an apply, by name; a destroy has none. They do not enter the digest. An output that fails
+ * is null, and gives a warning. An output that refers to a step which is not in `steps`, as under `--target`, is
+ * omitted, because this apply will not know its value either.
  */
 export function showOutputs(
   { playbook, verb }: { readonly playbook: Playbook; readonly verb: LinkRequest['verb'] },

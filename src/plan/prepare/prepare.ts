@@ -91,8 +91,9 @@ export function prepare(
 }
 
 /**
- * Gives each step that manages a key, such as a service account's key, the URN under which the log already has that
- * key.
+ * Returns `prepared` with the log's URN on each step whose input alone does not give that URN. There are two such
+ * cases: a key without a `logical_id`, such as a service account's key; and an edited resource that the log has under
+ * its first URN, such as a group membership whose roles have changed. All other steps are unchanged.
  */
 export function withKeysOf(ownership: Ownership, prepared: Prepared): Prepared {
   const declared = withLoggedKeys(prepared.declared, ownership);
@@ -119,8 +120,9 @@ export function partialErrors(request: LinkRequest, { steps, sound }: PartialPla
 }
 
 /**
- * The errors for references to keys that a result never has. A held step runs under `exec` or not at all, so it may
- * also use the keys that only `exec` adds.
+ * The errors for references to keys that the other step's result never has. A step may also use the keys that only
+ * `exec` adds, such as `plan_digest`, if the verb is `exec` or if the step is held by `dry_run` or `reconcile: report`.
+ * Such a held step runs under `exec` or not at all.
  */
 function badReferences({ catalogues, options, verb }: LinkRequest, steps: readonly Step[]): readonly Diagnostic[] {
   return impossibleReferences(catalogues, steps, (step) => {
@@ -130,8 +132,8 @@ function badReferences({ catalogues, options, verb }: LinkRequest, steps: readon
 }
 
 /**
- * The errors for steps that manage the same resource. There are none under `exec`, where a dry step and the step that
- * confirms it name one resource on purpose.
+ * The errors for steps that manage the same resource. Held steps, and steps that have an error already, don't count.
+ * There are no such errors under `exec`, where a dry step and the step that confirms it name one resource on purpose.
  */
 function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): readonly Diagnostic[] {
   if (verb === 'exec') return [];
@@ -151,8 +153,11 @@ export function isConverging({ verb }: LinkRequest): boolean {
 }
 
 /**
- * Whether the run may delete resources that no step declares. For `destroy` that takes `--prune` or a destroy from the
- * log; `defaults.prune` is not enough.
+ * Whether the run prunes: it deletes the owned resources that no step declares any more.
+ * - For `plan` and `apply`, `--prune` or `--no-prune` decides, and otherwise the playbook's `defaults.prune`.
+ * - For `destroy`, it takes `--prune`, or a destroy of an ephemeral stack from the log alone. `defaults.prune` is not
+ *   enough.
+ * - No other verb prunes.
  */
 export function prunesUndeclared(run: LinkRequest & Pick<Prepared, 'playbook'>): boolean {
   const { verb, options, playbook } = run;
@@ -161,8 +166,8 @@ export function prunesUndeclared(run: LinkRequest & Pick<Prepared, 'playbook'>):
 }
 
 /**
- * Checks that this machine has what the selected steps need, such as the files that they upload. Returns the warnings,
- * and throws DiagnosticError if there are errors.
+ * Checks that this machine has what the selected ensure steps need, such as the files that they upload. Returns the
+ * warnings, and throws DiagnosticError if there are errors. A `destroy` checks nothing.
  */
 export async function checkLocally(ports: EnginePorts, { steps, verb }: Prepared): Promise<readonly Diagnostic[]> {
   if (ports.checkLocally === undefined || verb === 'destroy') return [];

@@ -10,8 +10,12 @@ import type { LinkRequest, StepNode } from './link.ts';
 type Selectable = StepNode & { readonly playbook: string; readonly declaration?: Declaration };
 
 /**
- * The addresses of the selected steps: the steps that `--target` names and their dependencies, minus the steps that
- * `--exclude` names and their dependants. Without `--target`, it starts from all steps.
+ * The addresses of the steps that `--target` and `--exclude` select. Without `--target`, it starts from all steps, and
+ * `--exclude` always wins. Say that a machine depends on a network:
+ * - Under `destroy`, targeting the network selects the machine too, and excluding the machine excludes the network.
+ * - Under every other verb, targeting the machine selects the network too, and excluding the network excludes the
+ *   machine.
+ * The grants on a resource that `--replace` names count as targets too, if there is any `--target`.
  */
 export function selectSteps({ verb, options }: LinkRequest, steps: readonly Selectable[]): ReadonlySet<string> {
   const { targets, excludes } = options;
