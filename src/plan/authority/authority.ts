@@ -32,8 +32,10 @@ export interface Authorities {
 }
 
 /**
- * Reads the IAM policy of each authoritative step, and finds the grants in it that nobody declares. `own` has the
- * playbook's steps, which must be planned but not yet printed, because the returned `revisions` may block some of them.
+ * Reads the IAM policy of each step with `authoritative`, and finds the grants in it that no playbook declares and no
+ * other stack or playbook owns. It removes nothing, and reads no policy for a step that is blocked or `unknown`. `own`
+ * has the playbook's steps, which must be planned but not yet printed, because the returned `revisions` may block some
+ * of them.
  */
 export async function reviewAuthorities(context: PlanContext, own: readonly StepRun[]): Promise<Authorities> {
   const runs = new Map(own.map((run) => [run.address, run]));
@@ -72,8 +74,8 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
 }
 
 /**
- * The step that gets the review's warnings: preferably a step that writes, because a plan lists an unchanged step only
- * under `-v`.
+ * Among the steps that share a review, such as the elements of one loop, the step that gets the review's warnings. That
+ * is the first step that writes, because a plan lists an unchanged step only under `-v`, or else `lead`.
  */
 function shownInstance({ instances, lead }: PlannedReview): StepRun {
   return (instances.find(({ run }) => hasPendingWrite(run)) ?? lead).run;
@@ -84,8 +86,9 @@ function isUnread({ provider, change }: StepRun): boolean {
 }
 
 /**
- * Notes on the unread authoritative steps that their removals are not known. A step without members has nothing else to
- * plan, so it gets a revision to `unknown`, which leaves the plan without a digest.
+ * Notes that the removals are not known for the `unread` steps, which are authoritative steps whose IAM policy was not
+ * read. Of a loop, only the first element gets the note. A step without members has nothing else to plan, so the result
+ * has a revision to `unknown` for it, which leaves the plan without a digest.
  */
 async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Promise<readonly Revision[]> {
   const detail = 'The step is authoritative, and its policy was not read. So its removals are not known.';

@@ -184,7 +184,8 @@ function mayBeWrittenAs(written: Value | undefined, text: string): boolean {
 
 /**
  * Whether a value that waits for a result may turn out to be `text`. Only its literal start and end are compared:
- * `serviceAccount:{{ ... }}` can't become `user:ann@example.com`. A known value always passes.
+ * `serviceAccount:{{ ... }}` can't become `user:ann@example.com`. For a value that is known already it returns true,
+ * without comparing.
  */
 function mayBecome(value: Value | undefined, text: string): boolean {
   if (!isUnknown(value)) return true;

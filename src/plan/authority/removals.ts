@@ -35,8 +35,11 @@ interface RemovalSteps {
 }
 
 /**
- * Makes the delete steps for the grants that the reviews found undeclared. `own` has the playbook's planned steps.
- * `pruned` has the resources that `--prune` is to delete.
+ * Makes a delete step for each grant that the reviews in `authorities` found undeclared. It makes none for a service
+ * agent's grant, for a grant that `--exclude` names, or for a grant that a delete step in `own`, the playbook's planned
+ * steps, removes anyway. A step is held if its authoritative step is, or if the grant may yet turn out to be declared.
+ * `pruned` has the resources that `--prune` is to delete; it serves only to tell each step which other grants leave its
+ * policy.
  */
 export function removalSteps(
   context: PlanContext,

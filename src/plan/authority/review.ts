@@ -64,8 +64,9 @@ export function reviewPolicies<Instance extends Covering>(
 const NO_POLICY: PolicySurvey = { kind: 'absent', grantsCreator: false };
 
 /**
- * Lists the undeclared grants and the policy settings that authoritative steps leave in place, grouped by the reason
- * for keeping them. `nameOf` gives a grant's text for the list, or null to leave the grant out.
+ * Lists what authoritative steps never remove from their IAM policies, grouped by the reason: the undeclared grants
+ * that the provider keeps, such as a service agent's, and the policy's other settings if the step covers all roles.
+ * `nameOf` gives a grant's text for the list, or null to leave the grant out.
  */
 export function keptIn(
   reviews: readonly PolicyReview[],

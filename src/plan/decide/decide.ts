@@ -126,7 +126,10 @@ export function planRequests(run: Deciding, options: VerbOptions): void {
   run.requests = requestsOf(run, options);
 }
 
-/** Forgets the work that an earlier decision led to. Other steps can then no longer use this step's live values. */
+/**
+ * Clears what the step's earlier decision led to: its requests, its facts, the delete of a replacement, and its result.
+ * Other steps can then no longer refer to this step's live values.
+ */
 function dropWork(run: Deciding): void {
   run.requests = [];
   run.facts = [];
@@ -150,7 +153,10 @@ function blockIfAny(run: Deciding, why: readonly Diagnostic[]): void {
   if (why.length > 0) block(run, ...why);
 }
 
-/** A step under `reconcile: report` that has nothing to change is not shown as held. A `dry_run` step always is. */
+/**
+ * Clears the step's hold if its change is `none`, so that an unchanged step under `reconcile: report` is not shown as
+ * held. A `dry_run` step stays held.
+ */
 function releaseIdleHold(run: Deciding): void {
   if (run.change === 'none' && run.item.step.dryRun !== true) run.held = null;
 }
@@ -162,7 +168,11 @@ function holdForAuth(run: Deciding): void {
   run.held ??= { reason: 'no_auth' };
 }
 
-/** Offline or without auth: reads are held, deletes and adoptions are blocked, and ensure steps stay `unknown`. */
+/**
+ * Decides a step that can't reach the cloud, because the plan is offline or the step's auth is unusable. A read step is
+ * held. An ensure step stays `unknown`, and gets `why` as a diagnostic. A delete or an adoption is blocked, unless it
+ * is held already: then it stays `unknown`.
+ */
 function decideWithoutProvider(run: Deciding, { why, isStated }: Unusable): void {
   if (run.kind === 'read') holdForAuth(run);
   else if (run.kind === 'ensure' && run.item.reconcile !== 'adopt') {
@@ -173,7 +183,11 @@ function decideWithoutProvider(run: Deciding, { why, isStated }: Unusable): void
   }
 }
 
-/** Decides a step by the verdict that `destroy` or `--prune` has reached from the log. */
+/**
+ * Decides a delete step that `destroy` or `--prune` has judged already, in `run.item.verdict`. A `blocked` verdict
+ * blocks the step, and a resource that is `kept` shows as a `delete` that is held. The change is `none` if the resource
+ * is gone, stays for another stack, or is deleted with its container.
+ */
 async function followVerdict(context: PlanContext, run: Deciding, opened: OpenedProvider): Promise<void> {
   const { verdict } = run.item;
   if (verdict?.kind === 'blocked') return block(run, verdict.why);
@@ -190,13 +204,21 @@ async function followVerdict(context: PlanContext, run: Deciding, opened: Opened
   if (verdict?.kind === 'kept' && opened.kind === 'unusable') run.note({ ...opened.why, severity: 'error' });
 }
 
-/** Blocks a delete step that has nothing to do if its dependency is blocked, so that its container is blocked in turn. */
+/**
+ * Blocks a step whose change is `none` if a step that it depends on is blocked. `destroy` and `--prune` need this to
+ * pass a block along a chain of deletes: if delete A is blocked, and B waits for A but has nothing to do, then C, which
+ * waits for B, must be blocked too.
+ */
 function passBlockOn(run: Deciding): void {
   const blocker = run.change === 'none' ? blockingDependency(run) : null;
   if (blocker !== null) block(run, blocker, ...run.diagnostics);
 }
 
-/** Settles the step's open intent, if it has one, and then decides the change by comparing the step with the read. */
+/**
+ * Decides the change of an ensure or delete step from the read in `evidence`. If an earlier run left a request for the
+ * resource without an outcome, it first works out whether that request took effect, and blocks the step if it can't go
+ * on without knowing.
+ */
 function decideFromEvidence(context: PlanContext, run: Deciding, evidence: IntentEvidence): void {
   const { prepared, openIntents, ownershipAfter, logGap } = context;
   const { item } = run;
@@ -228,7 +250,10 @@ function decideFromEvidence(context: PlanContext, run: Deciding, evidence: Inten
     run.result = { ...run.result, stable: stableResults(run) };
 }
 
-/** Holds the delete of a protected resource. Blocks any other delete if `logGap` says that part of the log is unreadable. */
+/**
+ * Holds the delete of a protected resource. If `logGap` is set, part of the log is unreadable, and a delete that is not
+ * held is blocked.
+ */
 function guardDeletion(run: Deciding, logGap: Diagnostic | null): void {
   const protection = whyProtected(run);
   if (protection !== null) {
@@ -238,7 +263,12 @@ function guardDeletion(run: Deciding, logGap: Diagnostic | null): void {
   if (run.held === null && logGap !== null) block(run, refusedByLogGap(logGap));
 }
 
-/** Blocks a decided write that would do harm, or that the cloud would refuse. */
+/**
+ * Blocks a decided write that would do harm, or that the cloud would refuse. It checks for a write that would lose a
+ * key's secret, reach from an ephemeral stack into another stack, delete the event log, delete a resource that still
+ * has contents or users, or go into a container that this plan stops. It also sets the result of a step that writes a
+ * key.
+ */
 async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
   trackSettledKey(run);
   publishKey(run);
@@ -294,8 +324,9 @@ function decideUpdate(run: Deciding, live: ComparedResource): void {
 }
 
 /**
- * Adds advice to a `FAILED_STATE` warning. The plan tries the update, since that may repair the failed resource, but
- * the user needs a way out if the cloud refuses it every time.
+ * If `found` is a `FAILED_STATE` warning, adds to its hint what to do if the cloud refuses the update. Returns any
+ * other diagnostic unchanged. The plan tries the update because that may repair the failed resource, but the cloud may
+ * refuse it every time.
  */
 function withWayOut(found: Diagnostic): Diagnostic {
   if (found.code !== 'FAILED_STATE') return found;
@@ -346,8 +377,9 @@ function presumeUnchanged(run: Deciding, seen: ComparedObservation): void {
 }
 
 /**
- * Adds the hint about `--replace` to each error about a field that can't be updated. An error that has its own hint
- * keeps it: there the cloud could make the change, and only infra has no method for it.
+ * Adds a hint to each of the step's errors about a field that can't be updated. The hint offers `--replace`, or gives
+ * the provider's advice if the resource can't be deleted and created again. An error that has its own hint keeps it:
+ * there the cloud could make the change, and only infra has no method for it.
  */
 function offerReplacement(run: Deciding): void {
   const offer = `Keep the live value, or plan with --replace ${quoteArgument(run.address)} to delete the resource and create it again.`;
@@ -373,8 +405,9 @@ function compareForDelete(run: Deciding, seen: ComparedObservation): void {
 }
 
 /**
- * Checks the step's guard against the live resource's fields, because a delete step declares only the resource's
- * identity. The guard's organisation is not checked here: apply/guard.ts does that.
+ * The errors for a live resource that the step's `guard` does not allow. Empty if the step has no guard. It checks the
+ * fields of `live`, because a delete step declares only the resource's identity. The guard's organisation is not
+ * checked here: apply/guard.ts does that.
  */
 function liveOutsideGuard({ step, catalogue, declaration }: PreparedStep, live: ComparedResource): Diagnostic[] {
   if (step.guard === null) return [];
@@ -426,8 +459,9 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
 const DENIED: ReadonlySet<string> = new Set(['PERMISSION_DENIED', 'NOT_FOUND', 'NOT_VISIBLE']);
 
 /**
- * Decides a step of `destroy` whose resource the playbook declares but the stack does not own. The step has nothing to
- * do if the resource is absent, and is blocked if the resource exists.
+ * Decides a step of `destroy` whose resource the playbook declares but the stack does not own. The step is blocked with
+ * `why` if the resource exists, and has nothing to do if the resource is absent or not visible. A failed read blocks it
+ * too, unless the log has the resource as deleted (`wasOurs`) and the error is "denied" or "not found".
  */
 function decideUnowned(
   run: Deciding,
@@ -462,7 +496,11 @@ function decideAdopt(prepared: Prepared, run: Deciding, seen: ComparedObservatio
   else decideAcceptance(prepared, run, seen);
 }
 
-/** Decides to adopt the resource with its live values, or decides `none` if the log already records those values. */
+/**
+ * Decides `adopt`, to record the resource with its live values. Decides `none` instead if the stack owns the resource
+ * with those values already, no undeclared field has changed, and `--take-over` ends no claim. Under `exec` the change
+ * is always `adopt`.
+ */
 function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResource): void {
   run.diff = diffToAdopt(run, seen);
   if (prepared.options.editedFiles !== undefined) run.edited = editedDesired(run);
@@ -476,8 +514,9 @@ function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResou
 }
 
 /**
- * Decides a step under `adopt --baseline`, which records the undeclared fields of a resource that the stack owns and
- * whose baseline is missing or incomplete. It accepts no change of a declared field.
+ * Decides a step under `adopt --baseline`. The baseline is the log's record of the fields that the step does not
+ * declare. The change is `adopt` if the stack owns the resource and its baseline is missing or incomplete, and
+ * otherwise `none`. No change of a declared field is accepted.
  */
 function decideBaseline(run: Deciding): void {
   const ours = ownEntry(run);
@@ -503,7 +542,8 @@ function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedS
 
 /**
  * Lets other steps refer to the live resource. They see all its fields if the step leaves it unchanged, and only its
- * identifiers, such as `name` and `id`, if the step will change it.
+ * identifiers, such as `name` and `id`, if the step will change it. Does nothing if the resource does not exist, or if
+ * the step is blocked or deletes it.
  */
 function publishLive(run: Deciding): void {
   const { live, change } = run;

@@ -16,8 +16,10 @@ export async function plannedSteps(context: PlanContext, addresses: readonly str
 }
 
 /**
- * The error for a step whose dependency is blocked, or is held although this step needs the dependency's new resource
- * or its result. For example, a subnet is blocked if the create of its network is held. Null if no dependency stops it.
+ * The error for a step that a dependency stops, or null. A blocked dependency always stops the step. A held dependency
+ * stops it only if the step is not held itself, and needs the resource or the result that the hold withholds: a subnet
+ * is blocked if the create of its network is held. A read step that is held only for lack of auth stops only deletes
+ * and adoptions.
  */
 export function blockingDependency({ item, kind, desired, dependencies }: DeclaredStep): Diagnostic | null {
   // If a dependency lacks auth, an ensure step can stay `unknown`. A delete or an adoption must be decided, or blocked.
@@ -41,8 +43,9 @@ export function lacksAuth(run: DecidedStep | undefined): boolean {
 }
 
 /**
- * The error for a write into a container that an earlier step of this plan stops, such as a new user in a database
- * instance that the plan shuts down. Empty if no earlier step stops the container.
+ * The error for a write into a container that this plan stops first, such as a new user in a database instance that the
+ * plan shuts down. It looks at the ensure steps that `run` depends on, or at all ensure steps if `run` is a prune.
+ * Empty if none of them stops the container, or if `run` sends no write.
  */
 export async function whyStopped(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const { catalogue, spec, dependsOn, isPruned } = run.item;

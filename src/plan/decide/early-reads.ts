@@ -15,7 +15,9 @@ import { accessOfSteps, LiveSteps } from './live-steps.ts';
 type Access = Omit<CloudAccess, 'catalogues'> & { readonly catalogues: Catalogues };
 
 /**
- * Runs `prepare`, and first sends the read steps whose answers identify other steps' resources. Throws DiagnosticError.
+ * Like `prepare`, but also sends each read step whose answer says which resource another step means, such as a
+ * looked-up project id in a bucket's name. The result has those answers written into the steps' inputs. Offline it
+ * sends nothing. Throws DiagnosticError.
  */
 export async function prepareWithReads(
   ports: EnginePorts,
@@ -29,8 +31,9 @@ export async function prepareWithReads(
 }
 
 /**
- * Returns the playbook with the answers of identifying read steps written into the steps that use them. This is for
- * verbs such as `drift`, which read the cloud but make no plan.
+ * Sends each read step whose answer says which resource another step means, such as a looked-up project id in a
+ * bucket's name. Returns the playbook with those answers written into the steps' inputs. This is for verbs such as
+ * `drift`, which read the cloud but make no plan.
  */
 export async function withEarlyReads(
   access: Access & Pick<Prepared, 'options'>,
@@ -45,8 +48,9 @@ export async function withEarlyReads(
 }
 
 /**
- * The addresses of the read steps to send before planning. Reads for steps that `--target` leaves out count too,
- * because a prune must know which resources those steps declare.
+ * The addresses of the read steps to send before planning, because their answers say which resources other steps mean.
+ * Held reads are left out, and offline the list is empty. Reads for steps that `--target` leaves out count too, because
+ * a prune must know which resources those steps declare.
  */
 function readsToMake({ declared, options }: Prepared): readonly string[] {
   if (options.offline) return [];
@@ -55,8 +59,9 @@ function readsToMake({ declared, options }: Prepared): readonly string[] {
 }
 
 /**
- * Sends the identifying read steps, writes their answers into the steps, and prepares the playbook again. A step whose
- * read fails stays unresolved; the planner then repeats that read and reports the error.
+ * Sends the read steps whose answers say which resources other steps mean, writes the answers into those steps' inputs,
+ * and prepares the playbook again. A step whose read fails keeps its reference; the planner then repeats that read and
+ * reports the error.
  */
 async function readEarly(access: Access, ownership: Ownership, prepared: Prepared): Promise<Prepared> {
   const { playbook, declared, options, verb } = prepared;

@@ -12,7 +12,11 @@ import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import type { StepRun } from '../step-run.ts';
 
-/** Copies the step's keys from the log into its history again, because settling an open intent may have added a key. */
+/**
+ * If the log lists keys that this step has made, such as a service account's keys, copies the log's memory of the
+ * resource into `run.history`. `history` was filled in before the plan found out how an interrupted request ended, and
+ * that request may have made another key.
+ */
 export function trackSettledKey(run: StepRun): void {
   const { owned, history } = run;
   if (owned?.memory?.keys !== undefined)
@@ -24,8 +28,9 @@ function writesKey(run: StepRun): boolean {
 }
 
 /**
- * Sets the result of a step that writes to a key. If the write makes a new key, nothing of it is known yet. If the key
- * stays, the steps that store its secret see the fields that the write leaves alone.
+ * Sets the result of a step that will create or update a key, such as a service account's key, and does nothing for any
+ * other step. If the write makes a new key, other steps see no result yet. If the key stays, they see its live fields,
+ * except the etag and the fields that the write changes.
  */
 export function publishKey(run: StepRun): void {
   if (!writesKey(run)) return;
@@ -34,8 +39,9 @@ export function publishKey(run: StepRun): void {
 }
 
 /**
- * The errors for a write that would lose a new key's secret, delete a key that is not the stack's own, or store a secret
- * that the cloud no longer gives out. Empty for a step that has nothing to do with keys.
+ * The errors for a write that would lose the secret of a new key, such as a service account's key, rotate away a key
+ * that is not this stack's alone, or store the secret of an existing key, which the cloud no longer gives out. Empty
+ * unless `run` is an ensure step that will make a key or store a key's secret.
  */
 export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagnostic[] {
   if (run.kind !== 'ensure' || !hasPendingWrite(run)) return [];
@@ -45,8 +51,9 @@ export function whyKeyIsUnsafe(prepared: Prepared, run: StepRun): readonly Diagn
 }
 
 /**
- * The errors that say why the secret of this step's new key would not be stored, and so would be lost. Empty for a step
- * that is not a key's.
+ * The errors that say why the secret of a new key from this step would be lost: no step stores it, a step that stores
+ * it is left out of the plan or would not write, or the verb is `exec`. It does not check whether the step does make a
+ * new key. Empty if the step's kind issues no secret.
  */
 export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepRun): readonly Diagnostic[] {
   const { storedBy = [] } = item.declaration;
@@ -77,8 +84,9 @@ export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepR
 }
 
 /**
- * The error for rotating a key that this stack did not create or adopt, or that another stack claims too. Rotation
- * deletes the old key, so that key must belong to this stack alone.
+ * For a step that makes a new key: the error if the old key, which that rotation deletes, does not belong to this stack
+ * alone. That is so if another stack claims the key and `--take-over` does not end that claim, or if this stack did not
+ * create or adopt the key. Empty if there is no old key.
  */
 function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   if (run.live === null) return [];

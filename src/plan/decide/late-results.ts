@@ -51,9 +51,11 @@ function isWithin(path: string, outer: string): boolean {
 }
 
 /**
- * Throws DiagnosticError if a field that identifies the step's resource, such as its name, is an expression that waits
- * for the apply: a plan must say which resource each step means. The provider may allow a field to wait. `isLate` says
- * whether a reference waits for the apply, and is false if only credentials are missing.
+ * Throws DiagnosticError if a field that identifies the step's resource, such as its name, is computed from a result
+ * that only the apply will have: a plan must say which resource each step means. A plain reference such as
+ * `{{ steps.a.resource.name }}` passes, and `{{ steps.a.resource.name | lower }}` does not. The provider may have its
+ * own rule for a field, as for a grant's member. `isLate` says whether a reference waits for the apply, and is false if
+ * only credentials are missing.
  */
 export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) => boolean): void {
   const { catalogue, declaration, step } = run.item;
@@ -98,8 +100,9 @@ export function changedEarlyRead({ step }: PreparedStep, results: Results): Diag
 }
 
 /**
- * Adds to the step the warnings of its late expressions, such as a warning about a misspelt attribute. An expression
- * warns only once the results that it uses are known, so the apply calls this again.
+ * Adds to the step the warnings from its templates that use other steps' results, such as a warning about a misspelt
+ * attribute. Such a template warns only once those results are known, so the apply calls this again. No warning is
+ * added twice.
  */
 export function noteLateWarnings(run: StepRun): void {
   for (const warning of lateWarnings(run.item.declaration.desired))
@@ -107,8 +110,9 @@ export function noteLateWarnings(run: StepRun): void {
 }
 
 /**
- * Marks for removal the labels that the stack applied last and that are not in `desired`. This is for a step whose
- * whole `labels` input is another step's result, where the dropped labels are known only once that result is.
+ * Marks for removal the labels that the stack applied last and that are not in `desired`. It acts only on a step that
+ * does not adopt and whose whole `labels` input is another step's result, because there the dropped labels are known
+ * only once that result is.
  */
 export function dropLateLabels(run: StepRun, desired: ValueObject): void {
   const { item, ownership } = run;

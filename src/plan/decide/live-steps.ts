@@ -32,8 +32,8 @@ interface LiveRequest extends Pick<Target, 'peers'> {
   readonly ownership: Ownership;
   readonly sessionOf: Sessions;
   /**
-   * If true, a resource and its contents count as absent, instead of unreadable, in three cases: the cloud answers "not
-   * visible", the resource's parent does not exist, or another resource has its name.
+   * If true, a resource counts as absent, instead of unreadable, if a resource that it needs is missing or not visible,
+   * or if another resource has its name. "Not visible" for the resource itself is still returned as that.
    */
   readonly hiddenIsAbsent?: boolean;
 }
@@ -175,8 +175,10 @@ export async function liveResults(
 const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
 
 /**
- * Reads a resource under the name that its ensure step declares, with that step's auth, instead of under its logged
- * name. `destroy` uses this for a resource that the log does not have.
+ * Reads the resource of the ensure step at `address` without planning that step. It uses the step's auth and the name
+ * that the step declares now, not the name in the log. Returns the read, and the step's values with references and
+ * display names filled in. The resource counts as absent if its parent is missing, and as unreadable if the step's
+ * guard forbids it. For example, `destroy` uses this for a resource that the log does not have.
  */
 export async function readAsDeclared(
   planning: Planning,

@@ -4,7 +4,8 @@ import type { StepRun } from '../step-run.ts';
 
 /**
  * Drops each `DOUBTFUL_VALUE` warning, which says that the cloud may refuse an input, if the live resource shows that
- * the cloud has accepted that input.
+ * the cloud has accepted that input. That is so if the step's resource exists, and either no field of it differs from
+ * the step, or the warning is about a field that identifies it, such as its name.
  */
 export function dropWarningsForLiveValues(
   diagnostics: readonly Diagnostic[],

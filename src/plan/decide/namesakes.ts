@@ -18,7 +18,8 @@ const CONSEQUENCES = {
 } as const;
 
 /**
- * The warning that the live resource is a namesake, and not the resource that the log owns. Null if it is no namesake.
+ * The warning that the live resource in `seen` is a namesake: it has the name of the resource that the log owns, but
+ * another id or creation mark, so somebody deleted the owned resource and created a new one. Null in every other case.
  */
 export function namesakeWarning(run: DecidedStep, seen: Observation | null = run.observation): Diagnostic | null {
   const { owned } = run;
@@ -36,8 +37,8 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
 }
 
 /**
- * The hint with the `adopt` command for a namesake. `adopt` needs a step, so for a pruned resource the hint also says
- * to write a step first.
+ * The hint with the `adopt` command for a new resource that has taken the name of an owned resource. `adopt` needs a
+ * step, so for a pruned resource the hint also says to write a step first.
  */
 function wayToAdopt(run: DecidedStep): Hint {
   const takeOver = owningStacks(run).flatMap((stack) => (stack === run.stack ? [] : ['--take-over', stack]));
@@ -46,7 +47,11 @@ function wayToAdopt(run: DecidedStep): Hint {
   return advice`To make the new one yours${isPruned ? ', have a step for it and' : ','} adopt it: ${command}`;
 }
 
-/** The warning for a namesake of a resource that `destroy` or `--prune` has found to be gone. It reuses their cached read. */
+/**
+ * For an owned resource that `destroy` or `--prune` has found to be gone: the warning that a new resource now has its
+ * name. Null if there is no such resource, or if the log has no creation mark to tell the two apart. It reuses their
+ * cached read.
+ */
 export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: StepRun): Promise<Diagnostic | null> {
   const { owned, ownership, item } = run;
   if (owned?.creationMark === undefined) return null;
@@ -54,8 +59,10 @@ export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: Step
 }
 
 /**
- * Adds the creation mark of the live container to the read of a resource that has no mark of its own, such as a
- * database in an instance. Only deletes, which compare the mark, and adoptions, which record it, need this.
+ * Returns `seen` with a creation mark, which tells a resource from a later resource of the same name. A resource
+ * without a mark of its own borrows the mark of the owned data store that contains it, as a database does from its
+ * instance. This is done only for an adoption, which records the mark, and for a delete whose logged resource has a
+ * mark to compare. If the container can't be read, a delete gets that failure in place of `seen`.
  */
 export async function withContainersMark(
   { open, sessionOf }: PlanContext,

@@ -56,7 +56,10 @@ export type Reading =
   /** A read step was not sent, because it depends on a resource that is absent and that this plan does not create. */
   | { readonly kind: 'nothing_to_read' };
 
-/** Fills in the step's references and display names, and then reads its resource. Throws DiagnosticError. */
+/**
+ * Fills in the step's references and display names, and then reads its resource. If no read can or need be sent, as
+ * offline or behind a blocked dependency, the returned `Reading` says why. Throws DiagnosticError.
+ */
 export async function observeStep(context: PlanContext, run: StepRun, opened: OpenedProvider): Promise<Reading> {
   const { item } = run;
   if (item.verdict !== null) return await observeJudged(context, run, opened);
@@ -106,7 +109,10 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   return { kind: 'observed', evidence: { seen: run.observation, finding, ...trace } };
 }
 
-/** For a step that has a verdict. Reads only a resource that the stack does not own, to learn whether it exists. */
+/**
+ * For a step that `destroy` or `--prune` has judged already, in `run.item.verdict`. It sends a read only if the stack
+ * does not own the resource, to learn whether that resource exists.
+ */
 async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedProvider): Promise<Reading> {
   if (run.item.verdict?.kind !== 'unowned') return { kind: 'judged', opened };
   if (opened.kind === 'unusable') return opened;
@@ -116,7 +122,11 @@ async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedP
   return { kind: 'observed', evidence: { seen, finding: null } };
 }
 
-/** Sends a read step now, so that other steps can use its result. If a dependency will change, the apply sends it. */
+/**
+ * Sends a read step now, so that other steps can use its result. The read is `deferred` instead if the step is held, if
+ * its input is not known yet, or if a dependency will be written or could not be read. There is `nothing_to_read` if a
+ * dependency's resource is absent and this plan does not create it.
+ */
 async function sendRead(run: StepRun, session: ReadSession): Promise<Reading> {
   if (run.dependencies.some(staysAbsent)) return { kind: 'nothing_to_read' };
   const waits = run.dependencies.some((other) => hasPendingWrite(other) || other.change === 'unknown');
@@ -186,8 +196,10 @@ function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
 }
 
 /**
- * The log's memory of the resource's fields. The cloud's spellings in it are valid whichever stack recorded them. But
- * only the stack that applied a field (`isOurs`) may clear it once it has left the playbook.
+ * What the log remembers of the resource's fields, and what this step may do with that. The memory of how the cloud
+ * respells values holds whichever stack recorded it. `isOurs` is true for an ensure step of the stack that applied the
+ * fields: only that stack may clear a field that has left the playbook. `prunes` is true if `plan` or `apply` runs with
+ * pruning on for this resource, and the step does not adopt.
  */
 function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): FieldHistory {
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';

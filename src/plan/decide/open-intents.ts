@@ -42,8 +42,10 @@ interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate'
 }
 
 /**
- * Asks the cloud for the state of an open intent's operation. Call this before reading the resource: a read from before
- * the operation's end says nothing about its outcome.
+ * Asks the cloud for the state of the long-running operation of `open`, an earlier run's request without a recorded
+ * outcome. If the log lacks the operation's name, it searches the cloud's list of operations. Empty if `open` is
+ * undefined. Call this before reading the resource: a read from before the operation's end says nothing about its
+ * outcome.
  */
 export async function traceOperation(
   open: OpenIntent | undefined,
@@ -66,8 +68,8 @@ export async function traceOperation(
 }
 
 /**
- * Searches the cloud for the resource that an interrupted create labelled with its nonce. Null unless the intent is a
- * create and the provider can search by nonce.
+ * Searches the cloud for the resource that an interrupted create labelled with its nonce, the unique id of that
+ * request. Null unless `open` is a create and the provider has `recovery`.
  */
 export async function findByNonce(open: OpenIntent | undefined, { recovery }: LifecycleProvider, target: Target) {
   if (open?.intent.operation !== 'create' || recovery === undefined) return null;
@@ -75,8 +77,10 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
 }
 
 /**
- * Collects the evidence that `destroy` needs to settle an open create or update. If the result has neither `seen` nor a
- * `finding`, the caller must read the resource itself.
+ * Asks the cloud what became of `open`, an interrupted create or update, so that `destroy` can tell whether it took
+ * effect. For an update, and for the create of a key, it reads the resource. For any other create it only searches for
+ * the request's nonce, if the provider can. If the result has neither `seen` nor a `finding`, the caller must read the
+ * resource itself.
  */
 export async function searchWrite(
   open: OpenIntent,
@@ -93,7 +97,8 @@ export async function searchWrite(
 }
 
 /**
- * Whether the intent's request makes a key. Such a key can be identified only from the intent, and not from the step.
+ * Whether the intent's request writes a key, such as a service account's key. The key that an interrupted request made
+ * can be identified only from the intent, and not from the step.
  */
 function isOfKey({ intent }: OpenIntent): boolean {
   return intent.provider_fact.memory?.keys !== undefined;
@@ -118,8 +123,9 @@ async function readAsSent(
 }
 
 /**
- * Asks for the state of an open intent's operation, and reads its resource, using only the log and no playbook.
- * `logged` is the read target built from the intent's fact.
+ * Asks the cloud what became of `open`, an earlier run's request without a recorded outcome, using only the log and no
+ * playbook. It gets the state of the request's operation, and then reads the resource; for a create it searches by the
+ * request's nonce instead, if the provider can. `logged` is the read target built from the intent's fact.
  */
 export async function readEvidence(
   open: OpenIntent,
@@ -177,9 +183,11 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
 }
 
 /**
- * The fact for a resource that an interrupted create has made, but that differs from the intent: the create took
- * several requests, or somebody has edited the resource since. Without this fact, closing the intent would lose track
- * of the resource. If the cloud never answered the create, the resource counts only as found.
+ * The fact, with the live values, for a resource that an interrupted create has made but that differs from the intent:
+ * the create took several requests, or somebody has edited the resource since. Without this fact, closing the intent
+ * would lose track of the resource. If the log does not show that the cloud accepted the create, the fact says that the
+ * stack only found the resource. Empty if `open` is no create, if the resource does not exist, or if the log owns it
+ * already.
  */
 function unfinishedCreate(
   { ownership }: Author,
@@ -194,8 +202,9 @@ function unfinishedCreate(
 }
 
 /**
- * Marks an intent's fact as `shared`, and no longer as disposable, if another stack has claimed the resource since the
- * intent was logged.
+ * Marks `fact`, the fact of an interrupted write, as `shared` and removes its `ephemeral` flag, if another stack now
+ * claims the resource too. That claim may be newer than the intent. The fact of a delete, and a fact that is `shared`
+ * already, are returned unchanged.
  */
 function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFact {
   const claims = ownership.entriesFor(fact.urn, fact.resource_id, null).flatMap(claimsOn);
@@ -208,15 +217,17 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
 }
 
 /**
- * Whether the cloud answered the intent's request. Only an answer can have put the request's success or its operation's
- * name into the log.
+ * Whether the log shows that the cloud accepted the intent's request: it has the request's success, or the name of its
+ * operation. A logged error alone does not count.
  */
 function wasAnswered({ recorded, operationName, namedOperation }: OpenIntent): boolean {
   return recorded === 'outcome' || (operationName ?? namedOperation) !== null;
 }
 
 /**
- * Adds to the fact the cloud's spellings of the values that were sent. The interrupted run never saw those spellings.
+ * Adds to the fact's `memory` how the cloud has respelled the values that were sent, such as a short name that comes
+ * back as a full path. The interrupted run never saw those spellings, so they come from the read `seen`. A fact without
+ * `memory` is returned unchanged.
  */
 function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderFact {
   const spellings = seen.kind === 'present' ? seen.change.memory.spellings : undefined;
@@ -241,8 +252,10 @@ function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): 
 }
 
 /**
- * The verdict on an open create, from the search for its nonce. Finding the nonce proves the create. Not finding it
- * proves nothing, since the resource may still appear, unless the operation failed or the create is safe to repeat.
+ * The verdict on an interrupted create, from `finding`, the search for a resource with the request's nonce. It is
+ * `pending` while the operation is running, and else `done` if the search found the resource. Finding nothing gives
+ * `not_applied` only if the operation failed or the create is safe to repeat. Otherwise it gives `unresolved`, since
+ * the resource may still appear.
  */
 function verdictOnCreate(finding: OperationFinding, state: OperationState | null): Settlement['verdict'] {
   if (state === 'running') return 'pending';
@@ -256,9 +269,9 @@ export function isCertain({ verdict }: Settlement): boolean {
 }
 
 /**
- * Whether an earlier create's intent must stay open until this step sends the create again. The earlier create may
- * still be running although no read shows its resource, and this run may be refused or interrupted before it sends the
- * repeat.
+ * Whether the intent of an earlier, interrupted create must stay open until the create is sent again. True if the cloud
+ * answers "not visible" for the resource, or if the resource is absent and this step will create it. The earlier create
+ * may still be running, and this run may be refused or interrupted before it sends the repeat.
  */
 export function awaitsRepeat(run: StepRun): boolean {
   const { verdict, open, facts = [] } = run.settlement ?? {};
@@ -272,8 +285,9 @@ export function repeatsUnansweredCreate(run: StepRun): boolean {
 }
 
 /**
- * Whether a create that no read shows may yet make its resource: the cloud has not answered it, or has said that the
- * resource exists. A provider with `recovery` calls a create "not applied" only if it knows that the create has failed.
+ * Whether the step's interrupted create, which a read has judged `not_applied`, may yet make its resource. True if the
+ * cloud never answered the create, or answered `ALREADY_EXISTS`, and false after any other error. Always false for a
+ * provider with `recovery`, which says `not_applied` only if the create has failed or is safe to repeat.
  */
 function mayStillLand({ settlement, provider }: StepRun): boolean {
   if (settlement?.verdict !== 'not_applied' || provider?.recovery !== undefined) return false;
@@ -286,8 +300,11 @@ function mayStillLand({ settlement, provider }: StepRun): boolean {
 const LANDING_MS = 5 * 60_000;
 
 /**
- * Whether a confirmed run leaves the step's settled intent open. For example, a pipeline kills an apply and destroys
- * the stack at once: the create lands after that destroy's read, and only its intent tells the next destroy of it.
+ * Whether a confirmed apply or destroy leaves the intent of the step's interrupted create open, although no read shows
+ * the resource. It does if the create is to be sent again (`awaitsRepeat`), or if the create may still take effect
+ * (`mayStillLand`) and was sent less than five minutes before `now`. For example, a pipeline kills an apply and
+ * destroys the stack at once: the resource appears after that destroy's read, and only the intent tells the next
+ * destroy of it.
  */
 export function staysOpen(run: StepRun, now: number): boolean {
   const sentAt = run.settlement?.open.loggedAt;
@@ -303,8 +320,8 @@ export function isMadeAgain({ settlement }: StepRun, seen: ComparedObservation):
 }
 
 /**
- * Whether the read shows that the resource is deleted. Null if the read can't tell, as while the resource is still
- * being deleted.
+ * Whether the read shows that the resource is deleted, which includes soft-deleted. Null if the read can't tell: it
+ * failed, the cloud answered "not visible", or the resource is still being deleted.
  */
 function isGone(seen: ComparedObservation): boolean | null {
   if (seen.kind === 'absent') return true;
@@ -366,8 +383,9 @@ export async function doneBeforeEdit(run: StepRun, settlement: Settlement, owner
 }
 
 /**
- * The error for a step that can't be decided while the outcome of its open intent is unknown. Null if the step can be
- * decided.
+ * The error for a step that can't be decided because of an earlier run's request without a recorded outcome. Any step
+ * gets it if no read could tell whether that request took effect. A delete step also gets it if an earlier create or
+ * update may still be running, or if the resource of an earlier create is not visible. Otherwise null.
  */
 export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
   if (settlement === null) return null;
@@ -398,7 +416,11 @@ function abandonHint(
   return advice`To look: ${lookup}. If it appears, plan again. When you know that it was never made: ${infra('recover', '--abandon', urn)}`;
 }
 
-/** The error for a step that was edited while an earlier run's operation on its resource may still be running. */
+/**
+ * The error for a step that wants another write than an earlier run's operation, which may still be running on its
+ * resource. For example, the step was edited since that request. Empty if the step asks for the same write, has nothing
+ * to change, or is blocked already.
+ */
 export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   const { settlement, change } = run;
   if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return [];

@@ -40,7 +40,12 @@ function isReplaceable({ spec, reconcile }: PreparedStep): boolean {
   return spec.kind === 'ensure' && reconcile !== 'adopt';
 }
 
-/** Whether `--replace` or `replace: true` asks to replace the live resource of a planned step. */
+/**
+ * Whether the plan should delete the step's live resource and create it again. True if `--replace` names the step. With
+ * `replace: true` in the step, true only if the playbook has edited a field that the cloud can't change in place.
+ * Always false unless the verb is `plan` or `apply`, the resource exists, and the step is an ensure step that does not
+ * adopt. False too if an interrupted apply of the same plan has written the step already.
+ */
 export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run: StepRun): boolean {
   const { item, live } = run;
   if (live === null || live.softDeleted || !isReplaceable(item)) return false;
@@ -68,7 +73,11 @@ function isEdited(run: StepRun, path: string): boolean {
   return Object.keys(run.diff).some((field) => !jsonEquals(recorded[field], desired[field] ?? null));
 }
 
-/** Plans the delete of the step's old resource, and collects the reasons against replacing that resource. */
+/**
+ * Checks whether the step's live resource may be replaced. Returns the planned delete of the old resource, or else the
+ * errors that forbid the replacement: for example, the stack does not own the resource, it is protected, or other
+ * resources need it.
+ */
 export async function checkReplacement(context: PlanContext, run: StepRun): Promise<Replacement> {
   const owned = run.ownership.entryOf(run.urn ?? '', run.stack);
   if (owned?.stack !== run.stack || namesakeOf(owned, run.live) !== null) return { obstacles: [notOurs(run, owned)] };
@@ -140,8 +149,9 @@ function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): b
 }
 
 /**
- * The error if `destroy` would keep the old resource, for example because it is protected or only found. As under
- * `--prune`, a container that is protected only by default does not protect the resources inside it.
+ * The error if `destroy` would keep `owned`, the resource to replace: for example, it is protected, another stack
+ * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
+ * default does not protect the resources inside it.
  */
 async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: StepRun, owned: Owned) {
   const { ownership, address, item } = run;
@@ -174,8 +184,9 @@ function renameHint(run: StepRun): string {
 }
 
 /**
- * The error if existing resources lie inside the old resource or use it, such as subnets in a network. Grants on the
- * old resource don't count: the plan creates them again, or warns that they are lost.
+ * The error if other resources lie inside `owned`, the resource to replace, or use it, such as subnets in a network. It
+ * looks at the resources that any stack owns, and at the existing resources of the steps that depend on `run`. Grants
+ * on `owned` don't count: the plan creates them again, or warns that they are lost.
  */
 async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
   const { ownership } = run;
@@ -194,8 +205,9 @@ async function whyNeeded(context: PlanContext, run: StepRun, owned: Owned): Prom
 }
 
 /**
- * Reads the resources of the steps that depend on this step and that the log does not have, and returns those that may
- * exist. The log alone would miss a declared resource that no stack has applied.
+ * Reads the resources of the ensure steps that depend directly on `run` and that the log does not have, and returns
+ * those that may exist. Grants on the resource of `run` are left out. The log alone would miss a declared resource that
+ * no stack has applied.
  */
 async function liveDependants(context: PlanContext, run: StepRun) {
   const unrecorded = [...context.prepared.declared.values()]

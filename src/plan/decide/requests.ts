@@ -4,8 +4,9 @@ import type { VerbOptions } from '../ports.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
 
 /**
- * The requests that carry out the change `planned` for this step. If that change is `unknown`, returns the requests
- * that would create the resource, or for a delete step those that would delete it.
+ * The requests that carry out the change `planned` for the step; empty for a change that writes nothing. If `planned`
+ * is `unknown`, returns the requests that would create the resource, or for a delete step those that would delete it. A
+ * read step always gets its read requests.
  */
 export function requestsOf(run: DecidedStep, { allowUsedServices }: VerbOptions, planned = run.change) {
   const { catalogue, declaration, step } = run.item;

@@ -36,8 +36,9 @@ const WITHOUT_REQUEST: Unsent = {
 };
 
 /**
- * The warnings for edits of the step's input or `protect` since its last apply that will have no effect. They name
- * field paths and never values, so they can't print a secret.
+ * The warnings for edits of an ensure step's input or `protect` since its last apply that will have no effect, such as
+ * a new value for a field that only a create uses. Empty if the resource was not read. The warnings name field paths
+ * and never values, so they can't print a secret.
  */
 export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   if (run.kind !== 'ensure' || run.urn === null || run.observation === null) return [];
@@ -71,8 +72,9 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
 }
 
 /**
- * Says why the plan does not send this edit, or returns null if the edit is sent or needs no request. This is the
- * default for kinds without their own `whyUnsent`, which compare every declared field except the `identity` fields.
+ * Says why the plan does not send `edit`, a change of the step's input since its last apply, or returns null if the
+ * edit is sent or needs no request. For example, a field that was removed from the step keeps its live value. This is
+ * the default for kinds without their own `whyUnsent`.
  */
 function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Owned, edit: InputEdit): Unsent | null {
   const { declaration, catalogue, spec } = run.item;

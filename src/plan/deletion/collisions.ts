@@ -66,8 +66,9 @@ function withLive(fields: JsonObject, live: Json | undefined): JsonObject {
 }
 
 /**
- * Finds the planned writes that can't succeed while one of the `leaving` resources exists. It sends a read only if a
- * kind's rule needs a related resource that no step declares.
+ * Finds the planned writes that can't succeed while a `leaving` resource of the same type exists, such as a new subnet
+ * whose range overlaps an old subnet's. Only kinds that have `clashes` rules can collide. It sends a read only if such
+ * a rule needs a related resource that no step declares.
  */
 export async function findCollisions(context: Planning, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   const writes = runs.filter((run) => run.kind === 'ensure' && hasPendingWrite(run));
@@ -111,8 +112,9 @@ async function collisionsOfType(
 }
 
 /**
- * Returns a function that finds the fields of the resource that a resource refers to. It takes them from that
- * resource's step, or else reads them with the auth of `reader`. It returns an empty object if neither works.
+ * Returns a function that takes a resource's fields, and gives the fields of the resource of type `resourceType` that
+ * they name, such as the tag value that a tag binding names. It takes those from the related resource's step in `runs`,
+ * or else reads them with the auth of `reader`. It gives an empty object if neither works.
  */
 function relatedFinder(
   { open, sessionOf }: Planning,

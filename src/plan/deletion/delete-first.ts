@@ -13,8 +13,10 @@ import type { Collision } from './collisions.ts';
 // deleted before the new resource is written.
 
 /**
- * Reorders the plan so that an old resource is deleted before the write that collides with it, unless that would lose
- * data. Each collision gets a note or a warning on the write. Returns the steps whose dependencies changed.
+ * Reorders the plan so that an old resource is deleted before the write that collides with it, as a CNAME before an A
+ * record of the same name, and notes that on the write. The write gets a warning instead if the plan does not delete
+ * the old resource, if that delete would lose data, or if it waits for the write. A write that depends on the delete
+ * already is left alone. Returns the steps whose dependencies changed.
  */
 export function resolveCollisions(context: Planning, runs: readonly StepRun[], collisions: readonly Collision[]) {
   const reordered = new Set<StepRun>();
@@ -41,8 +43,8 @@ export function resolveCollisions(context: Planning, runs: readonly StepRun[], c
 }
 
 /**
- * The warning for a collision whose old resource will still exist when the write is sent. Null if the old resource can
- * be deleted first.
+ * The warning for a collision whose `old` resource will still exist when `write` is sent: the plan does not delete it,
+ * its delete would lose data, or its delete waits for `write`. Null if the old resource can be deleted first.
  */
 function whyNotFirst({ prepared, ownership }: Planning, runs: readonly StepRun[], { write, old, clash }: Collision) {
   const { urn, deletion } = old;
@@ -89,8 +91,8 @@ export function pruneAlone(urns: readonly string[], { reconcile, includeFound }:
 }
 
 /**
- * This delete step, the delete steps that must run before it, such as those of its contents and users, and the steps
- * whose resources any of these deletes takes along.
+ * The step `deletion`, the delete steps that must run before it, such as those of its contents and users, and the steps
+ * whose resources the cloud deletes together with any of these.
  */
 function deletedWith(deletion: StepRun, runs: readonly StepRun[]): readonly StepRun[] {
   const deletes = runs.filter(({ kind }) => kind === 'delete');
@@ -101,8 +103,8 @@ function deletedWith(deletion: StepRun, runs: readonly StepRun[]): readonly Step
 }
 
 /**
- * Whether a delete step loses data: either the live resource holds data, or the plan shows the danger `data-loss` for
- * the step.
+ * Whether a delete step loses data. True if the delete will be sent and its resource is a data store, which some kinds
+ * are even when empty. Also true if the plan shows the danger `data-loss` for the step.
  */
 export function losesData(run: StepRun): boolean {
   const { item, ownership, live } = run;
@@ -111,8 +113,8 @@ export function losesData(run: StepRun): boolean {
 }
 
 /**
- * Makes the given write a successor of a pruned resource, so that the resource is deleted only if the write succeeds.
- * The write may belong to any step, not only to the step that once declared the resource.
+ * If `deletion` prunes a resource, lets it run only if the step at `address` succeeds. That may be any step, not only
+ * the step that once declared the resource. Does nothing for a delete step that the playbook has.
  */
 function keepUntil(deletion: StepRun, { address }: StepRun): void {
   const { item } = deletion;
@@ -121,8 +123,8 @@ function keepUntil(deletion: StepRun, { address }: StepRun): void {
 }
 
 /**
- * Adds the `wanted` addresses to the step's soft dependencies, except any that would form a cycle. Returns the
- * addresses that it added.
+ * Makes `run` depend on the steps at the `wanted` addresses, except any that it depends on already or that would form a
+ * cycle. The new dependencies are soft: the digest does not cover them. Returns the addresses that it added.
  */
 function addDependencies(runs: readonly StepRun[], run: StepRun, wanted: readonly string[]): readonly string[] {
   const { dependsOn, soft = [] } = run.item;

@@ -26,8 +26,10 @@ export function refusedByLogGap(gap: Diagnostic): Diagnostic {
 }
 
 /**
- * Says why a delete step must be held as protected, or returns null. Only `protect: true` and the cloud's own deletion
- * protection count here. A kind's default protection applies only to `destroy` and `--prune`.
+ * Says why a delete step must be held as protected, or returns null. A resource is protected by `protect: true` in the
+ * step or the log, and by the cloud's own deletion protection. It is also protected if its delete would take along an
+ * owned resource that has the cloud's protection, or a data store that has `protect: true`. A kind's default protection
+ * does not count here: that applies only to `destroy` and `--prune`.
  */
 export function whyProtected(run: StepRun): string | null {
   const { urn, ownership, item, live } = run;
@@ -44,8 +46,9 @@ export function whyProtected(run: StepRun): string | null {
 }
 
 /**
- * The owned resources that the cloud deletes together with this step's resource, except those that are known to be gone
- * already.
+ * The resources of any stack that the cloud deletes together with this step's resource, such as the buckets of a
+ * project or the disks that go with a machine. Only resources that the log owns are listed, and none that is known to
+ * be gone already.
  */
 export function contentsOf({ urn, live, ownership, dependencies, item: { spec, gone } }: StepRun) {
   const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));

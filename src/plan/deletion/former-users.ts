@@ -41,8 +41,10 @@ export interface OutdatedUser {
 }
 
 /**
- * Finds the declared resources that lag behind the playbook and that this plan does not update, including those that
- * `--target` leaves out. A resource that is left out is read only if `needs` returns something for its logged state.
+ * Finds the declared resources that lag behind the playbook and that this plan does not update, because their steps are
+ * held, blocked, unread or left out by `--target`, or because a rollout is unfinished. They may still use resources
+ * that the playbook has dropped. `needs` gives the resources to be deleted that a resource uses. A resource whose step
+ * is left out is read and returned only if `needs` gives something for its logged state.
  */
 export async function outdatedUsers(
   context: Planning,
@@ -73,8 +75,9 @@ export async function outdatedUsers(
 }
 
 /**
- * Finds the declared resources, selected or not, that still send traffic to an earlier revision of themselves. Each
- * comes with the `candidates` for deletion that the earlier revision may use.
+ * Finds the declared resources, selected by `--target` or not, that send traffic to an earlier revision of themselves,
+ * as a service does during a canary release. Each comes with the keys of the `candidates` for deletion that the earlier
+ * revision may use. A resource that needs no candidate is left out.
  */
 export async function pinnedUsers(context: Planning, planned: readonly StepRun[], candidates: readonly Owned[]) {
   const { prepared, ownership } = context;
@@ -116,8 +119,9 @@ function staysOutdated(run: StepRun, resources: StepResources): boolean {
 }
 
 /**
- * Whether a resource lags behind its step: the step has changed since the last fact, the live resource differs from the
- * step, or the cloud has not finished rolling the resource out.
+ * Whether a resource lags behind its step: `desired` differs from the values last applied in `owned`, the live resource
+ * in `seen` differs from the step, or that resource has failed or is still rolling out. Always false if the resource is
+ * absent.
  */
 export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
   if (seen?.kind === 'absent') return false;
@@ -169,8 +173,9 @@ function userOf(
 }
 
 /**
- * Describes the step's resource with the live values that remain although the step no longer declares them, or declares
- * other values. Such a value may still name a resource that `--prune` would delete. Empty if no such value remains.
+ * Describes the step's resource with the values that it still has in the cloud although the step does not declare them,
+ * such as a field that was removed from the step. Such a value may name a resource that `--prune` would delete. Returns
+ * one entry, or none if no such value remains.
  */
 export function leftoversOf({ item, urn, desired, live }: StepRun): readonly User[] {
   const { dropped = [], diff = {} } = live?.change ?? {};
@@ -198,8 +203,10 @@ function needsOfDeletions(ownership: Ownership, deletions: readonly StepRun[]) {
 }
 
 /**
- * A block for each delete step of the playbook whose resource an outdated resource still needs, and for the delete steps
- * that depend on such a step. `--prune` does not use this: it holds the delete of a needed resource instead.
+ * Returns the decisions that block each of `deletes`, the playbook's delete steps, whose resource is still needed by a
+ * declared resource that this plan does not update. For example, a secret's delete is blocked while the update that
+ * makes a service stop using it is held. The deletes that depend on a blocked delete are blocked too. `--prune` does
+ * not use this: it holds the delete of a needed resource instead.
  */
 export async function neededDeletes(
   context: Planning,
@@ -226,8 +233,10 @@ export async function neededDeletes(
 }
 
 /**
- * Makes each delete wait for the writes of the resources that still use its resource. `kind` selects those writes: the
- * updates of ensure steps, or other deletes. The added order does not enter the digest.
+ * Makes each delete wait for the writes of the resources that still use its resource: an old secret is deleted only
+ * after the service that uses it has been updated. `kind` selects those writes: the updates of ensure steps, or other
+ * deletes. A grant that an authoritative step removes never waits, a delete step of the playbook never waits for a
+ * prune, and no wait is added that would form a cycle. The added order does not enter the digest.
  */
 export function awaitFormerUsers(context: Planning, runs: readonly StepRun[], kind: 'ensure' | 'delete'): void {
   const deletions = runs.filter((run) => isDeletion(run) && !isByAuthority(run.item));

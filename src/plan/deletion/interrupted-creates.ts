@@ -6,8 +6,9 @@ import { doneBeforeEdit, searchWrite, settleIntent } from '../decide/open-intent
 import { type Settlement, StepRun } from '../step-run.ts';
 
 /**
- * Finds out what became of the interrupted creates and updates of the playbook's steps, because a create may have made
- * a resource that `destroy` must delete too. Returns the settlements by step address.
+ * Finds out what became of the interrupted creates and updates of the playbook's ensure steps, because a create may
+ * have made a resource that `destroy` must delete too. Held steps are left out. Returns each conclusion by step
+ * address, and records nothing.
  */
 export async function resolveInterruptedCreates(planning: Planning): Promise<ReadonlyMap<string, Settlement>> {
   const { prepared, ownership, openIntents } = planning;

@@ -11,7 +11,11 @@ import { contentsOf } from './deletion-guards.ts';
 // Handles three ways in which one resource is in another's way: it occupies a unique name, it is content that blocks
 // its container's delete, or it is content that the container's delete would take along.
 
-/** Runs a step that needs a unique name after the step that frees it. Two steps that swap names end up blocked. */
+/**
+ * Orders a step that needs a unique name, such as a folder's display name, after the step that frees the name by
+ * deleting or renaming an owned resource. No order is added that would form a cycle, so two steps that swap names each
+ * find their name taken, and end up blocked.
+ */
 export function orderByFreedNames(prepared: Prepared, model: OwnershipModel): Prepared {
   const freedBy = new Map<string | null, string>();
   for (const [address, item] of prepared.steps) {
@@ -42,8 +46,9 @@ export function uniqueName(
 }
 
 /**
- * Removes from the step's observation each obstacle that one of the `earlier` steps deletes or renames, such as a
- * folder that has the wanted name. It also makes the step depend on the steps of its obstacles.
+ * Removes from the step's read each blocker about a resource that one of the `earlier` steps takes out of the way. For
+ * example, a folder that has the wanted name no longer blocks the step if an earlier step, which is not held, deletes
+ * or renames that folder. If the step merely ran after a blocker's step, it now depends on that step's success.
  */
 export function clearObstacles(run: StepRun, earlier: readonly StepRun[]): void {
   const { item, live, observation: seen } = run;
@@ -85,8 +90,9 @@ function removesObstacle(other: StepRun, run: StepRun): boolean {
 }
 
 /**
- * Gives each step that deletes a grant the list of all grants that the run removes from the same IAM policy. The
- * provider needs the list to detect a lockout that no single removal would cause.
+ * Gives each of the `deletions` that will send the removal of a grant the list `leavingWith`: all the grants that those
+ * steps remove from the same resource, including its own. The provider needs the list to detect a lockout that no
+ * single removal would cause. Other steps are returned unchanged.
  */
 export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly PreparedStep[] {
   const isSent = ({ spec, held, verdict }: PreparedStep) => spec.isGrant === true && held === null && verdict === null;
@@ -100,8 +106,10 @@ export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly 
 }
 
 /**
- * Adjusts the blockers in the step's observation. A `SELF_LOCKOUT` becomes an error unless the caller allowed it. A
- * delete step also gets warnings about the owned resources that its delete would take along.
+ * Adjusts the blockers in the step's read, if the resource exists. A `SELF_LOCKOUT`, which says that the caller would
+ * lose their own access, becomes an error unless `--allow-self-lockout` is set. A delete step also gets diagnostics
+ * about the owned resources that its delete would take along: those of other stacks, those without a step, and the data
+ * stores in a container such as a project.
  */
 export function addDeletionRisks(context: PlanContext, run: StepRun): void {
   const { live } = run;

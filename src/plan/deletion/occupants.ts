@@ -11,8 +11,10 @@ import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
- * Says why the cloud would refuse a planned delete: the resource still has contents or users, its occupants. An occupant
- * that this plan deletes or detaches does not count; instead the delete is made to wait for that occupant's step.
+ * The errors for a planned delete that the cloud would refuse because the resource still has contents or users, its
+ * occupants. An occupant that this plan deletes or detaches does not count; instead the delete is made to wait for that
+ * occupant's step. The delete of a replacement can't wait, so there every occupant counts. Empty for a delete that is
+ * held as protected.
  */
 export async function whyOccupied(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
   const occupants = run.live?.occupants ?? [];
@@ -27,8 +29,9 @@ export async function whyOccupied(context: PlanContext, run: StepRun): Promise<r
 }
 
 /**
- * Makes the delete wait for the steps that delete the occupant or make it stop using the resource. Returns false if the
- * plan has no such step.
+ * Makes the delete step `run` wait for the steps that delete `occupant`, a resource inside or using the resource of
+ * `run`, or that make it stop using that resource. Returns false if the plan has no such step, or only steps that are
+ * held or themselves wait for `run`.
  */
 async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupant): Promise<boolean> {
   const { byKey, edges } = stepIndex(context);
@@ -53,8 +56,9 @@ async function awaitRemoval(context: PlanContext, run: StepRun, occupant: Occupa
 }
 
 /**
- * The keys of the resources whose steps may take the occupant out of the way: the occupant itself and, if it is a user,
- * its parts. For example, a router stops using an address when the router's NAT is deleted.
+ * The keys of the resources whose steps may take an occupant out of a delete's way: the occupant itself and, if it uses
+ * the resource rather than lying inside it, its owned parts. For example, a router stops using an address when the
+ * router's NAT is deleted.
  */
 function keysOf({ ownership }: StepRun, { id, urn, relation }: Occupant): readonly ResourceKey[] {
   const parts = id !== null && relation === 'user' ? ownership.deletedWith(id) : [];

@@ -5,7 +5,8 @@ import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
- * Schedules the pruned resources' deletes after the playbook's own writes. A pruned grant goes earlier, in the same
+ * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of
+ * those writes waits for stays ahead of that write. And a removed grant that waits for no other step goes in the same
  * request that adds the new grants of its IAM policy. This changes only the steps' `after`, successors and batch keys,
  * which the digest does not cover.
  */
@@ -41,8 +42,9 @@ export function schedulePruning(planned: readonly StepRun[]): void {
 }
 
 /**
- * Whether a pruned resource is deleted only after all the playbook's own writes. A grant is so delayed only if it waits
- * for another step, such as the update of a resource that needed the grant.
+ * Whether the step is a prune that runs only after all the playbook's own writes. True for every pruned resource that
+ * is not a grant. True for a pruned grant only if it waits for another step, such as the update of a resource that
+ * needed the grant. False for a grant that an authoritative step removes.
  */
 function goesLast(item: PreparedStep): boolean {
   const { isPruned, spec, dependsOn, awaits } = item;
@@ -51,8 +53,8 @@ function goesLast(item: PreparedStep): boolean {
 }
 
 /**
- * Groups the grant steps by the IAM policy that they edit. The key is the batch key with all references filled in, so
- * it equals the key of a delete step that was built from a fact.
+ * Groups the grant steps among `runs` by the IAM policy that they edit. The map's key is the `batchKey`, which names
+ * that policy, with all references filled in. So it equals the `batchKey` of a delete step that was built from the log.
  */
 export function grantsByPolicy(runs: readonly StepRun[]): ReadonlyMap<string | null, readonly StepRun[]> {
   const grants = runs.filter(({ item }) => item.spec.isGrant);

@@ -31,8 +31,10 @@ import { playbookOf, type Undeclared } from './undeclared.ts';
 const GONE = { kind: 'gone' } as const;
 
 /**
- * Makes the steps of `--prune`: a delete step for each selected undeclared resource, with dependants first. A resource
- * that must stay gets a held step. `planned` has the playbook's own steps, which must be planned already.
+ * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
+ * first. A resource that must stay gets a held step. A resource that another stack claims too gets a step that only
+ * gives up this stack's claim, and a resource that no action can delete gets only a diagnostic. `planned` has the
+ * playbook's own steps, which must be planned already.
  */
 export async function pruneSteps(context: Planning, undeclared: Undeclared, planned: readonly StepRun[]) {
   const { ownership, pruned, undeletable, diagnostics } = await removalsOf(
@@ -103,8 +105,9 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
 }
 
 /**
- * For each declared resource that lags behind the playbook, the resources among `all` that it still needs. These are
- * read first, because a user may name a resource by a live value such as its IP address.
+ * For each declared resource that lags behind the playbook and that this plan does not update, the resources that it
+ * still needs among `all`, the resources to prune. If there is such a resource, `all` are read from the cloud first,
+ * because it may name them by a live value such as an IP address.
  */
 async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all: readonly Owned[], read: ReadOwned) {
   const users = await outdatedUsers(context, planned, needsAmong(context.ownership, all));
@@ -121,8 +124,9 @@ async function outdatedNeeds(context: Planning, planned: readonly StepRun[], all
 type Kept = readonly [urn: string, why: Phrase];
 
 /**
- * By URN, the reason why an undeclared resource must not be pruned because a step still has a use for it. If several
- * reasons apply, the last in the list below wins.
+ * By URN, the reason why a resource must not be pruned because of a `planned` step. The reasons are: a step declares
+ * the resource's name, a read step reads the resource, or the step that once declared it is now blocked or held. If
+ * several apply, the last of these wins.
  */
 function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: readonly StepRun[]) {
   const { prepared, ownership } = context;
@@ -135,8 +139,9 @@ function unsafeToPrune(context: Planning, resources: readonly Owned[], planned: 
 }
 
 /**
- * Keeps each undeclared resource whose unique name a blocked step declares. A step that a dependency has blocked was
- * never read, so it has not noticed that the name is taken.
+ * The URN of each of the undeclared `resources` whose unique name, such as a folder's display name, a blocked ensure
+ * step declares, with the reason to keep it. A step that a dependency has blocked was never read, so it has not noticed
+ * that the name is taken.
  */
 function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[], planned: readonly StepRun[]): Kept[] {
   const blocked = planned.filter(({ change, item }) => change === 'blocked' && item.spec.kind === 'ensure');
@@ -149,8 +154,8 @@ function wantedByBlockedSteps(ownership: Ownership, resources: readonly Owned[],
 }
 
 /**
- * Keeps each resource that a step's read found under the name that the step declares. Usually the step itself was
- * renamed, and still means that resource.
+ * The URN of each resource that made a step's read report "this name is taken by another resource", with the reason to
+ * keep it from a prune. Usually the step itself was renamed, and still means that resource.
  */
 function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
   return planned.flatMap(({ observation: seen, address }) =>
@@ -159,8 +164,9 @@ function holdingDeclaredNames(planned: readonly StepRun[]): Kept[] {
 }
 
 /**
- * Keeps each resource that a read step reads. Often an ensure step was turned into a describe step, and deleting its
- * resource would block every later plan.
+ * The URN of each owned resource whose cloud id is the `name` in a read step's input or answer, with the reason to keep
+ * it from a prune. Often an ensure step was turned into a describe step, and deleting its resource would block every
+ * later plan.
  */
 function readBySteps(ownership: Ownership, planned: readonly StepRun[]): Kept[] {
   return planned
@@ -180,8 +186,9 @@ function withStuckSuccessors(prepared: Prepared, resources: readonly Owned[], pl
 }
 
 /**
- * For each undeclared resource's URN, the step that once declared the resource, if that step is now blocked or held.
- * The step's new resource may never be created, so the old resource must stay.
+ * For the URN of each of the undeclared `resources`, the step that once declared it, if that step is now blocked or
+ * held. The step's new resource may never be created, so the old resource must stay. In a loop, any element that is
+ * blocked or has a held change counts for the whole step.
  */
 function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planned: readonly StepRun[]) {
   const active = new Set(planned.filter(({ held }) => held === null).map(({ item }) => fullStepName(item)));
@@ -197,8 +204,8 @@ function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planne
 }
 
 /**
- * The planned steps that move or delete an owned resource, and so take it out of its container, by the key of that
- * resource.
+ * The planned steps that will move or delete a resource, and so take it out of its container, by the key of that
+ * resource. Held steps are left out.
  */
 function stepsThatMoveOrDelete(
   ownership: Ownership,
@@ -210,8 +217,9 @@ function stepsThatMoveOrDelete(
 }
 
 /**
- * Describes an ensure step's resource as it will be after the apply, to find the containers that it needs. Empty if its
- * parent is not known yet: this plan creates that parent, so no pruned resource can be it.
+ * Describes an ensure step's resource as it will be after the apply, to find the containers that it needs. Empty for
+ * any other step. Also empty for a resource that can be moved, such as a folder, whose parent is not known yet: this
+ * plan creates that parent, so no pruned resource can be it.
  */
 function placeAfterApply({ item: { spec, declaration }, urn, address, desired }: StepRun): readonly Placed[] {
   const parents = Object.entries(desired).filter(([field]) => declaration.fields[field] === 'movable');
@@ -277,9 +285,10 @@ function dependantsFirst(
 }
 
 /**
- * Gives each delete step its successors: the steps that create new resources under the step name that once declared the
- * pruned resource. The delete runs only if they succeed. A grant prefers the successors in its own IAM policy, so that
- * the policy is written only once.
+ * Gives each of the `deletions` its successors: the `planned` steps that create new resources under the step name that
+ * once declared the pruned resource. The delete runs only if they succeed: if step `logs` now declares bucket b, its
+ * former bucket a is deleted only once b exists. A grant waits only for the successors in its own IAM policy if it has
+ * any, so that the policy is written once. A grant also gets the lists of the grants that join and leave its policy.
  */
 function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));

@@ -21,9 +21,10 @@ import { type Prepared, targetsOfStep } from '../prepare/prepare.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
 
 /**
- * Makes a delete step for each selected undeclared resource, without ordering the steps. The returned `undeletable`
- * says by URN why a resource must stay, and includes the caller's reasons from `unsafe`. The returned `ownership` also
- * knows the other URNs of these resources.
+ * Makes a delete step for each resource in `undeclared.selected`, without ordering the steps. A resource that no action
+ * can delete gets a diagnostic instead. The returned `undeletable` says by URN why a resource must stay, and includes
+ * the caller's reasons from `unsafe`. The returned `ownership` also knows the other URNs of these resources. Throws
+ * DiagnosticError if another playbook in infra.yaml does not load.
  */
 export async function removalsOf(context: Planning, undeclared: Undeclared, unsafe: ReadonlyMap<string, Phrase>) {
   // Refuse to prune while another playbook does not load, because that playbook may declare any of these resources.
@@ -155,8 +156,9 @@ function hintToDelete(kind: Reason['kind'], { playbook }: Prepared, item: Prepar
 }
 
 /**
- * A sentence that says why a resource of an ephemeral stack is protected after all, since users expect such a stack to
- * delete its data. Empty for any other stack.
+ * A sentence that says why a resource of an ephemeral stack has its default protection after all, such as "the stack
+ * adopted it", since users expect such a stack to delete its data. Empty for any other stack, and if the log has
+ * `protect: true` for the resource.
  */
 function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: PreparedStep): string {
   const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
@@ -165,9 +167,10 @@ function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: Pr
 }
 
 /**
- * Finds the delete that also deletes this resource, so that the resource needs no request of its own. That is the
- * delete of the same resource under another URN, or of its container, in this plan or an earlier run. Returns that
- * step's address or the deleted container's URN, else null.
+ * Finds another delete that also deletes `owned`, so that its step `item` needs no request. That is the delete of the
+ * same resource under another URN, or of a container that takes all its contents along, as a project does and a folder
+ * does not. `removers` has this plan's steps by resource. Returns the other step's address, or the container's URN if
+ * an earlier run deleted it, else null.
  */
 export function carrierOf(
   { owned, item }: Pick<Removal, 'owned' | 'item'>,

@@ -12,8 +12,10 @@ import type { StepRun } from '../step-run.ts';
 import { playbookOf } from './undeclared.ts';
 
 /**
- * Adds a `MAYBE_RENAMED` note to each step that would create a resource while a resource that the same step declared
- * earlier is now undeclared. The note's hint has the `was:` line that would rename the old resource instead.
+ * Adds a `MAYBE_RENAMED` note to a step that would create a resource while a resource of the same type that the step
+ * declared earlier is now `undeclared`. Only kinds that have a `was` input get the note: a folder does, and a bucket,
+ * which can't be renamed, does not. The note's hint has the `was:` line that would rename or move the old resource
+ * instead.
  */
 export function askAboutRenames(prepared: Prepared, planned: readonly StepRun[], undeclared: readonly Owned[]): void {
   const stepOf = (owned: Owned) => `${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`;

@@ -56,8 +56,9 @@ export interface Undeclared {
 }
 
 /**
- * Finds the undeclared resources: those that the playbooks' stacks own, and that no playbook declares any more. It
- * sends no request to the cloud.
+ * Finds the undeclared resources: those that `query.playbooks` recorded in their stacks, and that neither they nor the
+ * other playbooks in infra.yaml declare any more. A resource that another playbook recorded is not listed, even in the
+ * same stack. A held or skipped step still declares its resource. It sends no request to the cloud.
  */
 export async function findUndeclared(ports: Ports, ownership: Ownership, query: UndeclaredQuery): Promise<Undeclared> {
   const { playbooks, options } = query;
@@ -112,8 +113,9 @@ export function invalidPlaybook(error: Diagnostic): Diagnostic {
 }
 
 /**
- * The playbook of this run that the resource's fact names. If there is no such playbook, the alphabetically first
- * playbook that uses the resource's stack.
+ * The playbook of this run that `owned` belongs to. If the run has one playbook, that is the answer. Among several, it
+ * is the playbook that the resource's fact names, else the alphabetically first that uses the resource's stack, else
+ * the merged playbook of them all.
  */
 export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playbook {
   const parts = (playbook.parts ?? []).toSorted((a, b) => compareText(a.name, b.name));
@@ -130,8 +132,9 @@ export function isPruning(prepared: Prepared, owned: Owned): boolean {
 }
 
 /**
- * The names of the stacks that the playbooks' steps use, including steps that `--target` leaves out. The stack in a
- * playbook's `defaults` counts even if no step uses it any more.
+ * The names of the stacks that the playbooks' steps use. A step that `--target` leaves out counts, and a step that the
+ * playbook itself skips, as with `when`, does not. The stack in a playbook's `defaults` counts even if no step uses it
+ * any more. A step without a stack counts for `--stack`, or else for `<unscoped>`.
  */
 export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbOptions): ReadonlySet<string> {
   const stacks = playbooks.flatMap(playbooksIn).flatMap(({ steps, defaults }) => {
@@ -143,8 +146,9 @@ export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbO
 }
 
 /**
- * Links the playbooks' steps, and returns them by address. Steps that a condition skips are included if their input is
- * valid, because they still declare their resources. Throws DiagnosticError.
+ * The playbooks' steps by address, each checked by its provider and with its URN and dependencies worked out. It reuses
+ * `query.declared` if that is set. Steps that a condition skips are included if their input is valid, because they
+ * still declare their resources. Throws DiagnosticError.
  */
 export function linkedSteps(
   { catalogues }: Ports,
@@ -178,8 +182,9 @@ export function linkedSteps(
 }
 
 /**
- * Collects the `urns` that the playbooks' ensure steps, delete steps and `was:` inputs name. `covers` tells whether an
- * owned resource is declared, or may be.
+ * Collects the `urns` that the playbooks' ensure steps, delete steps and `was:` inputs name. `covers` is true for an
+ * owned resource that has one of these URNs, that a step which is now skipped applied last, or that a step whose URN is
+ * not known may mean.
  */
 function declaredBy(ports: Ports, ownership: Ownership, query: UndeclaredQuery) {
   const linked = linkedSteps(ports, ownership, query);
@@ -217,8 +222,9 @@ export function skippedSteps(playbooks: readonly Playbook[]) {
 }
 
 /**
- * Whether a step whose URN is not known may mean this owned resource. Only the cloud could resolve the step's parent,
- * so the step matches any resource that agrees with it in the rest of its identity.
+ * Whether `item`, a step whose resource only the cloud could identify, may mean the given owned resource. For example,
+ * the step names its parent by a path of display names, where the log has an id. So it matches any resource of its type
+ * that agrees with the rest of its identity. Values that are not known yet are assumed to match.
  */
 function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned): boolean {
   const { spec, declaration } = item;

@@ -12,7 +12,10 @@ import { type Leaving, successionOf } from './collisions.ts';
 // Warns of outages when a resource is swapped for a successor that needs time to start serving. For example, a managed
 // certificate exists long before it is active.
 
-/** The kind's warm-up rule, if the step's resource will not serve right after it is created. Otherwise null. */
+/**
+ * The kind's `WarmUp` rule, if a resource that is created with the step's values needs time before it works, as a
+ * managed certificate does. Otherwise null. It does not check whether the step creates anything.
+ */
 export function warmUpOf(run: StepRun): WarmUp | null {
   const { warmUp } = successionOf(run);
   return warmUp?.startsIdle(displayObject(run.desired)) ? warmUp : null;
@@ -22,7 +25,10 @@ export function adviseBoth({ useBoth }: WarmUp): string {
   return `To avoid an outage, declare the old and the new resource in a step each, and ${useBoth}. Remove the old one once the new one serves.`;
 }
 
-/** Warns on each step that deletes a resource, or stops using it, while the resource's successor does not serve yet. */
+/**
+ * Warns on each step that deletes a resource, or stops using it, while the resource's successor does not work yet. Only
+ * kinds with a `WarmUp` rule get this warning, such as a managed certificate, which exists long before it is active.
+ */
 export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRun[], leaving: readonly Leaving[]) {
   for (const next of runs.filter(({ kind }) => kind === 'ensure')) {
     const warmUp = idleRuleOf(next);
@@ -48,15 +54,20 @@ export function warnOfIdleSuccessors(ownership: Ownership, runs: readonly StepRu
 }
 
 /**
- * Whether `next` is the step that declared the old resource. The elements of a loop may be unrelated, such as two
- * environments. So if the kind has `takesOver` to match resources by their fields, only the same element counts here.
+ * Whether the given step is the step that last declared `owned`, in the same stack. Any element of the step's loop
+ * counts: `cert[dev]` matches a resource of `cert[prod]`. But if the kind has `takesOver`, which recognises a successor
+ * by its fields, only the very same element counts, since the elements of a loop may be unrelated.
  */
 function isOfSameStep(owned: Owned, { stack, item: { step } }: StepRun, { takesOver }: WarmUp): boolean {
   if (owned.stack !== stack) return false;
   return takesOver === undefined ? stepNameOf(owned) === step.name : owned.step === localAddress(step);
 }
 
-/** The kind's warm-up rule, if the step's resource will not be serving yet when the step has ended. Otherwise null. */
+/**
+ * The kind's `WarmUp` rule, if the step's resource will not be working yet when the step has ended: the step creates a
+ * resource that needs time, such as a managed certificate, or the live resource reports that it is not ready. Otherwise
+ * null.
+ */
 function idleRuleOf(run: StepRun): WarmUp | null {
   if (run.change === 'create' || run.change === 'replace') return hasPendingWrite(run) ? warmUpOf(run) : null;
   const { warmUp } = successionOf(run);
