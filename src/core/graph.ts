@@ -47,8 +47,9 @@ function orderedPart(edges: Edges): readonly string[] {
 }
 
 /**
- * Kahn's algorithm, one layer of ready nodes at a time, each layer sorted by name. `missing` counts each node's unmet
- * dependencies.
+ * The nodes in topological order, by Kahn's algorithm: first all nodes without dependencies, sorted by name, then all
+ * nodes that those have freed, and so on. `missing` counts each node's unmet dependencies, and is used up. A node in a
+ * cycle, or that depends on a cycle, is left out.
  */
 function layersInOrder(
   missing: Map<string, number>,

@@ -81,9 +81,10 @@ function hasNumberedUrn(ownership: Ownership, questions: readonly AliasQuestion[
 }
 
 /**
- * The pairs of URNs that may be aliases, although the log does not link them: an asked URN, and a URN that differs only
- * in naming a project by number instead of by id, or the reverse. A resource that is to be deleted is also paired with
- * each protected resource whose project has the other spelling.
+ * The pairs of URNs that may name one resource, although the log does not link them. One URN of a pair is from
+ * `questions`. The other is owned or asked too, and differs only in naming the project by id instead of by number, or
+ * the reverse: `projects/123/topics/a` and `projects/acme/topics/a`. A URN with `isDeleted` is also paired with each
+ * resource that has `protect: true` and names its project the other way, because that resource may be inside it.
  */
 function unlinkedPairs(ownership: Ownership, questions: readonly AliasQuestion[]): readonly Pair[] {
   const parse = <T extends { readonly urn: string }>(item: T) => {

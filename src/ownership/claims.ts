@@ -6,7 +6,10 @@ import type { LogState } from '../eventlog/event-log.ts';
 import { type HasHistory, historyOf } from '../eventlog/history.ts';
 import type { Ownership } from './identity.ts';
 
-/** The stacks that have applied the resource and have not given it up since. The stack that wrote last is the owner. */
+/**
+ * The stacks that have applied or adopted the resource under exactly this `urn` and still claim it, oldest claim first.
+ * Empty once any stack has deleted the resource.
+ */
 export function claimantsOf({ marks }: LogState, urn: string): readonly string[] {
   return marks?.get(urn)?.claims ?? [];
 }
@@ -59,8 +62,9 @@ export function contestedWarning(state: LogState, ownership: Ownership, urn: str
 export type OlderClaims = 'ignored' | 'respected' | 'own';
 
 /**
- * The model from the viewpoint of `stacks`: they appear as the owner of each shared resource that they claim, even if
- * another stack wrote last.
+ * The `model` with one of `stacks` as the owner of each shared resource that it claims, even if another stack wrote the
+ * newest fact. No resource is left out. If an earlier release wrote that fact, the owner changes only when `older` is
+ * `own`.
  */
 export function asSeenBy(model: OwnershipModel, stacks: ReadonlySet<string>, older: OlderClaims): OwnershipModel {
   const seen = (owned: Owned): Owned => {
@@ -78,7 +82,8 @@ export function hasOlderClaims({ owned }: OwnershipModel): boolean {
 
 /**
  * The claims that stacks other than `owned.stack` have on the same resource. Claims under the resource's other URNs
- * count only once a `shared` fact exists, because earlier releases did not count them.
+ * count too, but only if the newest fact under one of its URNs has the key `shared`. Releases up to 0.3.0 neither wrote
+ * that key nor counted such claims.
  */
 export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
   const entries = ownership.ownedAs(owned.urn);
@@ -87,8 +92,8 @@ export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
 }
 
 /**
- * A copy of the claim for each URN under which its resource is owned. A stack gives up all the copies, so that the end
- * of its claim also reaches the stacks that use another URN.
+ * A copy of `claim` for each URN under which any stack owns its resource, such as one with the project's id and one
+ * with its number. A stack gives up all the copies, so that the stacks which use another URN also see its claim end.
  */
 export function underEachUrn(ownership: Ownership, claim: Owned): readonly Owned[] {
   return ownership.ownedAs(claim.urn).map(({ urn }) => ({ ...claim, urn }));

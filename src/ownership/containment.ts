@@ -11,7 +11,7 @@ export class Containment {
   readonly #ownership: Ownership;
   readonly #parents = new Map<ResourceKey, readonly ResourceKey[]>();
 
-  /** `leaving` has the resources that the run moves out of their recorded parents. They count as having no parents. */
+  /** `leaving` has the resources that the run moves or deletes. They count as having no parents. */
   constructor(ownership: Ownership, leaving: ReadonlySet<ResourceKey> = new Set()) {
     this.#ownership = ownership;
     for (const [key, entries] of ownership.resources)
@@ -79,7 +79,7 @@ export class Containment {
 }
 
 /**
- * Picks the real parent among owned resources that have the same cloud id. Different services share ids such as
+ * Picks the real parents of `inner` among `parents`, because different services share cloud ids such as
  * `projects/p/instances/main`. A child's type begins with its parent's, as `sqladmin.instances.users` begins with
  * `sqladmin.instances`. If no type matches, all `parents` are returned.
  */

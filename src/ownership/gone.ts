@@ -11,8 +11,9 @@ import { type Fates, fatesOf } from './riders.ts';
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;
 
 /**
- * Returns a function that reads the resources of `deletions` from the cloud. It answers null for a URN in `unsettled`,
- * which has an open intent: that resource's own step reads it, and settles the intent.
+ * Returns a function that reads a resource of `deletions` from the cloud, and answers null for any other resource. It
+ * also answers null for a URN in `unsettled`, for which an earlier run sent a request and recorded no outcome: that
+ * resource's own step reads it, to learn the outcome.
  */
 export function ownedReader(
   ownership: Ownership,
@@ -36,8 +37,10 @@ export interface Remaining extends Fates {
 }
 
 /**
- * Decides which resources a deletion keeps, and ignores the resources that no longer exist. For example, a protected
- * bucket that somebody has deleted by hand does not keep its project. Only the resources that would be kept are read.
+ * Decides which of the deletion's candidates must not be deleted, and why. It then reads the kept candidates from the
+ * cloud, and decides again without the resources that are `gone`. For example, a protected bucket that somebody has
+ * deleted by hand does not keep its project. Another stack's resource, or one that can't be deleted at all, is not
+ * read.
  */
 export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): Promise<Remaining> {
   const { ownership, containment, candidates } = deletion;
@@ -69,9 +72,10 @@ interface Read {
 }
 
 /**
- * Whether `contents` went with their container. `container` is the read that showed the container to be gone, or
- * undefined if it still exists. If a namesake has replaced the container, an apply may have created the contents again
- * inside the namesake; their creation mark tells.
+ * Whether `contents` were deleted together with their container. `container` is the read that showed the container to
+ * be gone; if it is undefined, the container still exists and the answer is false. If a new container has taken the old
+ * name, an apply may have created `contents` again inside it. The answer is then true only if the creation mark of
+ * `contents` shows that they were made in another container than the live one.
  */
 function wentWith(container: Read | undefined, contents: Owned): boolean {
   if (container?.seen?.kind !== 'present' || !hasOtherMark(container.owned, container.seen))
@@ -80,8 +84,9 @@ function wentWith(container: Read | undefined, contents: Owned): boolean {
 }
 
 /**
- * Whether the read shows that the owned resource is absent, soft-deleted or replaced by a namesake. An absent resource
- * that can't be created again, such as a disabled secret version, still exists in some form and is not gone.
+ * Whether the read `seen` shows that `owned` is absent, soft-deleted, or replaced by a new resource of the same name.
+ * False if the read failed or was not made. An absent resource that can't be created again, such as a disabled secret
+ * version, still exists in some form and is not gone.
  */
 function isGone({ owned, seen }: Read): boolean {
   if (seen?.kind === 'absent') return seen.uncreatable === undefined;

@@ -202,7 +202,10 @@ export class Ownership {
     return this.#byPlace.get(place).at(-1) ?? null;
   }
 
-  /** The owned resources that the cloud deletes together with `container`, which is a URN or a cloud id. */
+  /**
+   * The owned resources that the cloud deletes together with `container`, such as the databases of a Cloud SQL
+   * instance. Only the resources for which `containersOf` lists `container` count, whether that is a URN or a cloud id.
+   */
   deletedWith(container: string): readonly Owned[] {
     this.#byContainer ??= new Index(this.model.owned.values(), (item) =>
       this.hasTrait(item, 'endsWithContainer') ? this.containersOf(item).map((one) => this.canonicalUrn(one)) : [],
@@ -216,8 +219,9 @@ export class Ownership {
   }
 
   /**
-   * The cloud ids of the containers whose creation mark may stand in for the resource's own, as a Cloud SQL instance's
-   * does for its databases. Empty for a grant, which must stay revocable even on a namesake of its container.
+   * The cloud ids of the containers whose creation mark (a uid or creation time) may stand in for that of `resource`,
+   * as a Cloud SQL instance's does for its databases. Empty for a kind that outlives its container. Also empty for a
+   * grant, which must stay revocable even after its container was deleted and created again.
    */
   markingContainersOf(resource: Placed): readonly string[] {
     const isContents = this.hasTrait(resource, 'endsWithContainer') && !this.hasTrait(resource, 'isGrant');
@@ -225,9 +229,9 @@ export class Ownership {
   }
 
   /**
-   * All the log's entries for a resource that was just read or written: the entries with its live `id`, under a
-   * spelling of its `urn`, or without an id at its `place` (see `placeOf`). The id that the log has for `urn` is not
-   * followed, because it may be out of date.
+   * All the log's entries for a resource that was just read or written: the entries with its live cloud `id`, the
+   * entries under any spelling of `urn`, and the entry whose URN is `place` (see `placeOf`) if that entry has no id.
+   * The id that the log has for `urn` is not followed, because it may be out of date.
    */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
@@ -236,8 +240,10 @@ export class Ownership {
   }
 
   /**
-   * Whether the resource is protected from deletion. The cloud's own deletion protection decides first, then the newest
-   * `protect` in the log, and then the default of the resource's kind. A disposable resource has no default protection.
+   * Whether the resource is protected from deletion. Always true if the cloud's own deletion protection is on, in the
+   * last applied values or in `live`; that setting decides nothing when it is off. Otherwise the newest `protect` in
+   * the log decides. Without a `protect`, projects, folders and resources that hold data are protected, unless they are
+   * disposable: created by an ephemeral stack, and claimed by no other stack.
    */
   isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
     if (this.guardOf(resource, live) !== null) return true;
@@ -327,7 +333,10 @@ export class Ownership {
       this.#idKeys.set(this.canonicalUrn(urn), `${provider} ${service} ${resourceType} ${resourceId}`);
   }
 
-  /** Adds the URN to the index of spellings, and returns all its spellings that may be owned or protected. */
+  /**
+   * Adds `urn` to the index that groups the spellings of each URN, such as with the project's id or its number. Returns
+   * `urn` and its other spellings that have, or once had, an entry in the model's `owned` or `protection`.
+   */
   #addSpelling(urn: string): readonly string[] {
     const { owned, protection } = this.model;
     this.#byCanonical ??= new Index(new Set([...owned.keys(), ...protection.keys()]), (one) => [
@@ -372,16 +381,18 @@ export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
 }
 
 /**
- * A renamable resource's place: the URN that results when its parent is written as an id, however the playbook spells
- * the parent. Null for a kind that can't be renamed, and while a desired value is unknown.
+ * The URN that a resource which can be renamed, such as a folder, has by the parent and the name in `desired`. The
+ * caller passes the parent's cloud id there, so that the result is the same however a playbook spells the parent. Null
+ * for a kind that can't be renamed, and while a value in `desired` is unknown.
  */
 export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
   return isRenamable(declaration) && isKnown(desired) ? catalogue.urnOf({ ...declaration, urn: null }, desired) : null;
 }
 
 /**
- * Returns the live resource if it is a namesake of `owned`, else null. A namesake has the owned resource's name, but
- * another id or creation mark. It proves that the owned resource is gone.
+ * Returns `seen` if it is a namesake of `owned`, else null. A namesake has the owned resource's name, but another cloud
+ * id, uid or creation time, as when somebody deleted a bucket and created it again. It proves that `owned` is gone.
+ * Null too if the log or the read lacks the value to compare.
  */
 export function namesakeOf(owned: Owned | undefined, seen: Observation | null): PresentObservation | null {
   return seen?.kind === 'present' && (hasOtherId(owned, seen) || hasOtherMark(owned, seen)) ? seen : null;

@@ -71,7 +71,8 @@ const RULES: readonly Rule[] = [
 ];
 
 /**
- * Whether the step declares a key that the cloud names, and sets no `logical_id`, so that `infra` must choose the id.
+ * Whether the step declares a key, such as a service account key, and gives neither its `name` nor a `logical_id`.
+ * `infra` must then choose the logical id, which is the last segment of the key's URN.
  */
 export function lacksLogicalId(item: LinkedStep): boolean {
   return item.spec.secrets?.issued !== undefined && leavesUrnOpen(item);
@@ -82,7 +83,8 @@ function leavesUrnOpen({ declaration, step }: LinkedStep): boolean {
 }
 
 /**
- * Gives the step the logical id for a new key: `<stack>.<address>`, with `-2`, `-3` and so on if that id is `taken`.
+ * A copy of `item` with the logical id and the URN for a new key. The id is `<stack>.<address>`, such as
+ * `prod.deploy_key`, with `-2`, `-3` and so on added if that id is in `taken`.
  */
 export function withNewLogicalId<T extends LinkedStep>(item: T, taken: readonly string[] = []): T {
   const first = `${stackName(item.stack)}.${localAddress(item.step)}`.replace(/[^\w.-]+/g, '-').replace(/-$/, '');
@@ -100,8 +102,10 @@ const logicalIdIn = (urn: string) => urn.slice(urn.lastIndexOf('/') + 1);
 const holderIn = (urn: string) => urn.slice(0, urn.lastIndexOf('/'));
 
 /**
- * Returns the steps, and gives each key step the logical id under which the log has its key. A step that will make a
- * new key gets a new id. Returns `declared` itself if no step needs a logical id.
+ * Returns all the `declared` steps, with URNs that match the log. A step for a key, such as a service account key, that
+ * sets no `name` or `logical_id` gets the logical id (the URN's last segment) of its key in the log. If the log has no
+ * such key, the step gets a new id, but only if a secret version step stores the key's secret. Edited steps of some
+ * other kinds get their first URN back: see `withFirstUrns`. Returns `declared` itself if neither case occurs.
  */
 export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, T>, ownership: Ownership) {
   const steps = withFirstUrns(declared, ownership);
@@ -132,9 +136,9 @@ export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, 
 }
 
 /**
- * For kinds whose URN is a hash of their fields: gives an edited step the URN under which the log has its resource,
- * found by the kind's `uniqueBy` fields. So an edit of another field, such as a group membership's roles, is an update
- * and not a new resource.
+ * Returns all the `steps`. If a step's URN is a hash of its fields and an edit has changed that hash, the step gets the
+ * URN under which the log has its resource, found by the kind's `uniqueBy` fields. For example, a group membership is
+ * found by its member, so an edit of its roles is an update and not a new resource.
  */
 function withFirstUrns<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownership: Ownership): ReadonlyMap<string, T> {
   const resources = new StepResources(ownership, steps);
@@ -185,8 +189,9 @@ function seekersAmong<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownershi
 }
 
 /**
- * The owned and the deleted keys of this type in the log, newest first. Keys that their step names explicitly are left
- * out, because their URNs end in the cloud's id and not in a logical id.
+ * The keys of this `type` in the log, such as service account keys: the owned keys first and then the deleted keys,
+ * each newest first. A key whose step gave its `name` is left out, because its URN ends in the cloud's id and not in an
+ * id that `infra` chose.
  */
 function loggedKeys({ model }: Ownership, type: string): readonly LoggedKey[] {
   const owned = [...model.owned.values()]

@@ -15,9 +15,10 @@ export interface Deleted {
 }
 
 /**
- * Reads the resources whose kind has a deletion protection in the cloud, because somebody may have turned it on by
- * hand. It covers the resources to delete, their containers and their contents. A resource that can't be read is left
- * out of the result, so its last applied values decide.
+ * Reads the owned resources whose kind has a deletion protection in the cloud, because somebody may have turned it on
+ * by hand. It covers the resources of `deletions`, their direct containers and their contents, and returns each
+ * resource's JSON whether the protection is on or off. A resource that is absent or can't be read is left out, so its
+ * last applied values decide.
  */
 export async function readLiveGuards(
   ownership: Ownership,

@@ -32,8 +32,9 @@ export function needsAmong(ownership: Ownership, resources: readonly (Placed & W
 }
 
 /**
- * Returns a function that lists the resources which must stay when a given resource is kept from deletion: its needs
- * among `resources`, the further APIs that it relies on, and its way to the network, such as routes and NAT.
+ * Returns a function that lists the resources which must stay when a given resource is kept from deletion. These are
+ * its needs among `resources`, as in `needsAmong` but without its step's dependencies, and any owned resources that
+ * keep it working: its billing link, further APIs, and its way to the network, such as routes and NAT.
  */
 export function keptNeedsAmong(ownership: Ownership, resources: readonly Placed[]): Uses {
   const needs = needsAmong(ownership, resources);

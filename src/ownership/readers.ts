@@ -87,7 +87,10 @@ export function unknownKind(urn: string): Diagnostic {
   return diagnostic('UNSUPPORTED', 'this version does not know how to read a resource of this kind.', { urn });
 }
 
-/** The `Target` with which a provider reads an owned resource as a fact describes it, and not as a step declares it. */
+/**
+ * The `Target` with which a provider reads an owned resource, to compare it with its last applied values.
+ * `declaration`, `resourceId` and `memory` come from the resource's last fact in the log, and not from a step.
+ */
 export function recordedTarget(declaration: Declaration, resourceId: string | null, memory?: FieldMemory): Target {
   return { ...declaredTarget(declaration, resourceId), history: { memory, isOurs: true, prunes: false } };
 }

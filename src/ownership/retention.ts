@@ -33,7 +33,8 @@ export class Retention<Key> {
   readonly #needsOf: (key: Key) => Iterable<Key>;
 
   /**
-   * `names` has the resources that would be deleted, each with its name for messages. Only these can be kept as needed.
+   * `names` has the resources that would be deleted, each with its name for messages. Only these resources can be kept
+   * because another resource needs them. `needsOf` lists the resources that a given resource needs.
    */
   constructor(names: ReadonlyMap<Key, string>, needsOf: (key: Key) => Iterable<Key>) {
     this.#names = names;
@@ -45,7 +46,10 @@ export class Retention<Key> {
     if (!this.reasons.has(key)) this.reasons.set(key, { kind, why, ...(hint && { hint }) });
   }
 
-  /** Keeps every resource that `key` needs. `user` names `key` in their reason, which reads "needed by <user>". */
+  /**
+   * Keeps from deletion every resource that `key` needs, directly or indirectly, but not `key` itself. `user` describes
+   * `key` in the reason, which reads "needed by <user>". A resource that is kept already keeps its earlier reason.
+   */
   keepNeedsOf(key: Key, user: Phrase): void {
     this.keepNeeded(this.#needsOf(key), user);
   }
@@ -166,7 +170,11 @@ export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reaso
   return rules.retention.reasons;
 }
 
-/** Whether a stack outside `stacks` claims the resource, and one of `stacks` claims it too or has claimed it before. */
+/**
+ * Whether a stack outside `stacks` claims the resource now, and one of `stacks` claims it too or has given up a claim
+ * on it. For `stacks` of only dev: true if prod claims a bucket that dev has given up, and false if dev never claimed
+ * it.
+ */
 function wasShared(owned: Owned, stacks: ReadonlySet<string>): boolean {
   const claimants = claimsOn(owned).map(({ stack }) => stack);
   const involved = [...claimants, ...(owned.sharing?.former ?? [])];
@@ -230,8 +238,9 @@ class DeletionRules {
   }
 
   /**
-   * Keeps all contents of a data store that stays for any reason, such as the tables of a kept dataset. The contents
-   * keep their own needs, which may be further data stores.
+   * Keeps from deletion the contents of each data store that is kept for any reason, such as the tables of a kept
+   * dataset. Contents with `protect: false` of their own are exempt. The resources that the kept contents need are kept
+   * too, and may be further data stores.
    */
   keepContentsOfKeptStores(): void {
     const { reasons } = this.retention;
@@ -253,8 +262,9 @@ class DeletionRules {
   }
 
   /**
-   * Keeps the needs of bystanders: resources that the run does not delete, and that must go on working. These are the
-   * protected, found, shared, still declared and excluded resources.
+   * Keeps from deletion the containers and other resources that bystanders need. A bystander is a resource that the run
+   * does not delete, and that must go on working: a protected resource of any stack, a resource that the run's stacks
+   * only found or share with another stack, or a resource that is still declared or is excluded from the run.
    */
   keepNeedsOfBystanders(): void {
     const { ownership, containment, candidates, declared = [], excluded = [] } = this.#deletion;
@@ -274,8 +284,9 @@ class DeletionRules {
   }
 
   /**
-   * Keeps a candidate that a remaining owned resource uses, if no read can list that candidate's users (as with a tag
-   * value's bindings). The cloud would refuse the delete, and only the log can show that in advance.
+   * Keeps a resource from deletion if an owned resource outside this deletion uses it, but only for the kinds whose
+   * users no read can list, as with a tag value and its bindings. The cloud would refuse the delete, and only the log
+   * can show that in advance.
    */
   keepUsedByUnlisted(): void {
     const { ownership } = this.#deletion;
@@ -298,8 +309,9 @@ class DeletionRules {
   }
 
   /**
-   * Keeps the contents of a container that stays because another resource needs it, if the container is of a kind whose
-   * delete takes its contents along. For example, a needed project keeps its grants and its enabled APIs.
+   * Keeps from deletion the direct contents of a container that stays because another resource needs it. This holds
+   * only for a kind of container whose delete takes its contents along: a needed project keeps its grants and its
+   * enabled APIs. Contents with `protect: false` of their own are exempt.
    */
   keepPartsOfNeeded(): void {
     for (const [key] of this.#followers()) {
@@ -312,8 +324,9 @@ class DeletionRules {
   }
 
   /**
-   * Keeps the resources that remaining resources need without naming them, such as routes and NAT. Returns whether it
-   * kept any further resource.
+   * Keeps from deletion the resources that kept or excluded resources need without naming them, such as routes and NAT.
+   * It also keeps the needs of the deletion's `users` and `leftovers`, which are further resources that stay. Returns
+   * whether it kept any resource that was not kept before.
    */
   keepUnnamedNeeds(): boolean {
     const { needs = () => [], users = [], leftovers = [], excluded = [] } = this.#deletion;
@@ -332,9 +345,10 @@ class DeletionRules {
   }
 
   /**
-   * Gives the reason `shared` to the candidates that other stacks claim too, so that this stack gives up its claim. The
-   * exception is a protected container that keeps contents of this stack: without the claim, those contents would lose
-   * the container's protection.
+   * For each resource to delete that another stack claims too, replaces the reason for keeping it by `shared`: the
+   * resource stays, and this stack gives up its claim. The claim and the earlier reason remain in two cases: the
+   * resource can't be deleted at all, or it is a protected container that keeps contents of this stack, which would
+   * lose that protection without the claim.
    */
   leaveSharedToRivals(): void {
     const { reasons } = this.retention;
@@ -377,7 +391,8 @@ class DeletionRules {
   }
 
   /**
-   * Whether the candidate has `protect: false` of its own and no rule keeps it. It is then deleted with its contents.
+   * Whether `key` is among the resources to delete, has `protect: false` of its own in the log, and is not kept by any
+   * rule so far. It is then deleted with its contents.
    */
   #isReleased(key: ResourceKey): boolean {
     const urn = this.#candidates.get(key)?.owned.urn ?? '';
@@ -385,7 +400,8 @@ class DeletionRules {
   }
 
   /**
-   * The candidates that stay when their container stays: all except the candidates with `protect: false` of their own.
+   * The resources to delete, except those with `protect: false` of their own in the log. Only the returned resources
+   * can be kept because their container is kept.
    */
   #followers() {
     const { protection } = this.#deletion.ownership.model;

@@ -12,8 +12,10 @@ export interface Fates {
 }
 
 /**
- * Decides which resources a deletion keeps, and which found grants and APIs go with the resource that holds them. If
- * such a rider or its holder stays for another reason, the rider counts as found again, and the rules run once more.
+ * Decides which resources of `deletion` are kept, and which are riders. A rider is a grant or an enabled API that the
+ * stack only found, on a holder that the stack created, such as a new dataset's default grant. A found resource is
+ * usually kept, but a rider goes with its holder. If a rider or its holder is kept for another reason, the rider is
+ * removed from `riders`, so that it stays as found, and the decision is made again.
  */
 export function fatesOf(deletion: Deletion, riders = possibleRiders(deletion)): Fates {
   const retained = retainedFrom({ ...deletion, riders });

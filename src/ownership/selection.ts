@@ -19,8 +19,8 @@ export function isSelected({ targets, excludes }: Selection, matches: (word: str
 type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
 
 /**
- * Whether a value of `--target` or `--exclude` names the owned resource: by one of its URNs, or by the name or address
- * of the step that last declared it.
+ * Whether `word`, a value of `--target` or `--exclude`, names the owned resource: by one of its URNs, or by the step
+ * that last declared it. For the step `queue[dev]/topic`, the words `queue`, `queue[dev]` and `queue/topic` all match.
  */
 export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: Named, word: string): boolean {
   const isStep = localWords(word, playbook).some(

@@ -52,8 +52,9 @@ export class StepResources {
   }
 
   /**
-   * Looks in the log for the step's URN with a project number in place of the project id. `urn` was built from a
-   * recorded id, which names the project by id; but some APIs answer the number, so the step's fact may have that.
+   * The owned URN of this step that equals `urn` but has the project's number in place of its id, or undefined. `urn`
+   * was built from the recorded id of a resource that the step refers to, which names the project by id. But some APIs
+   * answer the number, so the step's own fact may have the number.
    */
   #withNumber({ declaration, step }: LinkedStep, urn: string): string | undefined {
     const others = referencesIn(declaration.desired).flatMap(({ address }) => this.#steps.get(address) ?? []);
@@ -67,7 +68,11 @@ export class StepResources {
     return owned.findLast((one) => one.step === localAddress(step) && withId(one.urn) === urn)?.urn;
   }
 
-  /** The owned resource that the step declares. It is looked up by URN, then by parent and name, then by `was:`. */
+  /**
+   * The owned resource that the step declares, of whichever stack, or null. It is looked up by URN. A kind that can be
+   * renamed, such as a folder, is then looked up by parent and name, and last by the former values in the step's
+   * `was:`.
+   */
   ownedOf(item: LinkedStep): Owned | null {
     const known = this.#owned.get(item.step.address);
     if (known !== undefined) return known;
@@ -78,16 +83,19 @@ export class StepResources {
     return owned;
   }
 
-  /** The owned resource that has the former name or parent which the step's `was:` gives. Null if there is none. */
+  /**
+   * The owned resource that has the former name or parent which the step's `was:` gives. Null if there is none, and for
+   * a kind that can't be renamed as a folder can.
+   */
   formerOf(item: LinkedStep): Owned | null {
     const { was } = item.declaration.options;
     return typeof was === 'object' && was !== null ? this.#byPlace(item, was as ValueObject) : null;
   }
 
   /**
-   * The resource that the step's `was:` names, if this step declared it last, so that its rename is still to be
-   * applied. In a loop that is keyed by name, a rename also changes the address (`team[a]` to `team[b]`). So an address
-   * that has left the loop counts as this step's.
+   * The owned resource that the step's `was:` names, if this step in this stack declared it last, so that its rename is
+   * still to be applied. Otherwise null. In a loop that is keyed by name, a rename also changes the address. So
+   * `team[b]` also gets a resource that `team[a]` declared, provided that `team[a]` is no longer in the loop.
    */
   awaitingRename(item: LinkedStep): Owned | null {
     const { step, stack } = item;
@@ -129,9 +137,9 @@ export class StepResources {
 }
 
 /**
- * The text to fill in for a reference to another resource's name. A recorded id is a whole path, but some APIs answer
- * only the last segment as the name. So where the reference follows a collection, as in `routers/{{ name }}`, this
- * returns the id's last segment.
+ * The text to fill in for `ref`, a reference in `desired` to the name of the resource with the cloud id `id`. That is
+ * usually the whole `id`, such as `projects/p/regions/r/routers/main`. But some APIs answer only the last segment as
+ * the name. So where `ref` follows a collection, as in `routers/{{ name }}`, the text is that segment: `main`.
  */
 function nameAt(ref: Reference, desired: ValueObject, id: string): string {
   const parts = unknownsIn(desired).find(({ unknown }) => unknown.parts?.includes(ref))?.unknown.parts ?? [];
@@ -141,8 +149,9 @@ function nameAt(ref: Reference, desired: ValueObject, id: string): string {
 }
 
 /**
- * An error if a loop element without a key has moved to a position that owns a resource of another name, else null. For
- * example, removing `a` from `[a, b]` moves `b` to position 0, which owns the resource `a`.
+ * An error if the step is a loop element without a key, and the resource `owned` at its position has another name than
+ * the step declares. Otherwise null. For example, removing `a` from `[a, b]` moves `b` to position 0, which owns the
+ * resource `a`. Only the kinds whose URN comes from the step's address are checked.
  */
 export function shiftedPosition({ step, declaration }: LinkedStep, owned: Owned | null): Diagnostic | null {
   if (declaration.options['is_positional'] !== true) return null;

@@ -30,9 +30,10 @@ export interface OwnEffects {
 }
 
 /**
- * Compares a new read, `now`, with the read that the plan used. Every writer calls it after a wait or a further read.
- * Returns null if the write would still do no more than the plan showed, even if part of the change has happened
- * meanwhile. `now` is null if the resource is absent.
+ * Compares a new read, `now`, with the read that the plan used, and describes the difference that makes the planned
+ * write unsafe. Returns null if the write would still do no more than the plan showed, even if part of the change has
+ * happened meanwhile. `now` is null if the resource is absent, which is no departure for a create or a delete. Writers
+ * call this after a wait or a further read.
  */
 export function departureFrom(
   { change, observation: planned }: Pick<ChangeContext, 'change' | 'observation'>,
@@ -69,7 +70,10 @@ export function whyNamesake(
   return isOtherMark(observation?.creationMark, live) ? staleBecause({ words: REPLACED }) : null;
 }
 
-/** The fields in which a write would now overwrite a value that the plan did not show. */
+/**
+ * The top-level fields in which a write would `now` overwrite a live value that the `planned` change did not show. A
+ * value on the way to the desired value does not count, nor does a value that `hasMoved` puts down to this run.
+ */
 function unplannedFields(planned: Change, now: Change, { hasMoved = () => false }: OwnEffects): string[] {
   const wasShown = ({ path, actual }: LiveValue) =>
     planned.leaves.some((leaf) => leaf.path === path && jsonEquals(leaf.actual, actual));
@@ -84,8 +88,9 @@ function unplannedFields(planned: Change, now: Change, { hasMoved = () => false 
 }
 
 /**
- * Whether `now` is a state on the way from `before` to `after`: each key of a map, and each element of a list, is still
- * as in `before` or already as in `after`.
+ * Whether `now` is a state on the way from `before` to `after`, both included: each key of a map, and each element of a
+ * list, is still as in `before` or already as in `after`. From `[a, b]` to `[b, c]`, the lists `[b]` and `[a, b, c]`
+ * are on the way, but `[c]`, `[b, d]` and `[b, a]` are not. A number or a text must equal `before` or `after`.
  */
 function isBetween(before: Json, after: Json, now: Json): boolean {
   if (jsonEquals(now, before) || jsonEquals(now, after)) return true;
@@ -102,8 +107,9 @@ function isBetween(before: Json, after: Json, now: Json): boolean {
 }
 
 /**
- * The top-level fields that changed between the plan's read and the new read of a resource that is to be deleted. A
- * list that only lost elements does not count, because deleting other resources removes the references to them.
+ * The top-level fields that changed between the plan's read (`before`) and the new read (`now`) of a resource that is
+ * to be deleted. A list that only lost elements does not count, because deleting other resources removes the references
+ * to them.
  */
 function editedFields({ normalized: before }: Change, { normalized: now }: Change): string[] {
   return Object.keys({ ...before, ...now }).filter((field) => {

@@ -90,7 +90,9 @@ export interface Judge {
 }
 
 /**
- * The undeclared fields whose live values differ from the baseline. `counts` selects the dangers to report for them.
+ * The fields that no step declares, and whose live values in `now` differ from the `baseline`, including the fields
+ * that were set or cleared since. Harmless changes are returned too: `counts` only selects which dangers a change may
+ * be labelled with. Empty values, such as null, false and 0, all count as equal.
  */
 export function changesSince(
   baseline: Baseline,
@@ -111,7 +113,10 @@ export function changesSince(
   });
 }
 
-/** The machine's SSH keys, if the baseline has never recorded them. Nobody can then tell whether any key is new. */
+/**
+ * An entry for a machine's SSH keys, if the machine has any and the `baseline` has never recorded them. Nobody can then
+ * tell whether a key is new, so the entry counts all of them as new. Empty in any other case.
+ */
 export function unrecordedKeys(baseline: Baseline, { settings }: UndeclaredFields): readonly UnmanagedField[] {
   return settings
     .filter(({ isKeyRing, path, value }) => isKeyRing && value !== 0 && markAt(baseline, path) === null)
@@ -130,7 +135,11 @@ export function omissionsOf(baseline: Baseline, now: UndeclaredFields): readonly
   ];
 }
 
-/** For a resource without a baseline: the values that would be dangerous if somebody had just set them. */
+/**
+ * For a resource without a baseline: the live fields that no step declares, and whose values would be dangerous if
+ * somebody had just set them, such as public access. A value that is dangerous only in comparison with an earlier value
+ * is left out.
+ */
 export function dangerousValues(now: UndeclaredFields, judge: Judge): readonly UnmanagedField[] {
   const counts = (danger: Danger) => countsIfUndeclared(danger) && !described(danger).isRelative;
   return changesSince({}, now, judge, counts).filter(({ danger }) => danger !== null);
@@ -163,8 +172,9 @@ function withoutMarks(remembered: Json, others: readonly Json[] = []): Json {
 }
 
 /**
- * The keys that lead to a baseline's path in the live resource. Null if the path is no longer compared: the step
- * declares it by now, or it is inside a list element that is gone.
+ * The keys that lead to a baseline's `path` in the live resource, whether or not a value is there now:
+ * `containers[app].image` may give `['containers', '0', 'image']`. Null if the path is not compared: the step declares
+ * it by now, it is never watched, or it is inside a list element that is gone.
  */
 function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Keys | null {
   const [element = ''] = [...elements.keys()]
@@ -189,8 +199,9 @@ function isSame(remembered: Json, mark: Json): boolean {
 const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access', 'protection-off'];
 
 /**
- * Whether `drift` reports this danger for an undeclared field. It leaves out `stopped-workload`, which loses no data,
- * and a grant to a named member, which `--grants` reports.
+ * Whether `drift` reports this danger for a field that no step declares. It reports `data-expiry`, `public-access`,
+ * `protection-off` and `role-gained`, and no other kind. A `role-gained` that is a grant to a named member is left out
+ * too, because `--grants` reports it.
  */
 function countsIfUndeclared(danger: Danger): boolean {
   return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !('grant' in danger));
@@ -236,8 +247,9 @@ function changeOfKeys({ path, value, mark }: Setting, remembered: Json): Unmanag
 }
 
 /**
- * Turns a baseline's mark back into a value, as far as possible: a fingerprint becomes its text if `live` still has
- * that text, and `PRESENT` becomes the redaction placeholder.
+ * Turns a `mark`, the form in which a baseline stores a value, back into a value as far as possible. A fingerprint (a
+ * short hash) becomes its text if `live` still has that text, and otherwise stays. `PRESENT`, which stands for a
+ * secret, becomes `***redacted***`.
  */
 function restored(mark: Json, live: Json): Json {
   const known = new Map<unknown, string>(textsIn(live).map((text) => [fingerprint(text), text]));

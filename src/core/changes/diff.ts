@@ -16,8 +16,9 @@ import type { Change, Diff, FieldDiff } from './change.ts';
 import type { Sides } from './dangers.ts';
 
 /**
- * The desired fields whose actual values differ. `identity` fields are not compared, and an unknown value always
- * differs. In a `merged` map, only the desired keys and the keys to drop are compared.
+ * The top-level fields of `desired` whose values differ in `actual`, each with both values. A field that only `actual`
+ * has is ignored, and an unknown desired value always differs. `fields` has each field's rule: an `identity` field is
+ * not compared, and of a `merged` map, such as labels, only the desired keys and the keys marked `dropped` are.
  */
 export function diffFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): Diff {
   const diff: Record<string, FieldDiff> = {};
@@ -68,8 +69,9 @@ export function comparableSides({ before, normalized, diff }: Change): Sides {
 export type FieldRules = Readonly<Record<string, FieldRule>>;
 
 /**
- * Adds the rule `dropped` for each key of a merged map, such as a label, that was last applied and is no longer
- * desired. A diff then removes that key.
+ * Returns the rules `fields`, with the rule `dropped` added for each key of a `merged` map that is in `lastApplied` and
+ * not in `desired`. If the label `team` left the playbook, that adds `'labels.team': 'dropped'`, and an update then
+ * removes the label.
  */
 export function withDroppedKeys(fields: FieldRules, lastApplied: Json, desired: ValueObject): FieldRules {
   const dropped = Object.entries(isJsonObject(lastApplied) ? lastApplied : {}).flatMap(([field, before]) => {
@@ -86,7 +88,8 @@ export function droppedKeys(fields: FieldRules, map: string): readonly string[] 
 }
 
 /**
- * The desired fields to compare. A map that left the playbook is included as an empty map while it has keys to drop.
+ * The entries of `desired`. If a whole map, such as `labels`, left the playbook and `fields` marks some of its keys as
+ * `dropped`, that map is added as an empty map, so that a diff removes those keys.
  */
 function managedEntries(desired: ValueObject, fields: FieldRules): readonly (readonly [string, ValueObject[string]])[] {
   const emptied = Object.keys(fields).filter(
@@ -101,8 +104,8 @@ function sameValue(wanted: Json, found: Json, rule: FieldRule): boolean {
 }
 
 /**
- * The part of a live value that the step manages: of a merged map, the desired and dropped keys; of any other, all of
- * it.
+ * The part of the live value `found` that the step manages. If `field` is a `merged` map, such as labels, that is the
+ * keys which `wanted` has or `fields` marks as `dropped`. For any other field it is all of `found`.
  */
 function managedPart(wanted: Json, found: Json, field: string, fields: FieldRules): Json {
   if (fields[field] !== 'merged' || !isJsonObject(wanted) || !isJsonObject(found)) return found;
@@ -114,8 +117,9 @@ function managedPart(wanted: Json, found: Json, field: string, fields: FieldRule
 }
 
 /**
- * The live values of the fields that the step manages. A digest covers only these, so a change to any other field does
- * not make a plan stale.
+ * The values in `actual` of the top-level fields that `desired` declares, with null for a missing value. Of a `merged`
+ * map, such as labels, only the declared keys and the keys to remove are included. A plan's digest covers only these
+ * live values, so a change to any other field does not change the digest.
  */
 export function managedFields(desired: ValueObject, actual: JsonObject, fields: FieldRules): JsonObject {
   return Object.fromEntries(
@@ -138,8 +142,8 @@ export type Drift =
   | { readonly kind: 'not_managed' };
 
 /**
- * The fields of `desired` whose values differ in `actual`, which must use the same keys. Without `rules`, a map is
- * compared as a whole, so an extra live key is a difference.
+ * The top-level fields of `desired` whose values differ in `actual`, which must use the same keys. A field that only
+ * `actual` has is ignored. Inside a map, an extra live key is a difference, unless `rules` marks the map as `merged`.
  */
 export function driftBetween(desired: Json, actual: JsonObject, rules: FieldRules = {}): Diff {
   return isJsonObject(desired) ? diffFields(desired, actual, rules) : {};
@@ -174,8 +178,9 @@ function compareLive(recorded: Json | undefined, actual: JsonObject | null, rule
 }
 
 /**
- * The drift verdict for one read. `recorded` has the last applied values, or is null if the resource is not owned. A
- * resource that the cloud reports as failed counts as modified.
+ * The drift verdict for the read `seen`. `recorded` has the last applied values, or is null if the resource is not
+ * owned. A read that failed or was denied gives `unchecked`, and a soft-deleted resource counts as absent. An owned
+ * resource that the cloud reports as failed is `modified` even if all its fields match.
  */
 export function driftVerdict(recorded: Json, seen: ComparedObservation, rules: FieldRules): Verdict {
   if (seen.kind === 'unreadable' || seen.kind === 'not_visible') return 'unchecked';

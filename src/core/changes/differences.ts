@@ -11,8 +11,9 @@ export interface Differing {
 export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
 
 /**
- * The single differing values to show. For each field of the diff these are the provider's leaves; without leaves, the
- * differing keys of a map, or else the whole field.
+ * The single differing values to show for `diff`. For each of its fields, these are the field's entries in `leaves`,
+ * such as `template.containers[app].image`. A field without such entries gives one value for each differing key if it
+ * is a map, such as `labels.team`, and otherwise one value for the whole field.
  */
 export function differencesOf({ diff, leaves = [] }: Differing): readonly Difference[] {
   return Object.entries(diff).flatMap<Difference>(([field, sides]) => {

@@ -40,7 +40,8 @@ export const LEFT_AS_IT_IS: Unsent = {
 
 /**
  * The values that differ between the last applied `before` and the step's `after`. It descends into maps, and into the
- * elements that both lists have. A value that is not known yet does not count as an edit.
+ * elements that both lists have. A list that gained or lost elements is also an edit as a whole, but a mere reordering
+ * is no edit. Nor is a value that is not known yet. The third parameter is the path so far, for the recursion.
  */
 export function editsBetween(
   before: Json,
@@ -75,8 +76,9 @@ export function editsBetween(
 }
 
 /**
- * Pairs each element of `after` with its former self in `before`: the element with the same name, key or value, or else
- * the next unmatched element without a name. Undefined for a new element.
+ * For each element of `after`, its former self in `before`: the element with the same `name` or `key` member, or the
+ * equal element if it has neither. Failing that, it is the next element of `before` that has no name and is no longer
+ * in `after`. Undefined if no such element is left, so that the element is new.
  */
 function formerElements(before: readonly Json[], after: readonly Json[]): readonly (Json | undefined)[] {
   const nameOf = (element: Json) => memberOf(element, 'name') ?? memberOf(element, 'key');

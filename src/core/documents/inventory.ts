@@ -138,7 +138,8 @@ export function byId(a: { readonly id: string }, b: { readonly id: string }): nu
 }
 
 /**
- * The draft's input, with `valueFor(link)` at the path of each link. Where that is undefined, the literal value stays.
+ * The `input` of a step that `import` has drafted, with `valueFor(link)` in place of each value that refers to another
+ * drafted step, such as a subnet's network. Where `valueFor` gives undefined, the literal value stays.
  */
 export function linkedInput(draft: StepDraft, valueFor: (link: DraftLink) => Value | undefined): Value {
   let input: ValueObject = draft.input;

@@ -227,12 +227,15 @@ interface Decided {
   readonly held: Hold | string | null;
 }
 
-/** Whether the step sends a write to the cloud when applied. */
+/** Whether the step sends a write to the cloud when applied. False for a held step, such as under `dry_run`. */
 export function hasPendingWrite(step: Decided): boolean {
   return step.held === null && CHANGE_TRAITS[step.change].write !== null;
 }
 
-/** Whether applying the step would do anything at all: a write, an adoption, or a fact. */
+/**
+ * Whether applying the step would change the cloud or the log: it writes, adopts, or only records a fact such as a new
+ * `protect`. False for a held step, such as under `dry_run`.
+ */
 export function isPending(step: Decided & Pick<PlanStep, 'record'>): boolean {
   return (
     hasPendingWrite(step) ||
@@ -253,12 +256,18 @@ export function unprunedIn({ undeclared, steps }: Pick<Plan, 'undeclared' | 'ste
   return undeclared.filter(({ urn }) => !addresses.has(urn));
 }
 
-/** Whether any step is pending, held, blocked or unknown. */
+/**
+ * Whether any step would change the cloud or the log, is blocked, or could not be read. A change that is held, such as
+ * under `dry_run`, counts too. A held step whose resource needs no change does not.
+ */
 export function hasChanges(plan: Plan): boolean {
   return plan.steps.some((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
 }
 
-/** Whether the step has a change that is held and so not applied. Such a step makes `apply` exit with 2. */
+/**
+ * Whether the step is held, such as under `dry_run`, so that `apply` does not carry out its change. False if it has
+ * nothing to change: its change is `none`, `read` or `skipped`.
+ */
 export function isHeldChange(step: Decided): boolean {
   return step.held !== null && CHANGE_TRAITS[step.change].differs;
 }

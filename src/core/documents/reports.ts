@@ -60,7 +60,11 @@ export interface DriftReport {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-/** Whether any resource is neither in sync nor ignored, breaks a policy, or has a grant that no stack owns. */
+/**
+ * Whether the report has a resource that is neither in sync nor ignored (an unreadable resource counts too), a live
+ * grant that no stack owns, or a violation of a policy of severity `error`. Warnings and exempted violations don't
+ * count.
+ */
 export function hasDrift(report: DriftReport): boolean {
   const { resources, grants = [], violations = [] } = report;
   return (

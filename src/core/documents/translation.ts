@@ -45,7 +45,8 @@ export interface Translation {
 }
 
 /**
- * Translates a Terraform state into steps. `refusals` maps the key of each step to leave out to the reason for that.
+ * Translates a Terraform state into steps. `refusals` has the steps to leave out: it maps each such step's `key` to the
+ * reason.
  */
 export type Translator = (refusals: ReadonlyMap<string, string>) => Translation;
 

@@ -69,7 +69,8 @@ export function claimsOn(owned: Owned | undefined): readonly Owned[] {
 }
 
 /**
- * Builds the model's entry from a resource's claims, of which the last is the owner's. Undefined if there is no claim.
+ * Builds the model's entry for a resource from its `claims`: the last claim is the entry itself, and the other claims
+ * become its `sharing.rivals`. Undefined if `claims` is empty.
  */
 function entryWith(claims: readonly Owned[], sharing: Omit<Sharing, 'rivals'>): Owned | undefined {
   const plain = claims.map((claim) => ({ ...claim, sharing: undefined }));
@@ -90,7 +91,10 @@ export function ownedBy(owned: Owned, stacks: ReadonlySet<string>): Owned {
   return entryWith([...claims.filter((claim) => claim !== ours), ours], owned.sharing ?? UNSHARED) ?? owned;
 }
 
-/** Whether any stack created or adopted the resource, and did not `forget` it. False if the stacks only found it. */
+/**
+ * Whether any stack created or adopted the resource, and did not `forget` it. A claim whose origin the log does not
+ * show counts as a create. False if the stacks only found the resource: it existed already, and was never adopted.
+ */
 export function isMade(owned: Owned): boolean {
   return owned.sharing?.wasMade === true || claimsOn(owned).some((claim) => originOf(claim) !== 'found');
 }
@@ -108,9 +112,9 @@ export function jointProtection(claims: readonly Pick<Owned, 'protect'>[]): bool
 export type Leaving = Pick<ProviderFact, 'stack' | 'origin' | 'shared'>;
 
 /**
- * The entry without the claim of `stack`; undefined if no claim remains. After a `shared` fact, the remaining claims
- * inherit the ended claim's protection. So if prod protects a shared bucket and gives it up, the bucket stays protected
- * until the remaining stack applies `protect: false` again.
+ * The entry `owned` without the claim of `stack`; undefined if no claim remains. If `shared` is set, the remaining
+ * claims inherit the ended claim's protection. So if prod protects a bucket that dev claims too, and prod gives it up,
+ * the bucket stays protected until dev applies `protect: false` again.
  */
 export function withoutClaim(owned: Owned, { stack, origin = 'found', shared = false }: Leaving): Owned | undefined {
   const { former, wasMade, isStated } = owned.sharing ?? UNSHARED;
@@ -139,9 +143,10 @@ export function withoutMakers(owned: Owned): Owned {
 }
 
 /**
- * Merges two entries of one resource: the claims of `later`, and the claims of other stacks in `earlier`.
- * `statesOrigin` says that the later fact has an origin. If that fact is not `shared`, as in earlier releases, its
- * origin holds for the whole resource, and all earlier claims count as found.
+ * Merges two entries of one resource: it keeps the claims of `later`, whose stack is the owner, and adds the claims of
+ * other stacks in `earlier`. `statesOrigin` says that the fact behind `later` tells whether the resource was created,
+ * adopted or found. If it does, but lacks the key `shared`, as up to release 0.3.0, that origin holds for the whole
+ * resource, and all earlier claims count as found.
  */
 export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean): Owned {
   const [before, after] = [earlier.sharing ?? UNSHARED, later.sharing ?? UNSHARED];
@@ -157,15 +162,16 @@ export function withClaims(earlier: Owned, later: Owned, statesOrigin: boolean):
 }
 
 /**
- * The entry with its `protect` filled in. For a resource of a single stack, the model keeps that value in `protection`.
+ * The entry `owned` with the `protect` that its stack has applied. An entry with `sharing` has that value already, and
+ * is returned unchanged. For a resource of a single stack, the value is copied from the model's `protection`.
  */
 export function withOwnProtection(owned: Owned, { protection }: OwnershipModel): Owned {
   return owned.sharing === undefined ? { ...owned, protect: protection.get(owned.urn) } : owned;
 }
 
 /**
- * How the stack came to own the resource. If no fact says, a resource whose first fact is a no-op was found. Null means
- * that the origin is unknown, and the stack may have created the resource.
+ * How the stack came to own the resource: `origin`, if a fact states it. Otherwise `found` if the claim `began` with an
+ * apply that changed nothing. Null means that the origin is unknown, and the stack may have created the resource.
  */
 export function originOf({ origin, began }: Pick<Owned, 'origin' | 'began'>): Origin | null {
   return origin ?? (began === 'noop' ? 'found' : null);
@@ -212,7 +218,9 @@ export function endsOwnership({ verb, outcome }: ProviderFact): boolean {
 }
 
 /**
- * For a fact that ends ownership: whether it ends only its own stack's claim, and leaves other stacks' claims in place.
+ * For a `fact` that ends ownership: whether it ends only its own stack's claim, and leaves other stacks' claims in
+ * place. True if the fact has `shared`, or is a `forget` by another stack than that of `owned`, the resource's current
+ * entry. Any other such fact, as for an ordinary delete, ends all claims.
  */
 export function endsOneClaim(fact: ProviderFact, owned: Owned | undefined): boolean {
   return fact.shared === true || (fact.forgotten === true && owned !== undefined && owned.stack !== fact.stack);
@@ -273,8 +281,9 @@ function sharedEntry(model: OwnershipModel, fact: ProviderFact): Owned {
 }
 
 /**
- * The claim that a `shared` fact gives its stack. It inherits from that stack's `own` earlier claim, and takes only the
- * resource id from the `owner`. A stack that made the resource stays its maker, even if the fact says "found".
+ * The claim that `fact` gives its stack on a resource that several stacks claim. Missing values, such as the origin and
+ * the credential, come from that stack's `own` earlier claim. Only a missing resource id comes from `owner`, the
+ * current entry of whichever stack. A stack that made the resource stays its maker, even if the fact says "found".
  */
 function sharedClaimOf(fact: ProviderFact, own: Owned | undefined, owner: Owned | undefined): Owned {
   const claim = claimOf(fact, own);
@@ -321,15 +330,19 @@ export function foldFacts(facts: Iterable<ProviderFact>): OwnershipModel {
 }
 
 /**
- * The `protect` that the resource's owning stack has applied. Another stack's claim may protect the resource
- * regardless.
+ * The `protect` that the stack which owns `urn` has last applied, or undefined if it has applied none. Another stack's
+ * claim may protect the resource regardless. For a URN that is no longer owned, it is the last `protect` in the log.
  */
 export function recordedProtection({ owned, protection }: OwnershipModel, urn: string): boolean | undefined {
   const entry = owned.get(urn);
   return entry?.sharing?.isStated === true ? entry.protect : protection.get(urn);
 }
 
-/** Whether adding the fact would change the model. A fact that changes nothing need not be written to the log. */
+/**
+ * Whether `fact` says something new about ownership, and so must be written to the log. A delete does if it ends a
+ * claim. Another fact does if the resource is not owned yet, or gets another stack, cloud id, playbook or desired
+ * values. A new `protect` always counts. A difference only in the step's address, `depends_on` or `memory` does not.
+ */
 export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
   if (fact.protect !== undefined && recordedProtection(model, fact.urn) !== fact.protect) return true;
   const owned = model.owned.get(fact.urn);
@@ -343,7 +356,8 @@ export function altersFold(model: OwnershipModel, fact: ProviderFact): boolean {
 }
 
 /**
- * The model narrowed to one stack's resources and tombstones. `protection` stays whole, because it holds for any owner.
+ * The `model` narrowed to the resources that `stack` owns or claims, and to its tombstones (its records of deleted or
+ * forgotten resources). `protection` stays whole, because it holds for any owner.
  */
 export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
   const stacks = new Set([stack]);
@@ -356,8 +370,8 @@ export function forStack(model: OwnershipModel, stack: string): OwnershipModel {
 }
 
 /**
- * Maps each cloud id to its URNs: the owned URNs first, and then those of tombstones. For an id that was read from the
- * cloud (`learned`), that answer replaces the log's.
+ * Maps each cloud id to its URNs: the owned URNs first, and then the URNs of deleted or forgotten resources
+ * (`tombstones`). For an id that this run read from the cloud (`learned`), that answer replaces the log's.
  */
 export function urnsByResourceId({ owned, tombstones, learned }: OwnershipModel): Map<string, readonly string[]> {
   const urns = new Map<string, string[]>();
@@ -407,7 +421,9 @@ export interface Claims {
 export const NO_CLAIMS: Claims = { claims: [], contested: [] };
 
 /**
- * The claims on a URN after its next fact. A handover, in which one stack forgets the resource before another adopts
+ * The claims on a URN after its next `fact`. An applied ensure or an adoption adds its stack, and marks the URN as
+ * contested if another stack claims it too. A `forget`, or a delete fact with `shared`, ends only its own stack's
+ * claim; any other delete ends all claims. So a handover, in which one stack forgets the resource before another adopts
  * it, is not a conflict.
  */
 export function foldClaims(before: Claims, fact: ProviderFact): Claims {
@@ -428,7 +444,8 @@ export function contest({ claims, contested }: Claims): Claims {
 }
 
 /**
- * The URNs that several stacks have claimed at the same time. `facts` must be in log order.
+ * The URNs that several stacks have claimed at the same time, sorted, each with those stacks. A past conflict is still
+ * listed, unless facts with `shared` have ended all claims but one. `facts` must be in log order.
  * @public
  */
 export function detectStackConflicts(facts: Iterable<ProviderFact>): readonly StackConflict[] {

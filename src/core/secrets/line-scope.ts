@@ -52,8 +52,9 @@ const NAMES_TOOL = /\b(use|action)["']?\s*:/;
 const STARTS_WITH_KEY = /^[\s-]*[\w$@][\w./$@-]*:(\s|$)/;
 
 /**
- * Whether the given line of a playbook's text may hold a secret. `isParsed` says that the text is valid YAML, so that
- * its indentation tells which value a line belongs to.
+ * Whether the `line` (counted from 1) of a playbook's `text` may hold a secret. Always false if nothing in the whole
+ * text suggests a secret, as the word `password` does. `isParsed` says that the text is valid YAML, so that its
+ * indentation tells which value a line belongs to; otherwise more lines count as possibly secret.
  */
 export function mayHoldSecret(text: string, line: number, isParsed: boolean): boolean {
   if (text !== lastFile.text) lastFile = { text, lines: text.split('\n'), hasSign: null };
@@ -63,8 +64,10 @@ export function mayHoldSecret(text: string, line: number, isParsed: boolean): bo
 }
 
 /**
- * Whether the lines around this line suggest a secret, or tie it to other parts of the file that may have a secret, as
- * a YAML alias does.
+ * Whether the `line` (counted from 1) of a playbook may be part of a secret, judged by its surroundings. Always true
+ * under a root key that templates can read, such as `workload`. Elsewhere, true if the lines around it suggest a
+ * secret, as the word `password` does, or tie it to other parts of the file, as a YAML alias does. `isParsed` says that
+ * the `lines` are valid YAML; if they are not, more lines count as surroundings.
  */
 function isNearSecret(lines: readonly string[], line: number, isParsed: boolean): boolean {
   const path = [...outerIndexes(lines, line - 1), line - 1];
@@ -82,8 +85,8 @@ function isNearSecret(lines: readonly string[], line: number, isParsed: boolean)
 }
 
 /**
- * Whether each of these nested lines starts with a key, and leaves no bracket, quote or text block open. If so, these
- * lines alone tell what the last line's value is.
+ * `path` has the YAML lines that a line is nested under, and then that line. True if each of them starts with a key,
+ * and leaves no bracket, quote or text block open. These lines alone then tell what the last line's value is.
  */
 function isBlockMember(path: readonly string[]): boolean {
   return path.every((line) => STARTS_WITH_KEY.test(line) && !goesOn(line));

@@ -20,7 +20,9 @@ export function withoutMovedValues(model: OwnershipModel, steps: readonly Step[]
 }
 
 /**
- * Redacts the last applied values that the steps have since moved into a secret. Any other entry is returned as it is.
+ * Returns all `entries`, and redacts in their last applied values each environment variable, header or metadata item
+ * that the `steps` have since moved into a secret. For example, the log has a plain text for `DB_URL`, and the step now
+ * takes `DB_URL` from a secret store. Other fields are never redacted here.
  */
 export function hideMovedValues(entries: readonly Owned[], steps: readonly Step[]): readonly Owned[] {
   let finder: MoveFinder | undefined;
@@ -88,8 +90,8 @@ class MoveFinder {
   }
 
   /**
-   * The step's input without unknown values, and the paths of those values. An unknown value becomes the word `secret`
-   * if it will be a secret's name, and an empty string otherwise.
+   * The step's input without its `name` and with each unknown value replaced, and the paths of the unknown values. An
+   * unknown value becomes the word `secret` if it will be a secret's name, and an empty string otherwise.
    */
   #knownInput(step: Step): { readonly input: Json; readonly unknownPaths: readonly string[] } {
     const unknownPaths: string[] = [];

@@ -92,8 +92,9 @@ function isInsideNamedValue(keys: Keys): boolean {
 }
 
 /**
- * Finds the arguments, the commands, and the texts nested inside variables and metadata items. Each is identified by
- * its option, such as `--port`, or else by its path.
+ * Finds in `root` the arguments, the commands, and the texts inside any variable or metadata item whose value is an
+ * object or a list. A plain variable such as `env.HOST` is left out. The `id` of a long option is its list's path with
+ * the option, so that `--port=80` and `--port=81` match; any other text's `id` is its own path.
  */
 export function innerValuesIn(root: Json): readonly NamedValue[] {
   const found: NamedValue[] = [];
@@ -118,7 +119,8 @@ function pathOf(keys: Keys): string {
 }
 
 /**
- * The keys of the live payloads (request bodies, messages, scripts) in fields that none of the `declared` values sets.
+ * The paths (`keys`) of the request bodies, messages and scripts in `live` whose field none of the `declared` objects
+ * sets. A field that is declared with another text is not returned.
  */
 export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): readonly Pick<NamedValue, 'keys'>[] {
   const found: { keys: Keys }[] = [];
@@ -131,8 +133,9 @@ export function undeclaredPayloads(live: Json, ...declared: readonly Json[]): re
 }
 
 /**
- * Whether the value is a payload, or a named value that holds a script or a file. Its name can't tell whether there is
- * a secret inside.
+ * Whether `leaf`, the value at `keys` in `root`, is a text whose name can't tell whether there is a secret inside. That
+ * is a request body, a message or a script, such as `startup-script`, or any variable, header or metadata item of
+ * several lines.
  */
 export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' || leaf === '') return false;
@@ -141,8 +144,9 @@ export function isOpaque(leaf: Rendered, root: Rendered, keys: Keys): boolean {
 }
 
 /**
- * Whether the text is the value of a variable, header, metadata item or argument, and more than a plain word such as
- * `debug`. Such a text may be a secret, whatever its name.
+ * Whether `leaf`, the text at `keys` in `root`, is the value of a variable, header, metadata item or argument, and is
+ * more than a short plain word or number such as `debug` or `8080`. Such a text may be a secret, whatever its name. Of
+ * an argument such as `--port=80`, only the part after `=` is judged.
  */
 export function isFreeValue(leaf: string, root: Rendered, keys: Keys): boolean {
   const isInner = isInArguments(keys) || isInsideNamedValue(keys);
@@ -155,7 +159,10 @@ function withoutOption(argument: string): string {
   return option === '' ? argument : argument.slice(option.length + 1);
 }
 
-/** Whether the last of these keys names a field that holds variables, headers or metadata items. */
+/**
+ * Whether the path `fields` ends in a field that holds variables, headers or metadata items, as `['template', 'env']`
+ * and `['metadata', 'items']` do.
+ */
 export function holdsNamedValues(fields: Keys): boolean {
   const [key = '', outer = ''] = fields.toReversed();
   return HOLDER.test(key) || (key === 'items' && HOLDER.test(outer));
@@ -185,9 +192,10 @@ export function mentionsSecret(text: string): boolean {
 }
 
 /**
- * The live variables, headers, metadata items and arguments that must be hidden, because neither the step (`declared`)
- * nor its last fact (`applied`) has their values. One exception: if the step declares the name with a public text, a
- * live plain word is shown, so that drift can say `info → debug`.
+ * The variables, headers, metadata items and arguments in `live` that must be hidden, because neither the step
+ * (`declared`) nor its last fact (`applied`) has their values. Empty values and bare options such as `--verbose` are
+ * not hidden. Nor is a live plain word whose name the step declares with a public text, so that drift can say
+ * `info → debug`.
  */
 export function undeclaredValues(live: Json, declared: Json, applied: Json): readonly NamedValue[] {
   return [NAMED, INNER].flatMap(({ findIn, identityOf, wordOf }) => {

@@ -21,12 +21,19 @@ export function containsSecret(value: string | object, secrets: Iterable<string>
   return [...secrets].some((secret) => text.includes(secret) || text.includes(JSON.stringify(secret).slice(1, -1)));
 }
 
-/** The value with `***redacted***` in place of every value whose key names a secret. */
+/**
+ * The `value` with `***redacted***` in place of every value, at any depth, whose key contains a word such as `password`
+ * or `token`. These stay visible: null, a credential's name, and everything below `labels`, a condition or a
+ * description.
+ */
 export function redact(value: Json): Json {
   return replaceSecrets(value, { secret: () => REDACTED }) as Json;
 }
 
-/** Redacts the values under secret keys in a log row, and passes every other string through `text`. */
+/**
+ * Redacts the values under secret keys in a log `row`, as `redact` does, and passes the other strings through `text`. A
+ * credential's name and everything below `labels`, a condition or a description are left as they are.
+ */
 export function redactRow(row: ExactJson, text: (value: string) => string): ExactJson {
   return replaceSecrets(row, { secret: () => REDACTED, text });
 }

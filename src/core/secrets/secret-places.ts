@@ -60,7 +60,8 @@ function spacedLowerCase(name: string): string {
 }
 
 /**
- * Whether the name of a variable, header or pair suggests a secret value: `DB_PASSWORD`, `X-Api-Key`, `db-password`.
+ * Whether the `name` of a variable, header or name-value pair suggests a secret value: `DB_PASSWORD`, `X-Api-Key`,
+ * `db-password`. False for a name that only locates or configures a secret, such as `TOKEN_URL` or `TOKEN_TTL`.
  */
 export function isNamedLikeSecret(name: string): boolean {
   if (!MAY_BE_SECRET.test(name)) return false;
@@ -87,7 +88,9 @@ export function isPublicText(text: string): boolean {
 }
 
 /**
- * Whether the value at `keys` is secret by its name: its own key, or the `name` of the pair that it is the value of.
+ * Whether the value at `keys` in `root` is secret by the name that it stands under: its own key (`password: x`), the
+ * name of its pair (`{ name: DB_PASSWORD, value: x }`), or for a list's element, the list's key or the name in the
+ * element's own text (`--db-password=x`).
  */
 export function isSecretPlace(root: Rendered, keys: Keys): boolean {
   const [key = '', above] = [keys.at(-1), keys.slice(0, -1)];
@@ -108,8 +111,9 @@ function isSecretPairText(element: Rendered | undefined): boolean {
 }
 
 /**
- * Whether a string or number is secret: by the name that it stands under, or by its form, such as a URL with a
- * password.
+ * Whether `leaf`, the value at `keys` in `root`, is a secret string or number: by the name that it stands under, or by
+ * its form, such as a URL with a password. A switch such as `true`, or the resource name of a secret, is public under
+ * any name.
  */
 export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolean {
   if (typeof leaf !== 'string' && typeof leaf !== 'number') return false;
@@ -118,7 +122,8 @@ export function isSecretLeaf(leaf: Rendered, root: Rendered, keys: Keys): boolea
 }
 
 /**
- * Redacts every value that is secret by its name or form, and every other text in `value` that contains such a secret.
+ * Redacts every string or number in `value` that is secret by its name or form. Any other text that contains such a
+ * secret is redacted too, if the secret has at least ten characters and the text is no identifier such as `name`.
  */
 export function hideSecretPlaces(value: Json): Json {
   const secrets: string[] = [];
@@ -139,7 +144,10 @@ export function hideSecretPlaces(value: Json): Json {
 const SHORTEST_COPY = 10;
 const IDENTIFIER_KEYS = ['name', 'id', 'urn', 'selfLink'];
 
-/** Redacts every text in `value` that contains one of the secrets. Short secrets and keys such as `name` are exempt. */
+/**
+ * Replaces each text in `value` that contains one of the `secrets` by `***redacted***`, as a whole. Secrets of fewer
+ * than `shortest` characters are not searched for. Texts under the keys `name`, `id`, `urn` and `selfLink` stay.
+ */
 export function hideCopies(value: Json, secrets: readonly string[], shortest = SHORTEST_COPY): Json {
   const long = secrets.filter(({ length }) => length >= shortest);
   if (long.length === 0) return value;
@@ -150,8 +158,9 @@ export function hideCopies(value: Json, secrets: readonly string[], shortest = S
 }
 
 /**
- * Redacts the parts of `value` at the positions where one of `models` has a redacted secret. A list element is compared
- * with the models' elements of the same name, or with all their elements if it has no name.
+ * Redacts the parts of `value` at the positions where one of `models` has `***redacted***`. A part stays if another of
+ * the `models` has the same scalar there in plain text. A list element is compared with the models' elements of the
+ * same name or without a name, or with all their elements if it has no name itself.
  */
 export function hideLike(value: Json, models: readonly (Json | undefined)[]): Json {
   if (value === null || models.every((model) => model === undefined)) return value;

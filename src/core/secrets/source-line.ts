@@ -125,8 +125,9 @@ function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): rea
 }
 
 /**
- * Splits a written value into the pieces to show and the pieces to hide. Of a value that is not public, only the
- * variable names and filters of its templates are shown.
+ * Splits the value `written` into pieces, each with the text to show for it. If `isPublic`, the value is shown whole.
+ * Otherwise its literal texts become `…`, and only its quotes and the variable names and filters of its templates are
+ * shown: `"abc{{ name }}"` gives `"…{{ name }}"`.
  */
 function valuePieces(written: string, isPublic: boolean): readonly Piece[] {
   if (isPublic) return [kept(written)];

@@ -20,8 +20,9 @@ export function printAddress(address: Address): string {
 }
 
 /**
- * Whether a word that the user typed, as for `--target`, selects this address. The word may leave out inner segments
- * and the last keys of any segment: `queue`, `queue[dev]` and `queue/topic` all select `queue[dev]/topic`.
+ * Whether a `word` that the user typed, as for `--target`, selects this address. The word may stop after any segment,
+ * and may leave out the last keys of any segment: `queue`, `queue[dev]` and `queue/topic` all select
+ * `queue[dev]/topic`, but `topic` does not.
  */
 export function isMeantBy([segment, ...inner]: Address, word: string): boolean {
   if (segment === undefined || !word.startsWith(segment.name)) return false;

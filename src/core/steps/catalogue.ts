@@ -73,7 +73,10 @@ export interface ActionCatalogue {
 export interface OwnershipCatalogue {
   /** The fields in which the provider puts its own ownership markers, such as Yandex's `labels`. */
   readonly marks?: readonly string[];
-  /** The `marks` fields of the last applied values, without the keys that the provider generated in them. */
+  /**
+   * Of the last applied values `desired`, only the fields that `marks` lists, such as `labels`, and in them only the
+   * user's own keys. The ownership labels that the provider generated are left out.
+   */
   withoutMarks?(desired: Json): Json;
   /**
    * The URN of the step's resource. Null for a read step, and while the URN depends on a value that is not known yet.
@@ -121,8 +124,9 @@ export interface OwnershipCatalogue {
    */
   needsAmong?(candidates: readonly (Placed & WithLive)[]): (user: Placed & WithLive) => readonly string[];
   /**
-   * Returns a function that lists the URNs of further resources which must stay when a given resource is kept from
-   * deletion, such as the routes of its network. `all` has all owned resources.
+   * Returns a function that lists the URNs of the resources which a resource kept from deletion needs in order to go on
+   * working, although its fields don't name them, such as the routes of its network. They are chosen from `all`, the
+   * provider's owned resources.
    */
   upkeepAmong?(all: readonly Identified[]): (kept: Placed) => readonly string[];
   /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
@@ -133,7 +137,9 @@ export interface OwnershipCatalogue {
    */
   pinsRevision?(resourceType: string, desired: JsonObject, live: Json | undefined, isOutdated: boolean): boolean;
   /**
-   * The URNs of the `candidates` that an earlier revision of `user` may still need. Empty for a type without revisions.
+   * The URNs of the `candidates` that an earlier revision of `user` may still need, if traffic is pinned to that
+   * revision. Its fields are not known, so this is a wide guess, such as every candidate in the same project. Empty for
+   * a type that can't pin a revision, as a Cloud Run service can.
    */
   pinnedMayNeed?(user: Placed, candidates: readonly Placed[]): readonly string[];
   /**
@@ -157,8 +163,8 @@ export interface PlanCatalogue extends DangerCatalogue {
    */
   successionOf?(resourceType: string): Succession | undefined;
   /**
-   * The check for whether another step stops the container of such a resource. Undefined if no container can be
-   * stopped.
+   * Returns the check for whether another step's values stop the container of a resource of this type, as a step can
+   * stop the Cloud SQL instance of a database user. Undefined if the type has no container that can be stopped.
    */
   stoppedBy?(resourceType: string): StoppedBy | undefined;
   /** The fields that a step may declare instead of `field`, such as the other members of a "one of" group. */
@@ -171,7 +177,8 @@ export interface PlanCatalogue extends DangerCatalogue {
   resultOf?(action: ActionSpec): ResultShape;
   /**
    * Turns this provider's unskipped steps into declarations: checks their inputs, and derives their URNs and their
-   * dependencies on each other. `stackOf` gives the stack that a step belongs to.
+   * dependencies on each other. `strictness` says whether a badly formed value is an error or a warning. `stackOf`
+   * gives a step's stack, and `isDry` says that a step is a dry run of `exec`, for which some errors are only warnings.
    */
   link(
     steps: readonly Step[],
@@ -196,7 +203,8 @@ export interface PlanCatalogue extends DangerCatalogue {
    */
   defer?(declaration: Declaration, desired: ValueObject, input: ValueObject): ValueObject;
   /**
-   * Checks a step against its `guard` offline: it must name no other organisation or billing account than the guard's.
+   * The ways in which the step's values break its `guard`, as far as they show without a read of the cloud: the step
+   * names another organisation, billing account or Yandex folder than the guard pins. Empty if there is none.
    */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /** How many steps with the same batch key may share one request. Default: no limit. */

@@ -13,7 +13,10 @@ export interface Occupant {
   readonly remedy: Hint;
 }
 
-/** The `NOT_EMPTY` and `IN_USE` errors for these occupants. A plan and a refused apply use the same words. */
+/**
+ * The errors for a delete that these `occupants` prevent: at most one `NOT_EMPTY`, which names the contents, and one
+ * `IN_USE`, which names the users. A plan and a refused apply use the same words.
+ */
 export function occupiedBy(occupants: readonly Occupant[]): readonly Diagnostic[] {
   return [...groupBy(occupants, ({ relation }) => relation)].map(([relation, group]) => {
     const names = shortList([...new Set(group.map(({ name }) => name))]);

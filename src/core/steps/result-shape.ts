@@ -51,7 +51,11 @@ export interface DeclaredResult {
   read(input: ValueObject): string | undefined;
 }
 
-/** A result at `path` that repeats an input, if the input matches `pattern`. `inputs` are that input's spellings. */
+/**
+ * Describes a step's result at `path` that only repeats an input, so that other steps can use it before anything runs.
+ * `inputs` are the keys under which that input may be written; the first that is set counts. The result is not known in
+ * advance if the input's value is unknown or does not match `pattern`.
+ */
 export function sameAsInput(path: string, inputs: readonly string[], pattern = /./): DeclaredResult {
   const read = (input: ValueObject) => {
     const value = inputs.map((key) => input[key] ?? '').find((given) => given !== '') ?? null;

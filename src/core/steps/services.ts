@@ -52,8 +52,9 @@ export function cloudUrl(service: string): string {
 }
 
 /**
- * The base URL for requests to a service. Null if a custom endpoint has no URL for the service: such requests must
- * never fall back to the real cloud.
+ * The base URL for requests to `service`, a short name such as `crm` or a host such as `pubsub.googleapis.com`. A host
+ * that `urls` does not list goes to Google if `urls` is `CLOUD_ENDPOINTS`, and else to the one server that all the
+ * short names point at. Null if there is no such server: a custom endpoint must never fall back to the real cloud.
  */
 export function baseUrlOf(urls: ServiceUrls, service: string): string | null {
   if (isShortName(service)) return urls[service];

@@ -2,8 +2,8 @@
 const MAX_LENGTH = 100;
 
 /**
- * The known name that is most similar to `name`, ignoring case. Null if more than a third of the letters differ. Among
- * equally similar names, the first wins.
+ * The `known` name that is most similar to `name`, ignoring case. Null if even that name needs more edits than a third
+ * of the letters of `name`; one edit is always allowed. Among equally similar names, the first wins.
  */
 export function nearest(name: string, known: Iterable<string>): string | null {
   if (name.length > MAX_LENGTH) return null;

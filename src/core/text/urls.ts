@@ -2,7 +2,10 @@ export function isLoopback(hostname: string): boolean {
   return /^(localhost|\[::1\]|127(\.\d{1,3}){3})$/.test(hostname);
 }
 
-/** Removes the password from a URL, even from a malformed URL. A text that is not a URL is returned unchanged. */
+/**
+ * Removes the password from a URL, even from a malformed URL: both the `:secret` of `user:secret@host` and a
+ * `password=` parameter. A text that does not start with `<scheme>://` is returned unchanged.
+ */
 export function withoutPassword(url: string): string {
   if (!/^[a-z][a-z0-9]+:\/\//i.test(url)) return url;
   return url.replace(/(?<=[?&])password=[^&]*&|[?&]password=[^&]*$/g, '').replace(/(:\/\/[^:/@]*):.*@/s, '$1@');
