@@ -52,12 +52,12 @@ async function startRelay(emulatorUrl) {
   return relay;
 }
 
-/** `prefix` has `bin/terraform` and `plugins/`. `body` gets the working folder, where the emulator keeps `world.json`. */
-export async function withSandbox(prefix, seed, body) {
+/** `prefix` has `bin/terraform` and `plugins/`. `body` gets the working folder, where by default the emulator keeps `world.json`. */
+export async function withSandbox(prefix, seed, body, emulatorFlags = ['--state', 'world.json']) {
   const folder = mkdtempSync(join(tmpdir(), 'infra-terraform-'));
   const write = (name, json) => writeFileSync(join(folder, name), JSON.stringify(json));
   write('seed.json', seed);
-  const flags = ['--port', '0', '--seed', 'seed.json', '--state', 'world.json'];
+  const flags = ['--port', '0', '--seed', 'seed.json', ...emulatorFlags];
   const emulator = spawn(process.execPath, [INFRA, 'emulator', 'google', ...flags], { cwd: folder });
   const exited = once(emulator, 'exit');
   const [url] = /http:\/\/[\d.:]+/.exec(await once(emulator.stdout, 'data'));

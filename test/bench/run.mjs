@@ -1,7 +1,7 @@
 // npm run bench: measures the built CLI against what the machine can do, and writes results.json beside this file.
 // Name suites to run only those: npm run bench -- start-up plans
 // A suite returns figures with their targets: see support/report.mjs.
-// Compare with another built checkout, in alternating runs: npm run bench -- --against ../infra-0.3.0
+// Compare with another built checkout, in alternating runs: npm run bench -- --against ../infra-before
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -21,23 +21,26 @@ import { largePlan, plans, smallPlan } from './support/plans.mjs';
 import { policies } from './support/policies.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
-import { slowApply, slowApplyOfBoth } from './support/slow-apply.mjs';
+import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
-import { createThreeHundred, readThreeHundred } from './support/ten-projects.mjs';
+import { createThreeHundred, rateLimited, readThreeHundred } from './support/ten-projects.mjs';
+import { terraform } from './support/terraform.mjs';
 import { watching } from './support/watching.mjs';
 import { yandex } from './support/yandex.mjs';
 
-/** The suites of `npm run bench -- targets`. Together they take under five minutes, also with `--against`. */
-const TARGET_SUITES = {
+/** The suites of `npm run bench -- main`. Together they take about five minutes with `--against`. */
+const MAIN_SUITES = {
   'live-plan': livePlan,
   'large-plan': largePlan,
   'read-300': readThreeHundred,
   'create-300': createThreeHundred,
+  'rate-limit': rateLimited,
   'small-plan': smallPlan,
 };
 
 const SUITES = {
-  ...TARGET_SUITES,
+  ...MAIN_SUITES,
+  terraform,
   'start-up': startUp,
   'data-file': dataFile,
   'many-resources': manyResources,
@@ -50,7 +53,6 @@ const SUITES = {
   'shared-log': sharedLog,
   plans,
   'generic-step': genericStep,
-  'slow-apply-of-both': slowApplyOfBoth,
   bindings,
   authoritative,
   apply,
@@ -59,10 +61,10 @@ const SUITES = {
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const { values, positionals } = parseArgs({ options: { against: { type: 'string' } }, allowPositionals: true });
-const wanted = positionals.flatMap((name) => (name === 'targets' ? Object.keys(TARGET_SUITES) : name));
+const wanted = positionals.flatMap((name) => (name === 'main' ? Object.keys(MAIN_SUITES) : name));
 const unknown = wanted.filter((name) => !(name in SUITES));
 if (unknown.length > 0) {
-  console.error(`no such suite: ${unknown.join(', ')}; there are targets, ${Object.keys(SUITES).join(', ')}`);
+  console.error(`no such suite: ${unknown.join(', ')}; there are main, ${Object.keys(SUITES).join(', ')}`);
   process.exit(3);
 }
 

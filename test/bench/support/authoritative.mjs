@@ -12,7 +12,7 @@ const WANTED = { 'roles/browser': ['group:staff@example.com', 'user:joiner@examp
 
 /** A plan of 200 authoritative policies, each with a grant that stays, one to add and one to remove, at 50 ms a call. */
 export function authoritative({ folder, cli }) {
-  return withEmulator({ folder, cli }, seedOfProjects(PROJECTS), LATENCY_MS, async ({ origin, requests, env }) => {
+  return withEmulator({ folder }, seedOfProjects(PROJECTS), LATENCY_MS, async ({ origin, requests, env }) => {
     const infra = (...words) => run([cli, ...words, 'access.yaml', '--format', 'json', '-q'], { cwd: folder, env });
     const planOf = async (members) => {
       writeFileSync(join(folder, 'access.yaml'), playbook(origin, members));

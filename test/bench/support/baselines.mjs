@@ -25,7 +25,7 @@ export async function baselines(bench) {
 }
 
 async function driftRequests({ folder, cli }) {
-  return await withEmulator({ folder, cli }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
+  return await withEmulator({ folder }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
     writeFileSync(join(folder, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
     const infra = async (...args) => {
       const { ms, stdout } = await run([cli, ...args, 'resources.yaml', '--format', 'json', '-q'], {

@@ -22,7 +22,7 @@ export async function bindings({ folder, cli }) {
 }
 
 async function applyGrants(folder, cli) {
-  return await withEmulator({ folder, cli }, organisationSeed([], 0, []), 0, async ({ origin, requests, env }) => {
+  return await withEmulator({ folder }, organisationSeed([], 0, []), 0, async ({ origin, requests, env }) => {
     const file = join(folder, 'grants.yaml');
     writeFileSync(file, grants(origin, GRANTS));
     const planned = JSON.parse((await run([cli, 'plan', file, '--format', 'json', '-q'], { cwd: folder, env })).stdout);

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compare } from './measure.mjs';
+import { NO_SLOWER } from './report.mjs';
 
 const BYTES = 30e6;
 const ROUNDS = 5;
@@ -17,15 +18,14 @@ workflow:
       input: { project_id: "{{ data.inventory.projects[0].id }}", service_name: dns.googleapis.com }
 `;
 
-/** A plan that takes one value from a large export. The other checkout is not asked: it may take minutes. */
-export async function dataFile({ folder, cli, isOther }) {
-  if (isOther) return [];
+/** A plan that takes one value from a large export. */
+export async function dataFile({ folder, cli }) {
   writeFileSync(join(folder, 'playbook.yaml'), PLAYBOOK);
   writeFileSync(join(folder, 'inventory.json'), inventory());
   const plan = [cli, 'plan', 'playbook.yaml', '--offline', '--no-save', '-q'];
   const measured = await compare(plan, ['-e', PARSE], ROUNDS, { cwd: folder });
   const name = 'offline plan with a 30 MB JSON data file';
-  return [{ name, unit: 'ms', ...measured, against: 'JSON.parse', atMost: { ratio: 10, memory: 400 } }];
+  return [{ name, unit: 'ms', ...measured, against: 'JSON.parse', atMost: { ...NO_SLOWER, ratio: 10, memory: 400 } }];
 }
 
 /** Without indentation, so that the bytes hold as many values as they can. */

@@ -1,13 +1,17 @@
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { inTurn } from './measure.mjs';
 
+/** Both checkouts meet this checkout's emulator, so that only the clients differ. */
+const INFRA = fileURLToPath(new URL('../../../bin/infra.js', import.meta.url));
+
 /** Runs the emulator in a process of its own for as long as `body` needs it. */
-export async function withEmulator({ folder, cli }, seed, latencyMs, body) {
+export async function withEmulator({ folder }, seed, latencyMs, body) {
   const file = join(folder, 'seed.json');
   writeFileSync(file, JSON.stringify(seed));
-  const args = [cli, 'emulator', 'google', '--seed', file, '--latency', String(latencyMs)];
+  const args = [INFRA, 'emulator', 'google', '--seed', file, '--latency', String(latencyMs)];
   let child;
   try {
     const origin = await inTurn(() => {
@@ -37,7 +41,7 @@ function firstLine(child) {
 }
 
 /** The calls that came since the last time this was asked: how many, and their paths with the query. */
-async function requestsOf(origin) {
+export async function requestsOf(origin) {
   const answer = await (await fetch(`${origin}/_emulator/requests`)).json();
   const requests = Array.isArray(answer) ? answer : answer.requests;
   await fetch(`${origin}/_emulator/requests`, { method: 'DELETE' });

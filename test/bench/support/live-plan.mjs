@@ -1,35 +1,34 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { withEmulator } from './emulated.mjs';
-import { compare, run } from './measure.mjs';
+import { BARE_CLIENT, compare, run } from './measure.mjs';
 import { organisation, organisationSeed } from './playbooks.mjs';
+import { NO_SLOWER } from './report.mjs';
 
 const LATENCY_MS = 50;
 const AT_ONCE = '50';
-const ROUNDS = 7;
+const ROUNDS = 5;
 const FOLDERS = Array.from({ length: 10 }, (_, index) => `unit-${index}`);
 const PROJECTS_EACH = 50;
 const SERVICES = ['dns', 'run', 'logging', 'monitoring', 'pubsub'].map((name) => `${name}.googleapis.com`);
-const BARE_CLIENT = fileURLToPath(new URL('bare-client.mjs', import.meta.url));
 
 /** A plan of 500 projects with five services each that has nothing to do, at 50 ms a call. */
 export function livePlan({ folder, cli }) {
   const seed = organisationSeed(FOLDERS, PROJECTS_EACH, SERVICES);
-  return withEmulator({ folder, cli }, seed, LATENCY_MS, async ({ origin, requests, env }) => {
+  return withEmulator({ folder }, seed, LATENCY_MS, async ({ origin, requests, env }) => {
     writeFileSync(join(folder, 'organisation.yaml'), organisation(origin, FOLDERS, PROJECTS_EACH, SERVICES));
     const plan = [cli, 'plan', 'organisation.yaml', '--no-save', '-q', '--parallelism', AT_ONCE];
     const options = { cwd: folder, env };
     await run(plan, options);
     const { paths } = await requests();
-    writeFileSync(join(folder, 'paths.json'), JSON.stringify(paths));
+    writeFileSync(join(folder, 'paths.json'), JSON.stringify(paths.map((path) => ({ path }))));
     return [
       {
         name: 'live plan of 500 projects x 5 services, 50 at once',
         ...(await compare(plan, [BARE_CLIENT, origin, 'paths.json', AT_ONCE], ROUNDS, options)),
         unit: 'ms',
         against: 'a bare client',
-        atMost: { ratio: 2 },
+        atMost: NO_SLOWER,
         note: `${paths.length} requests`,
       },
     ];

@@ -18,7 +18,7 @@ const RESOURCES = PROJECTS.length * EACH * Object.keys(KINDS).length;
 /** The requests that a plan and a drift check send for 2,000 generic resources that are as declared. */
 export async function manyResources({ folder, cli, isOther }) {
   if (isOther) return [];
-  return await withEmulator({ folder, cli }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
+  return await withEmulator({ folder }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
     writeFileSync(join(folder, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
     const infra = async (...args) => {
       const { ms, stdout } = await run([cli, ...args, 'resources.yaml', '--format', 'json', '-q'], {

@@ -1,5 +1,8 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+export const BARE_CLIENT = fileURLToPath(new URL('bare-client.mjs', import.meta.url));
 
 // With this variable, Node reads a bundle of certificates at every start.
 const { NODE_EXTRA_CA_CERTS: _ca, ...environment } = process.env;

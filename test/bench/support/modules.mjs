@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compare } from './measure.mjs';
+import { NO_SLOWER } from './report.mjs';
 
 const USES = 1000;
 const LOOP = 'loop: { in: "{{ workload.projects }}", iterator: project }';
 
 /** Ten topics in each project, from one module and from ten loops. */
-export async function modules({ folder, cli, isOther }) {
-  if (isOther) return [];
+export async function modules({ folder, cli }) {
   const projects = Array.from({ length: USES }, (_, index) => `acme-project-${index}`);
   const root = `workload: { projects: [${projects.join(', ')}] }\ndefaults: { stack: bench, reconcile: enforce }`;
   const write = (name, keys, steps) => {
@@ -24,7 +24,9 @@ export async function modules({ folder, cli, isOther }) {
   const plan = (file) => [cli, 'plan', file, '--offline', '--no-save', '--format', 'json', '-q'];
   const measured = await compare(plan('uses.yaml'), plan('loops.yaml'), 7, { cwd: folder });
   const name = `offline plan, ${USES} uses of a ten-step module`;
-  return [{ name, unit: 'ms', ...measured, against: 'the same steps from loops', atMost: { ratio: 1.3 } }];
+  return [
+    { name, unit: 'ms', ...measured, against: 'the same steps from loops', atMost: { ...NO_SLOWER, ratio: 1.3 } },
+  ];
 }
 
 function topics(project) {

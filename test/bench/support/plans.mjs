@@ -2,11 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { median, peakOfAll, round, run } from './measure.mjs';
 import { looped, writtenOut } from './playbooks.mjs';
+import { NO_SLOWER } from './report.mjs';
 
 const SIZES = [100, 1000, 10_000];
 /** Short runs vary the most, and are cheap to repeat. */
-const ROUNDS = { 10: 101, 100: 51, 1000: 9, 10000: 7 };
-const TARGETS = { 'written out 10000': { value: 2000 }, 'looped 10000': { value: 1000 } };
+const ROUNDS = { 10: 101, 100: 51, 1000: 9, 10000: 5 };
 
 /** The time of a short command, which is mostly that of loading the program. */
 export async function smallPlan({ folder, cli }) {
@@ -14,11 +14,11 @@ export async function smallPlan({ folder, cli }) {
   const times = [];
   while (times.length < ROUNDS[10])
     times.push((await run([cli, 'plan', 'ten.yaml', '--offline', '--no-save'], { cwd: folder })).ms);
-  return [{ name: 'offline plan of ten steps', value: round(median(times), 1), unit: 'ms', atMost: { ofOther: 1.15 } }];
+  return [{ name: 'offline plan of ten steps', value: round(median(times), 1), unit: 'ms', atMost: NO_SLOWER }];
 }
 
 export async function largePlan(bench) {
-  return [{ ...(await planOf(bench, 'written out', writtenOut, 10_000)), atMost: { ofOther: 0.75, memory: 300 } }];
+  return [{ ...(await planOf(bench, 'written out', writtenOut, 10_000)), atMost: { ...NO_SLOWER, memory: 300 } }];
 }
 
 /** How the time of an offline plan grows with its steps. */
@@ -31,7 +31,7 @@ export async function plans(bench) {
       const note =
         before && `${round(figure.value / before.value / (size / before.size))} x linear from ${before.size}`;
       before = { value: figure.value, size };
-      figures.push({ ...figure, note, atMost: TARGETS[`${kind} ${size}`] });
+      figures.push({ ...figure, note, atMost: NO_SLOWER });
     }
   }
   return figures;

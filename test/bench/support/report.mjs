@@ -14,6 +14,9 @@
  */
 import { round } from './measure.mjs';
 
+/** The bound of a plan without policies. Smaller differences are noise. */
+export const NO_SLOWER = { ofOther: 1.05 };
+
 /** Adds the other checkout's figure, and a verdict for each target. */
 export function judge({ atMost = {}, ...figure }, other) {
   const measured = { ...figure, ofOther: other && figure.value / other.value };

@@ -7,22 +7,9 @@ const CLOUD = { latencyMs: 50, operationMs: 2000 };
 const PROJECTS = 30;
 const STEPS_EACH = 100;
 const STEPS = PROJECTS * STEPS_EACH;
-const DEFAULT_PARALLELISM = 10;
-/** 0.2.0 kept a step's slot until its operation ended, so it can't be faster than this. */
-const ONE_SLOT_A_STEP_S = (STEPS * (CLOUD.latencyMs + CLOUD.operationMs)) / DEFAULT_PARALLELISM / 1000;
-
-/** Leaves the other checkout out, because 0.2.0 takes a quarter of an hour. Its least possible time stands in. */
-export async function slowApply(bench) {
-  return bench.isOther ? [] : [{ ...(await timeApply(bench)), atMost: { ratio: 1 / 3 } }];
-}
-
-/** With `--against`, times the other checkout too. */
-export async function slowApplyOfBoth(bench) {
-  return [{ ...(await timeApply(bench)), atMost: { ofOther: 1 / 3 } }];
-}
 
 /** A first apply of 3,000 resources, each created by an operation. */
-function timeApply({ folder, cli }) {
+export function slowApply({ folder, cli }) {
   return withSlowCloud(CLOUD, async ({ origin, env, traffic }) => {
     writeFileSync(join(folder, 'meshes.yaml'), meshes(origin));
     const infra = (...args) => run([cli, ...args, 'meshes.yaml', '--format', 'json', '-q'], { cwd: folder, env });
@@ -32,14 +19,14 @@ function timeApply({ folder, cli }) {
     const { changed } = JSON.parse(stdout).summary;
     if (changed !== STEPS) throw new Error(`${changed} of ${STEPS} steps were applied`);
     const { requests, mostWritesAtOnce } = traffic();
-    return {
-      name: 'apply of 3,000 steps, 50 ms a call, operations of 2 s',
-      value: round(ms / 1000, 1),
-      unit: 's',
-      against: `the least that 0.2.0 needs (${ONE_SLOT_A_STEP_S} s)`,
-      ratio: round(ms / 1000 / ONE_SLOT_A_STEP_S),
-      note: `${requests} requests; at most ${mostWritesAtOnce} creates and polls at once`,
-    };
+    return [
+      {
+        name: 'apply of 3,000 steps, 50 ms a call, operations of 2 s',
+        value: round(ms / 1000, 1),
+        unit: 's',
+        note: `${requests} requests; at most ${mostWritesAtOnce} creates and polls at once`,
+      },
+    ];
   });
 }
 

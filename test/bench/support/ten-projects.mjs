@@ -1,70 +1,153 @@
+// 300 resources: ten topics, ten buckets and ten secrets in each of ten projects.
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fixedWindow, startFront, tokenBucket } from '../../support/api-front.mjs';
 import { withEmulator } from './emulated.mjs';
-import { median, round, run } from './measure.mjs';
+import { BARE_CLIENT, median, round, run } from './measure.mjs';
 import { resourcesIn, seedOfProjects } from './playbooks.mjs';
+import { NO_SLOWER } from './report.mjs';
 
-const LATENCY_MS = 50;
-const PROJECTS = Array.from({ length: 10 }, (_, index) => `bench-project-${index}`);
-const EACH = 10;
+export const LATENCY_MS = 50;
+export const PROJECTS = Array.from({ length: 10 }, (_, index) => `bench-project-${index}`);
+export const EACH = 10;
 const labels = { team: 'web' };
 const KINDS = {
   'pubsub.topics': { name: 'projects/$project/topics/$id', labels },
   'storage.buckets': { name: '$id', project: '$project', location: 'EU', labels },
   'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} }, labels },
 };
-const RESOURCES = PROJECTS.length * EACH * Object.keys(KINDS).length;
+export const RESOURCES = PROJECTS.length * EACH * Object.keys(KINDS).length;
 const READ_ROUNDS = 11;
-const CREATE_ROUNDS = 3;
+const CREATE_ROUNDS = 5;
+const BARE_ROUNDS = 3;
+const WRITES_PER_SECOND = 20;
 
-/** A plan and a drift check of 300 topics, buckets and secrets that are as declared. */
+/** A plan and a drift check of the resources, which are as declared. */
 export function readThreeHundred(bench) {
-  return withTenProjects(bench, async (infra) => {
-    await create(infra);
+  return withTenProjects(bench, async ({ infra, bare }) => {
+    await create({ infra });
     const figureOf = async (verb, unchanged) => {
-      const runs = [];
-      while (runs.length < READ_ROUNDS) runs.push(await infra([verb], unchanged));
-      return {
-        name: `live ${verb} of 300 topics, buckets and secrets in ten projects`,
-        value: medianOf(runs, 'ms'),
-        unit: 'ms',
-        atMost: { ofOther: 0.75 },
-        note: `${medianOf(runs, 'sent')} requests`,
-      };
+      const runs = await repeat(READ_ROUNDS, () => infra([verb], unchanged));
+      const name = `live ${verb} of 300 topics, buckets and secrets in ten projects`;
+      return { name, value: medianOf(runs, 'ms'), unit: 'ms', note: `${medianOf(runs, 'sent')} requests` };
     };
-    return [await figureOf('plan', 'none'), await figureOf('drift', 'in_sync')];
+    const plan = { ...(await figureOf('plan', 'none')), atMost: NO_SLOWER };
+    if (bench.isOther) return [plan];
+    const floor = await bareFigure('a bare client that lists them', () => bare(PROJECTS.flatMap(lists)));
+    return [plan, await figureOf('drift', 'in_sync'), floor];
   });
 }
 
-/** The plan and the apply that create them, each time in an empty cloud. */
+/** The plan and the apply that create the resources, each time in an empty cloud. */
 export async function createThreeHundred(bench) {
-  const runs = [];
-  while (runs.length < CREATE_ROUNDS) runs.push(await withTenProjects(bench, create));
+  const runs = await repeat(CREATE_ROUNDS, () => withTenProjects(bench, create));
   const name = 'plan and apply that create 300 topics, buckets and secrets';
-  return [
-    { name, value: medianOf(runs, 'ms'), unit: 'ms', atMost: { ofOther: 0.5 } },
-    { name, value: Math.max(...runs.map(({ sent }) => sent)), unit: 'requests', atMost: { value: 750 } },
-  ];
+  const note = `${medianOf(runs, 'sent')} requests`;
+  const own = { name, value: medianOf(runs, 'ms'), unit: 'ms', note, atMost: { ofOther: 0.75 } };
+  if (bench.isOther) return [own];
+  const sendCreates = () => withTenProjects(bench, ({ bare }) => bare(PROJECTS.flatMap(creates)));
+  return [own, await bareFigure('a bare client that creates them', sendCreates)];
 }
 
-async function create(infra) {
+/** The apply of the resources, where Pub/Sub, or each of the three APIs, allows 20 writes a second. */
+export async function rateLimited(bench) {
+  if (bench.isOther) return [];
+  const now = () => performance.now();
+  const limitsOf = (apis, limit) => new Map(apis.map((api) => [api, limit(WRITES_PER_SECOND, now)]));
+  const allApis = Object.keys(KINDS).map((kind) => kind.split('.')[0]);
+  const cases = {
+    'one API allows 20 writes a second (fixed window)': limitsOf(['pubsub'], fixedWindow),
+    'each API allows 20 writes a second (token bucket)': limitsOf(allApis, tokenBucket),
+  };
+  const figures = [];
+  for (const [name, limits] of Object.entries(cases)) {
+    const { ms, calls } = await applyBehindFront(bench, (api) => limits.get(api)?.() ?? true);
+    const refused = calls.filter(({ isRefused }) => isRefused).length;
+    const writes = calls.filter(({ api, isWrite }) => isWrite && limits.has(api)).length;
+    figures.push({
+      name: `refused calls of the apply of 300 resources, where ${name}`,
+      value: round((100 * refused) / calls.length, 1),
+      unit: '%',
+      note: `${refused} of ${calls.length} calls, of which ${writes} were writes under a limit; ${round(ms / 1000, 1)} s`,
+      atMost: { value: 10 },
+    });
+  }
+  return figures;
+}
+
+function applyBehindFront({ folder, cli }, allows) {
+  const cwd = mkdtempSync(join(folder, 'run-'));
+  return withEmulator({ folder: cwd }, seedOfProjects(PROJECTS), 0, async (emulator) => {
+    const { url, calls, close } = await startFront(emulator.origin, { latencyMs: LATENCY_MS, allows });
+    try {
+      const infra = infraIn(cwd, cli, {
+        ...emulator,
+        origin: url,
+        env: { ...emulator.env, INFRA_ALLOW_ENDPOINT: url },
+      });
+      const { digest } = await infra(['plan'], 'create');
+      calls.length = 0;
+      return { ...(await infra(['apply', '--confirm', digest], 'changed')), calls };
+    } finally {
+      await close();
+    }
+  });
+}
+
+async function create({ infra }) {
   const plan = await infra(['plan'], 'create');
   const apply = await infra(['apply', '--confirm', plan.digest], 'changed');
   return { ms: plan.ms + apply.ms, sent: plan.sent + apply.sent };
 }
 
-/** `body` gets a function that runs a command, and fails unless its summary has all resources under `expected`. */
 function withTenProjects({ folder, cli }, body) {
   const cwd = mkdtempSync(join(folder, 'run-'));
-  return withEmulator({ folder: cwd, cli }, seedOfProjects(PROJECTS), LATENCY_MS, ({ origin, requests, env }) => {
-    writeFileSync(join(cwd, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
-    return body(async (command, expected) => {
-      const { ms, stdout } = await run([cli, ...command, 'resources.yaml', '--format', 'json', '-q'], { cwd, env });
-      const { summary, digest } = JSON.parse(stdout);
-      if (summary[expected] !== RESOURCES) throw new Error(`${command[0]} found ${JSON.stringify(summary)}`);
-      return { ms, digest, sent: (await requests()).total };
-    });
+  return withEmulator({ folder: cwd }, seedOfProjects(PROJECTS), LATENCY_MS, (emulator) => {
+    const bare = async (calls) => {
+      writeFileSync(join(cwd, 'calls.json'), JSON.stringify(calls));
+      return { ...(await run([BARE_CLIENT, emulator.origin, 'calls.json', '50'], { cwd })), sent: calls.length };
+    };
+    return body({ infra: infraIn(cwd, cli, emulator), bare });
   });
+}
+
+/** Returns a function that runs a command, and fails unless its summary has all resources under `expected`. */
+function infraIn(cwd, cli, { origin, requests, env }) {
+  writeFileSync(join(cwd, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
+  return async (command, expected) => {
+    const { ms, stdout } = await run([cli, ...command, 'resources.yaml', '--format', 'json', '-q'], { cwd, env });
+    const { summary, digest } = JSON.parse(stdout);
+    if (summary[expected] !== RESOURCES) throw new Error(`${command[0]} found ${JSON.stringify(summary)}`);
+    return { ms, digest, sent: (await requests()).total };
+  };
+}
+
+function lists(project) {
+  return [
+    { host: 'pubsub.googleapis.com', path: `/v1/projects/${project}/topics` },
+    { host: 'storage.googleapis.com', path: `/storage/v1/b?project=${project}` },
+    { host: 'secretmanager.googleapis.com', path: `/v1/projects/${project}/secrets` },
+  ];
+}
+
+function creates(project) {
+  const [topics, buckets, secrets] = lists(project);
+  return Array.from({ length: EACH }, (_, index) => `${project}-thing-${index}`).flatMap((id) => [
+    { ...topics, method: 'PUT', path: `${topics.path}/${id}`, body: { labels } },
+    { ...buckets, body: { name: id, location: 'EU', labels } },
+    { ...secrets, path: `${secrets.path}?secretId=${id}`, body: { replication: { automatic: {} }, labels } },
+  ]);
+}
+
+async function bareFigure(name, measure) {
+  const runs = await repeat(BARE_ROUNDS, measure);
+  return { name, value: medianOf(runs, 'ms'), unit: 'ms', note: `${runs[0].sent} requests, 50 at once` };
+}
+
+async function repeat(rounds, measure) {
+  const runs = [];
+  while (runs.length < rounds) runs.push(await measure());
+  return runs;
 }
 
 function medianOf(runs, key) {

@@ -13,7 +13,7 @@ const PAGE = 500;
 /** The cost of `drift --who`, and of `orphans --unmanaged` in a large scope. */
 export async function watching({ folder, cli, isOther }) {
   if (isOther) return [];
-  return await withEmulator({ folder, cli }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
+  return await withEmulator({ folder }, seedOfProjects(PROJECTS), 0, async ({ origin, requests, env }) => {
     writeFileSync(join(folder, 'resources.yaml'), resourcesIn(origin, PROJECTS, 20, TOPICS));
     const infra = async (verb, ...flags) => {
       await requests();
