@@ -151,6 +151,9 @@ async function bundle() {
           { name: 'policy', test: POLICY_CODE },
         ],
       },
+      // This chunk has some 900 exports. V8 needs quadratic time to define them on an ordinary object, but it keeps an
+      // object without a prototype as a hash table.
+      intro: ({ name }) => (name === 'workflow' ? 'module.exports = exports = Object.create(null);' : ''),
     },
     [lazyInProgram, ...Object.entries(ON_DEMAND).map(onDemand)],
   );
