@@ -1,10 +1,6 @@
 import { defineConfig } from 'vitest/config';
-import { compiledSource } from './test/support/compiled-source.ts';
 import { FULL_PART } from './test/support/parts.ts';
 import { SlowFirst } from './test/support/slow-first.ts';
-
-/** Watching and coverage follow the files of `src`. */
-const needsSource = !process.argv.includes('run') || process.argv.includes('--coverage');
 
 /**
  * Node 20 has no cheap optimiser, and by default its costly one takes a third of a worker's CPU time. These flags make
@@ -19,7 +15,6 @@ const FRUGAL_COLLECTOR = ['--single-threaded-gc', '--max-semi-space-size=64', '-
 
 // `--mode quick` and `--mode full` select a part of the suite. Without them, any file can be run.
 export default defineConfig(({ mode }) => ({
-  plugins: needsSource ? [] : [compiledSource],
   test: {
     include: mode === 'full' ? FULL_PART : ['test/**/*.test.ts'],
     exclude: ['test/servers/**', ...(mode === 'quick' ? FULL_PART : [])],

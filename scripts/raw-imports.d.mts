@@ -1,3 +1,0 @@
-import type { Plugin } from 'rolldown';
-
-export const rawImports: Plugin;
