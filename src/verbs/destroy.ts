@@ -32,8 +32,8 @@ import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { Settlement } from '../plan/step-run.ts';
-import { findLeftovers, type Leftovers, needsOfTheRest, takePrunedAlong } from './destroy-leftovers.ts';
-import { asDeleteSteps, ownedOnes, type Teardown, type Teardowns } from './destroy-steps.ts';
+import { findLeftovers, type Leftovers, needsOfTheRest, takePrunedAlong } from './destroy/leftovers.ts';
+import { asDeleteSteps, ownedOnes, type Teardown, type Teardowns } from './destroy/steps.ts';
 
 /**
  * `infra destroy`: a delete step for each resource that the playbook ensures and the stack created or adopted. Under

@@ -97,7 +97,7 @@ function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun
 async function intendAnyDestroy(base: Planning): Promise<Planning> {
   const { isFromLog, ephemeralStack } = base.prepared.playbook;
   if (!isFromLog || ephemeralStack === undefined) return intendDestroy(base);
-  return (await import('./destroy-from-log.ts')).intendDestroyFromLog(base, ephemeralStack);
+  return (await import('./destroy/from-log.ts')).intendDestroyFromLog(base, ephemeralStack);
 }
 
 /** A target may name a step that has left the playbook, so this check needs the log. */

@@ -1,6 +1,7 @@
 // Rule 3, judged by the report of a confirmed run.
 import type { AppliedStep } from '../../../types/library.d.ts';
 import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
@@ -57,8 +58,13 @@ function isPoll({ request }: Exchange): boolean {
   return /\/operations\/|^yc operation /.test(request);
 }
 
+/** An apply that names its playbook reads the file as it is now. Its digest may be one that was applied before. */
+function appliedSteps({ argv, declared, shown }: Confirmed): readonly Declared[] {
+  return argv.some((word) => word.endsWith('.yaml')) ? declared : shown.declared;
+}
+
 function judgeWorld(step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
-  const declared = run.shown.declared.find(({ address }) => address === step.address);
+  const declared = appliedSteps(run).find(({ address }) => address === step.address);
   const wasDeleted = (thing: Thing) =>
     run.things.has(thing.key) &&
     (step.resource_id === null || thing.key.includes(step.resource_id) || !step.urn?.startsWith('yandex'));

@@ -457,7 +457,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   workflows: {
     product: 'Workflows',
     idForms: { workflows: lettersAnd('-_', 64) },
-    kinds: { workflows: { dangers: { serviceAccount: runsAs({ hasDefault: true }) } } },
+    kinds: { workflows: { dangers: { serviceAccount: runsAs() } } },
     preflight: { runsAsAccount: true },
     terraform: { nameResult: { field: 'name' } },
   },

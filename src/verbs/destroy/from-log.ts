@@ -1,20 +1,20 @@
 // `infra destroy --stack` of an ephemeral stack: a prune of all that the log gives to it.
 
-import { advice, infra } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, failure } from '../core/diagnostics.ts';
-import { foldFacts, isMade, type Owned } from '../core/log/fold.ts';
-import type { OpenIntent } from '../eventlog/event-log.ts';
-import { underEachUrn } from '../ownership/claims.ts';
-import type { Ownership } from '../ownership/identity.ts';
-import { readOwned } from '../ownership/live-guards.ts';
-import { readSessions } from '../ownership/readers.ts';
-import type { Planning } from '../plan/context.ts';
-import { earlierRequest, fulfilledFact, searchWrite, settleIntent } from '../plan/decide/open-intents.ts';
-import { pruneSteps } from '../plan/deletion/prune.ts';
-import { findUndeclared } from '../plan/deletion/undeclared.ts';
-import { linkRemovals } from '../plan/prepare/delete-steps.ts';
-import type { PreparedStep } from '../plan/prepare/link.ts';
-import { type Settlement, StepRun } from '../plan/step-run.ts';
+import { advice, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
+import { foldFacts, isMade, type Owned } from '../../core/log/fold.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
+import { underEachUrn } from '../../ownership/claims.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import { readOwned } from '../../ownership/live-guards.ts';
+import { readSessions } from '../../ownership/readers.ts';
+import type { Planning } from '../../plan/context.ts';
+import { earlierRequest, fulfilledFact, searchWrite, settleIntent } from '../../plan/decide/open-intents.ts';
+import { pruneSteps } from '../../plan/deletion/prune.ts';
+import { findUndeclared } from '../../plan/deletion/undeclared.ts';
+import { linkRemovals } from '../../plan/prepare/delete-steps.ts';
+import type { PreparedStep } from '../../plan/prepare/link.ts';
+import { type Settlement, StepRun } from '../../plan/step-run.ts';
 
 export async function intendDestroyFromLog(base: Planning, stack: string): Promise<Planning> {
   const { ports, prepared } = base;

@@ -1,18 +1,18 @@
-import { type Diagnostic, throwErrors } from '../core/diagnostics.ts';
-import { append, type Edges, reversed } from '../core/graph.ts';
-import type { ProviderFact } from '../core/log/facts.ts';
-import type { Owned } from '../core/log/fold.ts';
-import { hideLike } from '../core/secrets/secret-places.ts';
-import { namesNobody } from '../core/steps/authority.ts';
-import type { Hold, Skip } from '../core/steps/hold.ts';
-import type { Phrase } from '../core/steps/phrases.ts';
-import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
-import type { Step } from '../core/steps/step.ts';
-import { displayObject, isJsonObject, isKnown } from '../core/values/value.ts';
-import { type Containment, usesAmong } from '../ownership/containment.ts';
-import { isRenamable, type Ownership } from '../ownership/identity.ts';
-import { needsAmong } from '../ownership/needs.ts';
-import { withLeavingGrants } from '../plan/deletion/obstacles.ts';
+import { type Diagnostic, throwErrors } from '../../core/diagnostics.ts';
+import { append, type Edges, reversed } from '../../core/graph.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { hideLike } from '../../core/secrets/secret-places.ts';
+import { namesNobody } from '../../core/steps/authority.ts';
+import type { Hold, Skip } from '../../core/steps/hold.ts';
+import type { Phrase } from '../../core/steps/phrases.ts';
+import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
+import { displayObject, isJsonObject, isKnown } from '../../core/values/value.ts';
+import { type Containment, usesAmong } from '../../ownership/containment.ts';
+import { isRenamable, type Ownership } from '../../ownership/identity.ts';
+import { needsAmong } from '../../ownership/needs.ts';
+import { withLeavingGrants } from '../../plan/deletion/obstacles.ts';
 import {
   type IntendedVerdict,
   type Linked,
@@ -20,9 +20,9 @@ import {
   nodeOf,
   orderOf,
   type PreparedStep,
-} from '../plan/prepare/link.ts';
-import type { Prepared } from '../plan/prepare/prepare.ts';
-import { firmDependencies, withSoftDependencies } from '../plan/prepare/soft-dependencies.ts';
+} from '../../plan/prepare/link.ts';
+import type { Prepared } from '../../plan/prepare/prepare.ts';
+import { firmDependencies, withSoftDependencies } from '../../plan/prepare/soft-dependencies.ts';
 
 /** An ensure step or a pruned resource's step, the resource in the log, and destroy's decision about it. */
 export interface Teardown {

@@ -1,26 +1,26 @@
 // The resources of a destroy's playbooks that have no ensure step in the run. `--prune` deletes the undeclared ones.
 
-import { advice, infra } from '../core/advice.ts';
-import { type Diagnostic, diagnostic, isError } from '../core/diagnostics.ts';
-import type { UndeclaredEntry } from '../core/documents/plan.ts';
-import { foldFacts, type Owned } from '../core/log/fold.ts';
-import { reasonPhrase } from '../core/steps/hold.ts';
-import { type Phrase, phrase } from '../core/steps/phrases.ts';
-import { localAddress } from '../core/steps/step.ts';
-import { displayObject, once, textAt } from '../core/values/value.ts';
-import { type Containment, usesAmong } from '../ownership/containment.ts';
-import type { Ownership, ResourceKey } from '../ownership/identity.ts';
-import { readOwned } from '../ownership/live-guards.ts';
-import { keptNeedsAmong } from '../ownership/needs.ts';
-import type { Deletion } from '../ownership/retention.ts';
-import { isTargeted } from '../ownership/selection.ts';
-import type { Planning } from '../plan/context.ts';
-import { fulfilledFact } from '../plan/decide/open-intents.ts';
-import { carrierOf, removalsOf } from '../plan/deletion/removals.ts';
-import { findUndeclared, recordedBy, stacksOfPlaybooks, type Undeclared } from '../plan/deletion/undeclared.ts';
-import type { PreparedStep } from '../plan/prepare/link.ts';
-import { type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
-import { ownedOnes, type Teardown, type Teardowns } from './destroy-steps.ts';
+import { advice, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
+import type { UndeclaredEntry } from '../../core/documents/plan.ts';
+import { foldFacts, type Owned } from '../../core/log/fold.ts';
+import { reasonPhrase } from '../../core/steps/hold.ts';
+import { type Phrase, phrase } from '../../core/steps/phrases.ts';
+import { localAddress } from '../../core/steps/step.ts';
+import { displayObject, once, textAt } from '../../core/values/value.ts';
+import { type Containment, usesAmong } from '../../ownership/containment.ts';
+import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
+import { readOwned } from '../../ownership/live-guards.ts';
+import { keptNeedsAmong } from '../../ownership/needs.ts';
+import type { Deletion } from '../../ownership/retention.ts';
+import { isTargeted } from '../../ownership/selection.ts';
+import type { Planning } from '../../plan/context.ts';
+import { fulfilledFact } from '../../plan/decide/open-intents.ts';
+import { carrierOf, removalsOf } from '../../plan/deletion/removals.ts';
+import { findUndeclared, recordedBy, stacksOfPlaybooks, type Undeclared } from '../../plan/deletion/undeclared.ts';
+import type { PreparedStep } from '../../plan/prepare/link.ts';
+import { type Prepared, prunesUndeclared } from '../../plan/prepare/prepare.ts';
+import { ownedOnes, type Teardown, type Teardowns } from './steps.ts';
 
 export interface Leftovers {
   /** Under `--prune`, it knows the aliases of the undeclared resources too. */
