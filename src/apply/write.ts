@@ -265,9 +265,9 @@ function unrecorded(failure: Diagnostic): StepEnd {
 }
 
 /**
- * Ends a step with `end` after its write. But a delete that the cloud refused as in use is postponed instead, if the
- * delete of its container will take it along. If the write failed and the provider can roll back, no further write
- * starts in the step's stack.
+ * Ends a step with `end` after its write. A delete that the cloud refused as in use is postponed instead, if its kind
+ * has the trait `yieldsToContainer`, as a SQL database has, and this run has yet to delete its container. If the write
+ * failed and the provider can roll back, no further write starts in the step's stack.
  */
 function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
   if (leaveToContainer(execution, run, end)) return;

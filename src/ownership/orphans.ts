@@ -15,7 +15,10 @@ export function detectOrphans(ownership: Ownership, { urns, resourceIds = [] }: 
   return [...ownership.resources].flatMap(([key, entries]) => (declared.has(key) ? [] : entries)).sort(byUrn);
 }
 
-/** The resources that `stack` owns and no playbook declares. A resource that another stack owns too is left out. */
+/**
+ * The resources that no playbook declares and that `stack` applied last, under each of their URNs. Another stack may
+ * still have an older claim on such a resource.
+ */
 export function detectOrphansScoped(ownership: Ownership, stack: string, declared: Declared): readonly Owned[] {
   return detectOrphans(ownership, declared).filter(({ urn }) =>
     ownership.ownedAs(urn).every((entry) => entry.stack === stack),

@@ -63,7 +63,7 @@ export const DEFAULT_POLL: PollSpec = { maxAttempts: 30, intervalMs: 2000, maxWa
 
 /** Why a step does not run. */
 export interface Skip {
-  readonly kind: 'not_provider' | 'routing' | 'unreachable' | 'not_selected' | 'disabled';
+  readonly kind: 'not_provider' | 'routing' | 'unreachable' | 'disabled';
   readonly why: Phrase;
 }
 

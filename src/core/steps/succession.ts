@@ -26,8 +26,8 @@ export interface WarmUp {
   /** Why the new resource does not work at once, as a sentence that the plan shows. */
   readonly reason: string;
   /**
-   * How to use the old and the new resource together until the new resource works. It completes the hint "Declare the
-   * new one in a step of its own, and ...".
+   * How to use the old and the new resource together until the new resource works. It completes the hint "declare the
+   * old and the new resource in a step each, and ...".
    */
   readonly useBoth: string;
   /** Whether a resource that is created with these fields needs time before it works. */

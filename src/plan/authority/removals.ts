@@ -35,11 +35,12 @@ interface RemovalSteps {
 }
 
 /**
- * Makes a delete step for each grant that the reviews in `authorities` found undeclared. It makes none for a service
- * agent's grant, for a grant that `--exclude` names, or for a grant that a delete step in `own`, the playbook's planned
- * steps, removes anyway. A step is held if its authoritative step is, or if the grant may yet turn out to be declared.
- * `pruned` has the resources that `--prune` is to delete; it serves only to tell each step which other grants leave its
- * policy.
+ * Makes a delete step for each grant that the reviews in `authorities` found undeclared. It makes none for a grant that
+ * the provider keeps, such as most grants of service agents, that `--exclude` names, or that a delete step in `own`,
+ * the playbook's planned steps, removes anyway. A step is held if its authoritative step is. A declared grant that is
+ * not fully known may turn out to be the same grant: if this run writes it, the removal waits for it, and otherwise the
+ * removal is held. `pruned` has the resources that `--prune` is to delete; it serves only to tell each step which other
+ * grants leave its policy.
  */
 export function removalSteps(
   context: PlanContext,

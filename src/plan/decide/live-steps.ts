@@ -115,8 +115,9 @@ export class LiveSteps {
   }
 
   /**
-   * Reads the step at `address`, and stores its result in `results` if the cloud has it already. Returns the
-   * observation of an ensure step, or the failure of a read step. Otherwise returns null.
+   * Reads the resource of the step at `address`. If the resource exists, stores the step's result in `results`. For an
+   * ensure step, returns what the read saw. For a read step, returns an `unreadable` observation if the read fails.
+   * Returns null in every other case.
    */
   async readReferred(address: string): Promise<ComparedObservation | null> {
     const item = this.#request.prepared.declared.get(address);

@@ -165,7 +165,7 @@ it("a project's parent may come from a result", () => {
 });
 
 it('ignores skipped steps and those of other providers', () => {
-  const skipped = folder('a', ORG, 'aaa', { ...GUARD, skip: { kind: 'not_selected', why: phrase('unselected') } });
+  const skipped = folder('a', ORG, 'aaa', { ...GUARD, skip: { kind: 'disabled', why: phrase('unselected') } });
   const { declarations } = linked([
     skipped,
     stepOf('y', 'x', {}, { provider: 'yandex' }),
