@@ -110,9 +110,7 @@ export class Journal {
   }
 
   async conclude(conclusions: readonly Conclusion[]): Promise<void> {
-    const rowsOf = (conclusion: Conclusion) =>
-      endingRows(outcomeRow(conclusion), conclusion.facts, provesAuthorship(conclusion.result));
-    await this.#append(conclusions.flatMap(rowsOf));
+    await this.#append(conclusions.flatMap((conclusion) => endingRows(outcomeRow(conclusion), conclusion.facts)));
   }
 
   /** Logs the name of the cloud's long-running operation before a write waits for it. The write's intent stays open. */
@@ -133,7 +131,7 @@ export class Journal {
    */
   async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
     const rowsOf = ({ open, verdict, facts }: Settlement) =>
-      endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts, open.intent.operation !== 'create');
+      endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts);
     await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
   }
 
@@ -175,23 +173,13 @@ function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBo
 }
 
 /**
- * Whether the write's `result` lets the log treat the resource as this write's work. False if somebody else may have
- * made the resource: no request was needed (`noop`), or no answer said that the create made it (`isUnproven`). True for
- * every other result, even a failure.
+ * The rows that end a write, in an order that is safe if a crash cuts the append short. `done` comes before its facts,
+ * because readers keep the intent open until a fact follows. `failed` closes the intent by itself, so it comes after
+ * the facts of a half-made resource.
  */
-function provesAuthorship(result: WriteResult): boolean {
-  return result.kind !== 'noop' && !('isUnproven' in result && result.isUnproven);
-}
-
-/**
- * The rows that end a write, in the order in which to append them. The `outcome` comes first, unless it is `failed` or
- * nothing proves that the write made the resource (`isProven` is false); then the `facts` come first.
- * A crash may cut an append short, so the first row must not say too much by itself. A lone `failed` would close the
- * intent of a half-made resource. A lone `done` would tell the next run that the cloud confirmed the create as ours.
- */
-function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[], isProven: boolean): readonly RowBody[] {
+function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[]): readonly RowBody[] {
   const rows = facts.map(factRow);
-  return outcome.status === 'failed' || !isProven ? [...rows, outcome] : [outcome, ...rows];
+  return outcome.status === 'failed' ? [...rows, outcome] : [outcome, ...rows];
 }
 
 /**

@@ -217,11 +217,11 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
 }
 
 /**
- * Whether the log shows that the cloud accepted the intent's request: it has the request's success, or the name of its
- * operation. A logged error alone does not count.
+ * Whether the log shows that the cloud accepted the intent's request, by naming its operation. A `done` outcome whose
+ * fact was cut off does not count: a run also logs `done` when it merely finds the resource there.
  */
-function wasAnswered({ recorded, operationName, namedOperation }: OpenIntent): boolean {
-  return recorded === 'outcome' || (operationName ?? namedOperation) !== null;
+function wasAnswered({ operationName, namedOperation }: OpenIntent): boolean {
+  return (operationName ?? namedOperation) !== null;
 }
 
 /**

@@ -13,7 +13,9 @@ test("no file outside kinds/ imports or names a kind, except the tables of Terra
   const mention = new RegExp(`kinds/[a-z]|'(${ALL_KINDS.map(({ kind }) => kind).join('|')})'`);
   const others = readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).filter(
     (file) =>
-      file.endsWith('.ts') && !file.startsWith('kinds/') && !/^import\/terraform-(rows|services)\.ts$/.test(file),
+      file.endsWith('.ts') &&
+      !file.startsWith('kinds/') &&
+      !/^import\/terraform-(rows|services|children)\.ts$/.test(file),
   );
   // These name an input, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { confirmed, json, owned, verbPlanSchema } from '../../../support/e2e/ownership.ts';
 import { enable, folder, grant, link, project, type Step } from '../../../support/e2e/playbooks.ts';
@@ -118,7 +118,7 @@ it("deletes the resource of an interrupted create, and logs that create's outcom
   expect(JSON.parse(left.stdout)).toMatchObject({ resolved: [], unresolved: [] });
 });
 
-it('closes an interrupted create that left no folder, and deletes the parent', async () => {
+it('closes an old interrupted create that left no folder, and deletes the parent', async () => {
   const cloud = await cloudWith(
     OUTER,
     folder('b', { parent: '{{ steps.a.resource.name }}', display_name: 'fbb' }, FREE),
@@ -126,6 +126,8 @@ it('closes an interrupted create that left no folder, and deletes the parent', a
   expectExit(await cloud.converge(), 0);
   dieAfterSending(cloud, 'b');
   await cloud.outOfBand('DELETE', `/v3/${cloud.folderNamed('fbb').name}`);
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 6 * 60_000, shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expectExit(done, 0);
   expect(outcomesOf(done)).toEqual({ a: 'deleted', b: 'absent' });
