@@ -1,5 +1,5 @@
 import { failure } from '../../core/diagnostics.ts';
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
+import { EXIT, type ExitCode, interruptedBy, type SignalName } from '../../library/exit-codes.ts';
 import { flagWords } from '../../library/flags.ts';
 import { commandLines, paragraph } from '../../views/human/fit.ts';
 import { paint } from '../../views/human/style.ts';
@@ -46,9 +46,17 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
       // The story must stay within 150 lines, and its progress lines would only repeat its reports.
       flags: { ...flags, quiet: flags.quiet || !(flags.full || flags.verbose) },
     });
-    if (flags.full) await showTours(session, cwd);
-    await tellStory(session, cwd);
-    if (flags.full) await session.expectCleanPlan('ops.yaml');
+    const stopListening = host.onSignal((signal) => session.interrupt(signal));
+    try {
+      if (flags.full) await showTours(session, cwd);
+      await tellStory(session, cwd);
+      if (flags.full) await session.expectCleanPlan('ops.yaml');
+    } catch (error) {
+      if (error instanceof Interrupted) return interruptedBy(error.signal);
+      throw error;
+    } finally {
+      stopListening();
+    }
     session.say('Done. drift reports the open firewall until somebody closes or adopts it.');
     if (!flags.full) session.say('Next: infra init starts your own playbook; infra demo --full shows more.');
     return EXIT.done;
@@ -85,14 +93,29 @@ async function tellStory(session: Session, folder: string): Promise<void> {
   await session.run(`${adopt} --confirm ${await session.run(adopt)}`);
 }
 
+/** Ends the demo after the command that a signal has interrupted. */
+class Interrupted extends Error {
+  readonly signal: SignalName;
+
+  constructor(signal: SignalName) {
+    super(signal);
+    this.signal = signal;
+  }
+}
+
 /** Prints as a shell's session looks: comments, command lines, and the output of each command. */
 class Session {
   readonly #invocation: Invocation;
   /** A blank line follows the output of a command. */
   #gap: readonly string[] = [];
+  #signal: SignalName | null = null;
 
   constructor(invocation: Invocation) {
     this.#invocation = invocation;
+  }
+
+  interrupt(signal: SignalName): void {
+    this.#signal ??= signal;
   }
 
   say(sentence: string): void {
@@ -107,6 +130,7 @@ class Session {
     const typed = commandLines(`$ ${shellCommand(['infra', ...argv])}`, style);
     this.#print(typed.map((part) => paint(style, 'bold', part)));
     const code = await runOther([...argv, ...flagWords(flags, 'color', 'quiet', 'verbose')], host);
+    if (this.#signal !== null) throw new Interrupted(this.#signal);
     if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
     this.#gap = [''];
     return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
