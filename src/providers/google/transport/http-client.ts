@@ -34,7 +34,7 @@ export interface GoogleClientOptions {
   readonly signal?: AbortSignal;
   /** Awaited before every attempt of a write. Throws DiagnosticError to keep it from being sent. */
   readonly fence?: (() => Promise<void>) | undefined;
-  /** Called before a long wait for a retry. `limited`: a rate limit caused it. */
+  /** Called before a long wait for a retry, once for the calls that wait together. `limited`: a rate limit caused it. */
   readonly onWait?: (service: string, ms: number, limited: boolean) => void;
 }
 
@@ -49,6 +49,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
   const everyService = new ConcurrencyLimit(() => options.concurrency ?? Number.POSITIVE_INFINITY);
   const throttleOf = once((_quota: string) => new Throttle(concurrency, timing));
+  const reportWait = waitReporter(options.onWait, timing);
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
@@ -92,7 +93,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
-      if (delayMs >= REPORTED_WAIT_MS) options.onWait?.(call.service, delayMs, isLimited);
+      reportWait(call.service, delayMs, isLimited);
       await timing.sleep(delayMs, call.signal);
       budgetMs -= delayMs;
       if (delayMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
@@ -121,6 +122,21 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     },
     shareOf: (api) => throttleOf(api).share,
     close: () => transport.close(),
+  };
+}
+
+/**
+ * Passes a long wait on to `onWait`, unless a reported wait for the same service and cause ends at about the same time
+ * or later. One rate limit may refuse 50 writes, and a person needs only one line about it.
+ */
+function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
+  const reportedUntil = new Map<string, number>();
+  return (service: string, ms: number, limited: boolean): void => {
+    const [key, now] = [`${service} ${limited}`, timing.now()];
+    const unreportedMs = ms - Math.max(0, (reportedUntil.get(key) ?? now) - now);
+    if (unreportedMs < REPORTED_WAIT_MS) return;
+    reportedUntil.set(key, now + ms);
+    onWait?.(service, ms, limited);
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clientFor, ok, READ, refuse, serve } from './loopback.ts';
+import { clientFor, errorBody, fakeTiming, json, ok, READ, refuse, serve } from './loopback.ts';
 
 it('reports only long waits', async () => {
   const told: unknown[] = [];
@@ -9,4 +9,21 @@ it('reports only long waits', async () => {
   expect(told.length).toBeGreaterThan(0);
   expect(told.length).toBeLessThan(5);
   for (const wait of told) expect(wait).toEqual(['crm', expect.any(Number), false]);
+});
+
+it('reports one wait for the calls that a rate limit refuses together', async () => {
+  const told: unknown[] = [];
+  const limited = json(429, errorBody(429, 'RESOURCE_EXHAUSTED', 'Quota exceeded'), { 'retry-after': '40' });
+  const server = await serve(limited, limited, limited, ok);
+  // The clock stands still until all three calls are refused.
+  const timing = fakeTiming();
+  let sleepers = 0;
+  const sleep: typeof timing.sleep = async (ms, signal) => {
+    sleepers += 1;
+    await expect.poll(() => sleepers, { timeout: 30_000 }).toBeGreaterThanOrEqual(3);
+    await timing.sleep(ms, signal);
+  };
+  const client = clientFor(server, { timing: { ...timing, sleep }, onWait: (...wait) => told.push(wait) });
+  await Promise.all([client.call(READ), client.call(READ), client.call(READ)]);
+  expect(told).toEqual([['crm', 40_000, true]]);
 });
