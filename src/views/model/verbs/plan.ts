@@ -34,7 +34,7 @@ const WORDS = {
   },
   adopt: {
     title: 'Adoption of the resources in',
-    unchanged: 'left as they are',
+    unchanged: 'left unchanged',
     nothing: (path: string) =>
       `Nothing to adopt: each resource in ${path} is either already owned as it is, or does not exist.`,
     partly: 'Nothing to adopt in what was checked.',
