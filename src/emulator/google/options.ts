@@ -86,7 +86,7 @@ export const KNOBS = {
   diskQuotaGb: 'number',
   /** Answer SERVICE_DISABLED when the quota project lacks the called API. */
   enforceQuotaProject: 'boolean',
-  /** Workload kinds get more of Google's refusals and additions. docs/reference/emulator.md lists them. */
+  /** Application kinds get more of Google's refusals and additions. docs/reference/emulator.md lists them. */
   strictWorkloads: 'boolean',
   /** A resource needs its API enabled in its project, and its parent and network to exist. */
   strictResources: 'boolean',

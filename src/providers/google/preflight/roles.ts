@@ -42,7 +42,10 @@ export function smallestRole(permission: string): string | null {
   return rolesWith(permission)[0] ?? null;
 }
 
-/** The smallest role of each permission, but for those that the rest make needless. One role with them all may be far larger. */
+/**
+ * Picks the smallest role for each permission, then drops the roles that the other picked roles cover. A single role
+ * with all the permissions may be far larger.
+ */
 export function smallestRoles(permissions: readonly string[]): readonly string[] {
   const roles = new Set(permissions.flatMap((permission) => smallestRole(permission) ?? []));
   for (const role of roles) {
