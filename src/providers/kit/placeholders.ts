@@ -1,3 +1,5 @@
+import type { JsonObject } from '../../core/values/value.ts';
+
 /**
  * The texts that stand in a planned request for values that only the apply has. A plan's digest covers its requests,
  * so rewording any of these texts makes stored plans stale. This is the providers' part of plan/digest/words.ts.
@@ -14,6 +16,13 @@ export const PLACEHOLDERS = Object.freeze({
   leftoverVersions: '<any that a removal has left with this entry>',
   inputFile: (input: string) => `<${input}>`,
   publicAddress: (id: string) => `<public address of ${id}>`,
-  ruleId: (rule: string) => `<id of ${rule}>`,
+  ruleId: (rule: JsonObject) => `<id of ${firewallRuleText(rule)}>`,
   bytes: (gib: string) => `<bytes of ${gib} GiB>`,
 });
+
+/** For example `ingress tcp 22-22 10.0.0.0/8`. */
+function firewallRuleText(rule: JsonObject): string {
+  const ports = rule['from_port'] === undefined ? '' : ` ${rule['from_port']}-${rule['to_port']}`;
+  const targets = ['cidr', 'cidrs', 'security_group_id', 'predefined'].flatMap((key) => rule[key] ?? []);
+  return `${rule['direction']} ${rule['protocol']}${ports} ${targets.map(String).join(' and ')}`;
+}

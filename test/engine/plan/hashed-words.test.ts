@@ -90,7 +90,10 @@ test('a phrase inside another is hashed in its frozen words too', () => {
 });
 
 test('the placeholders of planned requests are those of the releases', () => {
-  expect(Object.values(PLACEHOLDERS).map((text) => (typeof text === 'string' ? text : text('X')))).toEqual([
+  const { ruleId, ...others } = PLACEHOLDERS;
+  const rule = { direction: 'ingress', protocol: 'tcp', from_port: 22, to_port: 23, cidrs: ['a', 'b'] };
+  expect(ruleId(rule)).toBe('<id of ingress tcp 22-23 a and b>');
+  expect(Object.values(others).map((text) => (typeof text === 'string' ? text : text('X')))).toEqual([
     '<nonce>',
     '<resolved id>',
     'folders/<resolved>',
@@ -102,7 +105,6 @@ test('the placeholders of planned requests are those of the releases', () => {
     '<any that a removal has left with this entry>',
     '<X>',
     '<public address of X>',
-    '<id of X>',
     '<bytes of X GiB>',
   ]);
 });

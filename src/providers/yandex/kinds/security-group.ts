@@ -197,8 +197,7 @@ function targetArgument({ cidr, cidrs: ranges, security_group_id: group, predefi
 /** Sends only the difference. Of several equal live rules one is kept. */
 function updateRules({ id: groupId, changed, actual, rules: live, update }: Update): readonly Words[] {
   if (changed['rules'] === undefined) return update;
-  const before =
-    live ?? rulesOf(actual).map((content) => ({ id: PLACEHOLDERS.ruleId(describeRule(content)), content }));
+  const before = live ?? rulesOf(actual).map((content) => ({ id: PLACEHOLDERS.ruleId(content), content }));
   const added = new Map(rulesOf(changed).map((rule) => [canonicalJson(rule), rule]));
   const removed = before.filter(({ content }) => !added.delete(canonicalJson(content)));
   const words = [
@@ -207,13 +206,6 @@ function updateRules({ id: groupId, changed, actual, rules: live, update }: Upda
     ...removed.flatMap((rule) => ['--delete-rule-id', rule.id]),
   ];
   return [...update, words];
-}
-
-/** Digests cover this text as part of a placeholder, so it must not be reworded. */
-function describeRule(rule: JsonObject): string {
-  const ports = rule['from_port'] === undefined ? '' : ` ${rule['from_port']}-${rule['to_port']}`;
-  const targets = ['cidr', 'cidrs', 'security_group_id', 'predefined'].flatMap((key) => rule[key] ?? []);
-  return `${rule['direction']} ${rule['protocol']}${ports} ${targets.map(String).join(' and ')}`;
 }
 
 /** Keeps values that no playbook can declare, so that such a rule shows as a difference. */
