@@ -31,6 +31,8 @@ export interface Settlement {
    * - `unresolved`: no read could tell whether the write happened.
    */
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
+  /** For the verdict `not_applied`: the read shows a resource of that name, although not as the write intended it. */
+  readonly exists?: boolean;
   /** For the verdict `unresolved`: the provider's explanation, with a hint on how to settle the intent. */
   readonly doubt?: Diagnostic;
   /**

@@ -178,7 +178,12 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
         };
   const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
   if (verdict === 'not_applied')
-    return { open, verdict, facts: unfinishedCreate(author, logged, fulfilled, evidence.seen) };
+    return {
+      open,
+      verdict,
+      exists: isGone(evidence.seen) === false,
+      facts: unfinishedCreate(author, logged, fulfilled, evidence.seen),
+    };
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
 }
 
@@ -285,15 +290,15 @@ export function repeatsUnansweredCreate(run: StepRun): boolean {
 }
 
 /**
- * Whether the step's interrupted create, which a read has judged `not_applied`, may yet make its resource. True if the
- * cloud never answered the create, or answered `ALREADY_EXISTS`, and false after any other error. Always false for a
- * provider with `recovery`, which says `not_applied` only if the create has failed or is safe to repeat.
+ * Whether the step's interrupted create may yet make its resource, which no read shows so far. True if the cloud never
+ * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. Always false for a provider with
+ * `recovery`, which says `not_applied` only if the create has failed or is safe to repeat.
  */
 function mayStillLand({ settlement, provider }: StepRun): boolean {
   if (settlement?.verdict !== 'not_applied' || provider?.recovery !== undefined) return false;
   const { intent, answer } = settlement.open;
   const isRefused = answer !== undefined && answer !== 'ALREADY_EXISTS';
-  return intent.operation === 'create' && settlement.facts.length === 0 && !isRefused;
+  return intent.operation === 'create' && !settlement.exists && settlement.facts.length === 0 && !isRefused;
 }
 
 /** A resource appears in reads within this time after its create was sent, if it does at all. */

@@ -71,3 +71,21 @@ test.each([
   await stacks.confirm('destroy --stack dev', 2);
   expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
 });
+
+test('a namesake that differs from an unanswered create stays a namesake after its update', async () => {
+  const stacks = await openStacks();
+  const input = { name: DISK, sizeGb: 10, labels: { team: 'a' } };
+  stacks.write([{ step: 'disk', action: 'google.compute.disks.ensure', protect: false, input }]);
+  await stacks.confirm('apply --stack dev');
+  await stacks.cloud.outOfBand('DELETE', `/compute/v1/${DISK}`);
+  await stacks.confirm('apply --stack dev');
+  // The log keeps only the intent, so nothing proves who made the new disk.
+  stacks.cutLastRow();
+  stacks.cutLastRow();
+  const { labelFingerprint } = Object(await stacks.cloud.outOfBand('GET', `/compute/v1/${DISK}`));
+  await stacks.cloud.outOfBand('POST', `/compute/v1/${DISK}/setLabels`, { labels: { team: 'b' }, labelFingerprint });
+  await stacks.confirm('apply --stack dev');
+  stacks.cloud.resetRequests();
+  await stacks.confirm('destroy --stack dev');
+  expect(stacks.cloud.writes).toEqual([]);
+});

@@ -166,7 +166,8 @@ export class Ledger {
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
         if (isReleased) this.released.add(label);
-        if (stack === PREVIEW && step.record === 'release') this.givenUpByPreview.add(label);
+        if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
+          this.givenUpByPreview.add(label);
         // A tombstone ends the claims of all stacks.
         for (const each of step.record === 'tombstone' ? STACKS : isRecorded ? [stack] : [])
           this.applied.delete(`${each} ${label}`);
