@@ -228,6 +228,7 @@ export class Ledger {
         biography.knownTo.clear();
       }
       this.#endClaims(biography);
+      biography.predecessor?.claims.clear();
       biography.wasGivenUp = true;
       biography.isCertainlyProtected = false;
     }
