@@ -196,7 +196,7 @@ function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
 }
 
 /**
- * What the log remembers of the resource's fields, and what this step may do with that. The memory of how the cloud
+ * The log's memory of the resource's fields, and this step's right to use it. The memory of how the cloud
  * respells values holds whichever stack recorded it. `isOurs` is true for an ensure step of the stack that applied the
  * fields: only that stack may clear a field that has left the playbook. `prunes` is true if `plan` or `apply` runs with
  * pruning on for this resource, and the step does not adopt.

@@ -27,7 +27,7 @@ import type { Settlement, StepRun } from '../step-run.ts';
 // conclusion.
 
 /**
- * What the cloud shows about the write of an open intent. `seen` is the read of the resource. `finding` is the result
+ * The cloud's evidence on the write of an open intent. `seen` is the read of the resource. `finding` is the result
  * of searching for a create's nonce; if it is set, `seen` is ignored.
  */
 export interface IntentEvidence extends OperationTrace {
@@ -35,7 +35,7 @@ export interface IntentEvidence extends OperationTrace {
   readonly finding: OperationFinding | null;
 }
 
-/** What is known of the cloud's long-running operation for an open intent's request. */
+/** The known state of the cloud's long-running operation for an open intent's request. */
 interface OperationTrace extends Pick<Target, 'operationState' | 'pendingCreate' | 'untraced'> {
   /** The operation's name, if the log lacks it and it was found in the cloud's list of operations. */
   readonly lostOperation?: string | null;

@@ -50,7 +50,7 @@ export interface PreparedStep extends LinkedStep {
   readonly isPruned?: true;
 }
 
-/** What `destroy` or `--prune` has decided about a delete step before the planner sees the step. */
+/** The decision that `destroy` or `--prune` has made on a delete step, before the planner sees the step. */
 export type IntendedVerdict =
   /** The resource stays: it is protected, the stack only found it, or a resource that stays needs it. */
   | { readonly kind: 'kept'; readonly why?: Diagnostic }
