@@ -16,6 +16,11 @@ export interface Leaf extends FieldDiff {
   readonly path: string;
   /** Whether the cloud can change the value in place, without a new resource. */
   readonly changeable: 'yes' | 'no' | 'unknown';
+  /**
+   * The path of this value, or of the outermost block around it, if the live resource lacks it and `false` or `{}` would
+   * not mean the same. A step matches the resource only if it leaves that path out.
+   */
+  readonly unsetPath?: string;
 }
 
 /** A field that was applied earlier and then removed from the playbook, and that still has its value in the cloud. */

@@ -8,7 +8,7 @@ export interface Differing {
   readonly leaves?: readonly Leaf[] | undefined;
 }
 
-export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable'>>;
+export type Difference = FieldDiff & Pick<Leaf, 'path'> & Partial<Pick<Leaf, 'changeable' | 'unsetPath'>>;
 
 /**
  * The single differing values to show for `diff`. For each of its fields, these are the field's entries in `leaves`,

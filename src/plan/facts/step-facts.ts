@@ -8,7 +8,7 @@ import type { Declaration } from '../../core/steps/resource.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, type Json, type JsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
-import { edited, inputEdits } from '../../playbook/edit/input-edits.ts';
+import { edited, inputEdits, withWholeBlocks } from '../../playbook/edit/input-edits.ts';
 import type { WriteResult } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep, ObservedStep, PlannedStep } from '../step-run.ts';
 import { withCarriedBaseline, withFreshBaseline, withoutClearedFields, withRemainingDrift } from './baselines.ts';
@@ -315,7 +315,8 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
   if (ours === null) return false;
-  const forms = [liveValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
+  const live = omit(liveValues(run), missingFields(run));
+  const forms = [live, adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
   const kept = ours.isAdoption ? forms.map((values) => withPendingRemovals(values, run, withDroppedLabels(run))) : [];
   return [...forms, ...kept].some((values) => jsonEquals(ours.lastDesired, values));
 }
@@ -331,6 +332,12 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
 }
 
+/** The declared top-level fields that the live resource lacks. An adoption accepts that, so it records none of them. */
+function missingFields({ desired, live }: ObservedStep): readonly string[] {
+  const { normalized = {}, diff = {} } = live?.change ?? {};
+  return Object.keys(desired).filter((field) => normalized[field] === null && field in diff);
+}
+
 /**
  * The values that an adoption records: the live values of the declared fields, leaving out a field that the live
  * resource lacks. Of a merged map such as `labels`, it records only the declared keys, so that infra never removes
@@ -338,11 +345,7 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
  * (`catalogue.marks`).
  */
 function adoptedDesired(run: ObservedStep): JsonObject {
-  const { normalized = {}, diff = {} } = run.live?.change ?? {};
-  // Leave out each declared field that the live resource lacks. It was never applied, so `drift` must not report it as
-  // missing.
-  const unset = Object.keys(run.desired).filter((field) => normalized[field] === null && field in diff);
-  const live = omit(liveValues(run), unset);
+  const live = omit(liveValues(run), missingFields(run));
   if (run.item.catalogue.marks !== undefined) return live;
   const { desired, fields } = run.item.declaration;
   const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);
@@ -357,7 +360,7 @@ function adoptedDesired(run: ObservedStep): JsonObject {
 export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
   const leaves = live?.change.leaves ?? [];
   const declared = displayObject(desired);
-  const edits = leaves.map((leaf) => inputEdits(declared, leaf));
+  const edits = withWholeBlocks(leaves, declared).map((difference) => inputEdits(declared, difference));
   if (edits.length === 0 || !edits.every((own) => own !== null)) return null;
   return objectOf(edited(declared, edits.flat()));
 }

@@ -26,14 +26,29 @@ export interface Difference {
   readonly path: string;
   readonly desired: Json;
   readonly actual: Json;
+  /** See `Leaf`. */
+  readonly unsetPath?: string | undefined;
+}
+
+/** Joins the differences inside a block that the live resource lacks, because the block can only be removed whole. */
+export function withWholeBlocks(differences: readonly Difference[], declared: Json): readonly Difference[] {
+  const whole = differences.map((difference): Difference => {
+    const { unsetPath: path } = difference;
+    return path === undefined
+      ? difference
+      : { path, desired: valueAtPath(declared, path), actual: null, unsetPath: path };
+  });
+  return whole.filter(({ unsetPath: path }, at) => path === undefined || whole[at - 1]?.unsetPath !== path);
 }
 
 /** Null if the input has no such field, or writes it in another form. */
-export function inputEdits(input: JsonObject, { path, desired, actual }: Difference): readonly InputEdit[] | null {
+export function inputEdits(input: JsonObject, difference: Difference): readonly InputEdit[] | null {
+  const { path, desired, actual, unsetPath } = difference;
   const extraElement = desired === null ? /^(.*?)\[[^[]*\]$/.exec(path) : null;
   const found = locate(input, `.${extraElement?.[1] ?? path}`, []);
   if (found === null) return null;
   const { keys, value } = found;
+  if (unsetPath === path) return [{ kind: 'remove', keys }];
   if (extraElement === null) return hasSameForm(value, desired) ? editsBetween(value, actual, keys) : null;
   return Array.isArray(value) ? [{ kind: 'insert', keys: [...keys, value.length], value: actual }] : null;
 }

@@ -59,10 +59,11 @@ export function stepDocument(step: PlanStep): object {
 
 export function fieldDetails({
   dropped = [],
-  leaves = [],
+  leaves: all = [],
   spellings = [],
   unmanaged_fields: unmanaged,
 }: FieldDetails): object {
+  const leaves = all.map(({ unsetPath: _unsetPath, ...leaf }) => leaf);
   if (unmanaged === undefined) return { dropped, leaves, spellings };
   const unmanaged_fields = unmanaged.map(({ path, before, actual, danger }) => ({ path, before, actual, danger }));
   return { dropped, leaves, spellings, unmanaged_fields };

@@ -12,7 +12,7 @@ import type { Step } from '../../../core/steps/step.ts';
 import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
 import { partialErrors } from '../../../plan/prepare/prepare.ts';
 import { acceptLiveValues } from '../../../playbook/edit/accept.ts';
-import { isSameValue, valueAtPath } from '../../../playbook/edit/input-edits.ts';
+import { isSameValue, valueAtPath, withWholeBlocks } from '../../../playbook/edit/input-edits.ts';
 import { editedPassages, splicedBytes } from '../../../playbook/edit/splices.ts';
 import type { EditedFile } from '../../../playbook/edit/trial.ts';
 import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
@@ -119,15 +119,14 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
   const type = catalogue.findAction(action, null)?.resourceType ?? '';
   const dangersWith = (fields: JsonObject) => catalogue.dangersOf(type, declared ?? {}, { ...declared, ...fields });
   return Object.entries(diff).flatMap(([field, sides]) => {
-    const differences = differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }).filter(
-      ({ path }) => !isModifier(path) && !isMark(path, step, catalogue),
-    );
+    const all = withWholeBlocks(differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }), declared);
+    const differences = all.filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue));
     const caused = causedBy(field, live, dangersWith);
     // A danger may name another field than its cause: a port that is added to an open rule is one of `sourceRanges`.
     const namesNone = (danger: FieldDanger) => !differences.some(({ path }) => overlap(danger.path, path));
-    return differences.map(({ path, desired, actual }) => {
+    return differences.map(({ path, desired, actual, unsetPath }) => {
       const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
-      return { step, path, desired, actual, dangers };
+      return { step, path, desired, actual, unsetPath, dangers };
     });
   });
 }

@@ -297,3 +297,38 @@ it('numbers the lines of its diff as a unified diff does', async () => {
     ...['@@ -21,2 +20,2 @@', '-team: web', '-tier: gold', '+team: data', '+tier: iron', ''],
   ]);
 });
+
+const SUBSCRIPTION = 'projects/acme-shop/subscriptions/jobs';
+const withSubscription = (fields: string) => `  - step: topic
+    action: google.pubsub.topics.ensure
+    input: { name: projects/acme-shop/topics/jobs }
+  - step: subscription
+    action: google.pubsub.subscriptions.ensure
+    input:
+      name: ${SUBSCRIPTION}
+      topic: projects/acme-shop/topics/jobs
+${fields}`;
+
+it.each([
+  ['retryPolicy', '      retryPolicy: { minimumBackoff: 20s, maximumBackoff: 30s }\n'],
+  [
+    'pushConfig',
+    '      pushConfig:\n        pushEndpoint: https://a.example\n        oidcToken:\n          audience: jobs\n',
+  ],
+  ['messageRetentionDuration', '      messageRetentionDuration: 600s\n'],
+])('removes all of %s if the live resource has none', async (field, text) => {
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text)) }));
+  await cloud.outOfBand('PATCH', `/v1/${SUBSCRIPTION}`, { subscription: {}, updateMask: field });
+  await reviewAndWrite(cloud);
+  expect(cloud.readText('playbook.yaml')).toBe(playbook(cloud, withSubscription('')));
+  expectExit(await cloud.plan('--detailed-exitcode'), 0);
+  expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
+});
+
+it('leaves a block that the live resource lacks, if it has a value that was never applied', async () => {
+  const text = (most: string) => `      retryPolicy: { minimumBackoff: 20s, maximumBackoff: ${most} }\n`;
+  const cloud = await applied((own) => ({ 'playbook.yaml': playbook(own, withSubscription(text('30s'))) }));
+  await cloud.outOfBand('PATCH', `/v1/${SUBSCRIPTION}`, { subscription: {}, updateMask: 'retryPolicy' });
+  cloud.writeText('playbook.yaml', playbook(cloud, withSubscription(text('40s'))));
+  expect((await adopt(cloud)).document.write.values).toMatchObject([{ path: 'retryPolicy', left_alone: 'pending' }]);
+});

@@ -236,6 +236,7 @@ function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
     desired: change.after,
     actual: change.before,
     changeable: changeability(resource, change, all),
+    ...(change.unsetPath !== undefined && { unsetPath: change.unsetPath }),
   }));
 }
 

@@ -70,6 +70,8 @@ export interface Changed {
   readonly fixedAt: string | null;
   /** The step does not name the field; the merge clears it. */
   readonly isImplied: boolean;
+  /** See `Leaf`. */
+  readonly unsetPath?: string;
 }
 
 /** Why a dropped field stays live. */

@@ -94,7 +94,9 @@ function mergeValue(merger: Merger, node: FieldNode, declared: Json): Merged {
     field.rules.compare.movedByGoogle?.[field.path]?.(declared, live, resource, input.updated ?? input.declared) ??
     null;
   const cause = causeIn(input.live) && causeIn(input.updated ?? input.live);
-  return cause === null ? markFixed(input, merged, node, declared) : yielded(input, node, declared, cause);
+  return cause === null
+    ? markFixed(input, markUnset(merged, node), node, declared)
+    : yielded(input, node, declared, cause);
 }
 
 function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {
@@ -238,6 +240,18 @@ function yielded(input: MergeInput, node: FieldNode, declared: Json, cause: stri
   const next = live === undefined ? undefined : sentBack(live, field);
   const managed = seen === undefined ? undefined : declaredPart(seen, declared);
   return { next, managed, seen: managed, normalized: declared, findings };
+}
+
+/**
+ * Notes in each change that Google has no value here, unless `false` can say that. An empty object can't, because many
+ * turn a feature on with its defaults.
+ */
+function markUnset(merged: Merged, { field, live, path, isNew }: FieldNode): Merged {
+  if (live !== undefined || isNew) return merged;
+  const hasSwitch = ofKind(merged.findings, 'changed').some(({ after }) => after === true);
+  if (!field.hasPresence && (field.type !== 'object' || hasSwitch)) return merged;
+  const findings = merged.findings.map((one) => (one.kind === 'changed' ? { ...one, unsetPath: path } : one));
+  return { ...merged, findings };
 }
 
 /** A fixed field forbids every change inside it. One with `canUpdateTo` forbids them if the declared value can't be reached. */
