@@ -2,7 +2,7 @@ import { causeOf, type Diagnostic, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { WriteChange } from '../core/steps/resource.ts';
 import type { LogRow, OpenIntent, OutcomeBody, RowBody, RowContext } from '../eventlog/event-log.ts';
-import { isCertain } from '../plan/decide/open-intents.ts';
+import { isCertain } from '../plan/intents/settlement.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';

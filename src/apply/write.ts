@@ -2,8 +2,8 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
-import { awaitsRepeat, repeatsUnansweredCreate } from '../plan/decide/open-intents.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
+import { awaitsRepeat, repeatsUnansweredCreate } from '../plan/intents/unanswered-creates.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
@@ -117,7 +117,7 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
   const conclusions = intents.map(({ run, sequence }) => {
     const result = results[runs.indexOf(run)] ?? NO_ANSWER;
     const facts = factsOfWrite(run, result).map((fact) => journal.stamp(fact));
-    return { run, sequence, result, facts, isRepeat: repeatsUnansweredCreate(run) };
+    return { run, sequence, result, facts, isRepeat: repeatsUnansweredCreate(run, startedAt) };
   });
   const failure = await journal.conclude(conclusions).then(() => null, causeOf);
   const durationMs = ports.clock.now() - startedAt;

@@ -20,7 +20,6 @@ import { decideReplacement, revise } from './decide/decide.ts';
 import { noteLateWarnings } from './decide/late-results.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
 import { wayToRead } from './decide/observe.ts';
-import { doneBeforeEdit, settledOwnership } from './decide/open-intents.ts';
 import { planStep } from './decide/plan-step.ts';
 import {
   checkReplaceFlags,
@@ -37,6 +36,7 @@ import { warnOfIdleSuccessors } from './deletion/warm-up.ts';
 import { digestInputOf } from './digest/entries.ts';
 import { isDisposableOrNew, withoutCloudGuard } from './ephemeral.ts';
 import { withDroppedLabels } from './facts/step-facts.ts';
+import { doneBeforeEdit, settledOwnership } from './intents/settlement.ts';
 import { judgePlanned } from './policies.ts';
 import type { PlanResult } from './ports.ts';
 import { duplicateUrns, futureGrantUrn } from './prepare/checks.ts';

@@ -23,9 +23,10 @@ import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
 import { planRequests } from '../plan/decide/decide.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
-import { awaitsRepeat, isCertain } from '../plan/decide/open-intents.ts';
 import { planStep } from '../plan/decide/plan-step.ts';
 import { ownDigest } from '../plan/digest/entries.ts';
+import { isCertain } from '../plan/intents/settlement.ts';
+import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import { judgeStep } from '../plan/policies.ts';
 import type { EnginePorts, PlanRequest } from '../plan/ports.ts';
 import type { PreparedStep } from '../plan/prepare/link.ts';
@@ -139,7 +140,7 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
 /** Closes the step's open intent, if the plan's read has settled it. */
 async function recordSettlement(exec: Exec, run: StepRun): Promise<void> {
   const { item, settlement } = run;
-  if (!writes(item) || settlement === null || !isCertain(settlement) || awaitsRepeat(run)) return;
+  if (!writes(item) || settlement === null || !isCertain(settlement) || staysOpen(run, exec.ports.clock.now())) return;
   await exec.journal.resolveIntents([settlement]);
   exec.openIntents.delete(settlement.open.intent.urn);
 }

@@ -19,6 +19,9 @@ import { whyTouchesOtherStack } from '../ephemeral.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
+import type { IntentEvidence } from '../intents/evidence.ts';
+import { noteOpenIntent, unsettledIntent, whyOtherOperation } from '../intents/messages.ts';
+import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -30,14 +33,6 @@ import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
 import { stableResults, unreadIdentity } from './late-results.ts';
 import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
 import { type Reading, type Unusable, wayToRead } from './observe.ts';
-import {
-  type IntentEvidence,
-  isMadeAgain,
-  noteOpenIntent,
-  settleIntent,
-  unsettledIntent,
-  whyOtherOperation,
-} from './open-intents.ts';
 import { requestsOf } from './requests.ts';
 import { secretNotes } from './secret-notes.ts';
 

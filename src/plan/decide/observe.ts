@@ -19,13 +19,13 @@ import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecy
 import type { PlanContext } from '../context.ts';
 import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
 import { isPruning } from '../deletion/undeclared.ts';
+import { findByNonce, type IntentEvidence, traceOperation } from '../intents/evidence.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
 import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
 import { blockingDependency, lacksAuth, plannedSteps } from './dependencies.ts';
 import { dropLateLabels, refuseLateIdentity } from './late-results.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { withContainersMark } from './namesakes.ts';
-import { findByNonce, type IntentEvidence, traceOperation } from './open-intents.ts';
 
 /** A provider that can't be used, because the plan is offline or the step's auth does not work. */
 export type Unusable = Extract<OpenedProvider, { kind: 'unusable' }>;

@@ -2,7 +2,8 @@ import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
-import { doneBeforeEdit, searchWrite, settleIntent } from '../decide/open-intents.ts';
+import { searchWrite } from '../intents/evidence.ts';
+import { doneBeforeEdit, settleIntent } from '../intents/settlement.ts';
 import { type Settlement, StepRun } from '../step-run.ts';
 
 /**

@@ -89,3 +89,34 @@ test('a namesake that differs from an unanswered create stays a namesake after i
   await stacks.confirm('destroy --stack dev');
   expect(stacks.cloud.writes).toEqual([]);
 });
+
+test('a hidden resource that refuses the repeat of its create as "already exists" is not forgotten', async () => {
+  const stacks = await openStacks();
+  const input = { name: 'projects/acme-dev/serviceAccounts/worker@acme-dev.iam.gserviceaccount.com' };
+  stacks.write([{ step: 'worker', action: 'google.iam.serviceAccounts.ensure', input }]);
+  await stacks.confirm('apply --stack dev');
+  stacks.cutAfterCreateIntent();
+  const error = {
+    code: 403,
+    status: 'PERMISSION_DENIED',
+    message: "Permission 'iam.serviceAccounts.get' denied on resource (or it may not exist).",
+  };
+  const action = { kind: 'respond', status: 403, body: { error } } as const;
+  stacks.cloud.emulator.addFault({ method: 'GET', path: 'serviceAccounts/worker', times: 99, action });
+  expect(await stacks.confirm('apply --stack dev', 6)).toContain('exists already');
+  stacks.cloud.emulator.clearFaults();
+  await stacks.confirm('apply --stack dev');
+  expect(await stacks.confirm('destroy --stack dev')).toContain('1 deleted');
+});
+
+test('a create that lands just after an exec has found nothing to adopt is not forgotten', async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('jobs')]);
+  await stacks.confirm('apply --stack dev');
+  stacks.cutAfterCreateIntent();
+  await stacks.cloud.outOfBand('DELETE', `/v1/${TOPIC}`);
+  stacks.write([topic('jobs', { reconcile: 'adopt', dry_run: false })]);
+  await stacks.run('exec app.yaml --stack dev');
+  await stacks.cloud.outOfBand('PUT', `/v1/${TOPIC}`, { labels: { of: 'dev' } });
+  expect(await stacks.confirm('destroy --stack dev')).toContain('1 deleted');
+});

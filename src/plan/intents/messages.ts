@@ -1,0 +1,101 @@
+import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { displayObject, jsonEquals } from '../../core/values/value.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
+import type { StepRun } from '../step-run.ts';
+import { LANDING_MINUTES, mayStillLand } from './unanswered-creates.ts';
+
+/**
+ * The error for a step that can't be decided because of an earlier run's request without a recorded outcome. Any step
+ * gets it if no read could tell whether that request took effect. A delete step also gets it if an earlier create or
+ * update may still be running, or if the resource of an earlier create is not visible. Otherwise null.
+ */
+export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic | null {
+  if (settlement === null) return null;
+  const { open, verdict, doubt } = settlement;
+  const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
+  if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
+    const detail = `${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
+    return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
+  }
+  if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
+  const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;
+  return diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation: open.operationName });
+}
+
+/**
+ * The hint for an open create that only a person can settle: a command to look for the resource, and `recover
+ * --abandon`. Null for other requests, and if the provider has no such command.
+ */
+function abandonHint(
+  { catalogue }: StepRun['item'],
+  { intent, operationName, namedOperation }: OpenIntent,
+): Hint | null {
+  const { urn, operation: change, operation_id: nonce, provider_fact: fact } = intent;
+  const declaration = change === 'create' ? catalogue.declarationOf(fact.resource_type, urn, fact.desired) : null;
+  const operation = namedOperation ?? operationName;
+  const lookup = declaration && catalogue.lookupOf?.(declaration, { change, nonce, resourceId: null, operation });
+  if (!lookup) return null;
+  return advice`To look: ${lookup}. If it appears, plan again. When you know that it was never made: ${infra('recover', '--abandon', urn)}`;
+}
+
+/**
+ * The error for a step that wants another write than an earlier run's operation, which may still be running on its
+ * resource. For example, the step was edited since that request. Empty if the step asks for the same write, has nothing
+ * to change, or is blocked already.
+ */
+export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
+  const { settlement, change } = run;
+  if (settlement?.verdict !== 'pending' || change === 'none' || change === 'blocked') return [];
+  const { intent, operationName: operation } = settlement.open;
+  // An interrupted restart is `pending` but has no operation. It blocks nothing, because any update finishes the
+  // restart.
+  if (operation === null) return [];
+  const isSameWay = (intent.operation === 'delete') === (change === 'delete');
+  if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return [];
+  const hint = advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
+  const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
+  return [diagnostic('BLOCKED', detail, { hint, operation })];
+}
+
+export function noteOpenIntent(run: StepRun): void {
+  if (run.settlement === null) return;
+  const { open, verdict } = run.settlement;
+  const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
+  // An update or a delete may take several requests, and some of them may have taken effect. So only a create is said
+  // to have had no effect.
+  const [shown, next] =
+    open.intent.operation === 'create'
+      ? ['A read shows no effect', 'so the request is sent again']
+      : ['A read shows that it is not complete', 'so the rest is planned again'];
+  const recorded = mayStillLand(run)
+    ? `and a confirmed run records that once the request is ${LANDING_MINUTES} minutes old`
+    : 'and the confirmed run records that';
+  const finding = {
+    done: 'A read shows that it was done, and the confirmed run records that',
+    not_applied: `${shown}, ${isSentAgain ? next : recorded}`,
+    hidden: 'The resource is absent or hidden, so the request is sent again to find out',
+    pending: `Its ${operationText(open)} may still be running, and is resumed`,
+    unresolved: 'The outcome is unknown',
+  }[verdict];
+  const detail = `${earlierRequest(open)}. ${finding}.`;
+  run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
+}
+
+/**
+ * The start of a sentence that says why an intent is open, such as "an earlier run was interrupted while trying to
+ * create this resource".
+ */
+export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this resource'): string {
+  const attempt = `${intent.operation} ${resource}`;
+  if (answer === undefined) return `an earlier run was interrupted while trying to ${attempt}`;
+  return `an earlier run got the error ${answer} while trying to ${attempt}`;
+}
+
+function stillRunning(open: OpenIntent): string {
+  return `the ${operationText(open)} of an earlier run (${open.intent.operation}) may still be under way`;
+}
+
+function operationText({ operationName }: OpenIntent): string {
+  return `operation ${operationName ?? ''}`.trimEnd();
+}

@@ -1,0 +1,55 @@
+import type { StepRun } from '../step-run.ts';
+
+// A create without an answer may make its resource after a read has found nothing. This file says how long its intent
+// stays open.
+
+/** A resource appears in reads within this time after its create was sent, if it does at all. */
+export const LANDING_MINUTES = 5;
+
+/**
+ * Whether the intent of an earlier, interrupted create must stay open until the create is sent again. True if the cloud
+ * answers "not visible" for the resource, or if the resource is absent and this step will create it. The earlier create
+ * may still be running, and this run may be refused or interrupted before it sends the repeat.
+ */
+export function awaitsRepeat(run: StepRun): boolean {
+  const { verdict, open, facts = [] } = run.settlement ?? {};
+  if (verdict !== 'not_applied') return verdict === 'hidden';
+  return open?.intent.operation === 'create' && facts.length === 0 && run.change === 'create' && run.held === null;
+}
+
+/**
+ * Whether the step sends a create again whose earlier request may still make the resource. A resource that stays hidden
+ * for longer than a create takes is somebody else's.
+ */
+export function repeatsUnansweredCreate(run: StepRun, now: number): boolean {
+  const isOthers = run.settlement?.verdict === 'hidden' && !isRecent(run, now);
+  return mayStillLand(run) && awaitsRepeat(run) && !isOthers;
+}
+
+/**
+ * Whether the step's interrupted create may yet make its resource, which no read shows so far. True if the cloud never
+ * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. Always false for a provider with
+ * `recovery`, which says `not_applied` only if the create has failed or is safe to repeat.
+ */
+export function mayStillLand({ settlement, provider }: StepRun): boolean {
+  if (settlement === null || provider?.recovery !== undefined) return false;
+  const { verdict, exists, facts, open } = settlement;
+  const isUnseen = verdict === 'hidden' || (verdict === 'not_applied' && !exists && facts.length === 0);
+  const isRefused = open.answer !== undefined && open.answer !== 'ALREADY_EXISTS';
+  return open.intent.operation === 'create' && isUnseen && !isRefused;
+}
+
+/**
+ * Whether a run leaves the intent of the step's interrupted create open, although no read shows the resource. It does if
+ * the create is to be sent again, or is recent and may still take effect. For example, a pipeline kills an apply and
+ * destroys the stack at once: the resource appears after that destroy's read, and only the intent tells the next
+ * destroy of it.
+ */
+export function staysOpen(run: StepRun, now: number): boolean {
+  return awaitsRepeat(run) || (mayStillLand(run) && isRecent(run, now));
+}
+
+function isRecent({ settlement }: StepRun, now: number): boolean {
+  const sentAt = settlement?.open.loggedAt;
+  return sentAt != null && now - sentAt < LANDING_MINUTES * 60_000;
+}
