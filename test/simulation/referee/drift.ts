@@ -22,8 +22,7 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
       throw new Breach(5, 'drift does not see a deleted resource', label);
     if (thing === undefined) continue;
     judgeFields(applied, thing, entry, document);
-    const { wasTouched, writers } = applied.biography;
-    if (!wasTouched && [...writers].every((writer) => writer === stack)) untouched.add(entry);
+    if (isUntouched(applied)) untouched.add(entry);
   }
   const noisy = [...untouched].find((entry) => entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
   if (noisy !== undefined) throw new Breach(5, 'an untouched resource has drift', JSON.stringify(noisy).slice(0, 700));
@@ -37,6 +36,11 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     !document.violations?.length;
   if (isQuiet && exitCode !== 0) throw new Breach(5, 'an untouched stack is not quiet', `exit ${exitCode}`);
   if (drift.argv.includes('--grants')) judgeGrants(ledger, drift);
+}
+
+/** Another stack's record of a deleted thing stays in the log, and its successor differs from that record. */
+function isUntouched({ biography: { wasTouched, writers, predecessor }, stack }: Applied): boolean {
+  return !wasTouched && [...writers, ...(predecessor?.claims ?? [])].every((other) => other === stack);
 }
 
 /** A deleted folder or project keeps its grants for an undelete. Drift reports the folder or project itself. */

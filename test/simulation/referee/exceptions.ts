@@ -11,6 +11,8 @@ export const EXCEPTIONS = {
   'a namesake made during the create': 'The mark comes from the first read after the create.',
   'an unanswered create that differs': "Its resource counts as found, and a preview's destroy gives those up.",
   'an unanswered create that fails later': 'No answer has named its operation, so only a read can confirm it.',
+  'a read that lags behind an interrupted delete': 'Nothing tells it from a delete that had no effect.',
+  'a take-over that a crash cuts in two': 'Older readers of the log need the fact that gives the resource up first.',
 } as const;
 
 export type Exception = keyof typeof EXCEPTIONS;

@@ -71,6 +71,8 @@ export class Ledger {
   readonly unanswered = new Set<string>();
   /** The labels whose claim the preview's destroy has ended without a delete. */
   readonly givenUpByPreview = new Set<string>();
+  /** The labels of a `--take-over` that was killed. */
+  readonly cutTakeOvers = new Set<string>();
   /** How often each exception was needed. */
   readonly excused = new Map<Exception, number>();
   readonly #kinds = new Map<string, Kind>();
@@ -137,10 +139,7 @@ export class Ledger {
       const label = labelOf(thing);
       if (change.before === undefined) {
         const born = new Biography(actor, request, this.#goneUnnoticed.get(label));
-        const earlier = sentBefore(exchange, command?.exchanges ?? []);
-        born.cameDuringCreate =
-          actor === 'console' &&
-          (born.predecessor?.cameDuringCreate || earlier.some((one) => isCreateOf(one, thing, born.predecessor)));
+        born.cameDuringCreate = actor === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
         // A baseline passes to a namesake that the cloud knows only by its name.
         for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
         this.#living.set(thing.key, born);
@@ -158,7 +157,7 @@ export class Ledger {
   }
 
   /** Notes what a confirmed run may do, whether or not it lives to report it. */
-  expect({ shown, stack, argv, declared }: Confirmed, things: Things): void {
+  expect({ shown, stack, argv, declared, exitCode }: Confirmed, things: Things): void {
     for (const step of stepsOf(shown.document)) {
       const own = [...shown.declared, ...declared].filter(({ address }) => address === step.address);
       const labels = [...this.labelsOf(step.urn), ...own.map(declaredLabel)];
@@ -166,6 +165,7 @@ export class Ledger {
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
         if (isReleased) this.released.add(label);
+        if (exitCode === null && argv.includes('--take-over')) this.cutTakeOvers.add(label);
         if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
           this.givenUpByPreview.add(label);
         // A tombstone ends the claims of all stacks.
@@ -240,15 +240,20 @@ export class Ledger {
   }
 }
 
-/** Only a refusal proves that a create has made nothing. A lost request, a 503 or a failed operation doesn't. */
-function isCreateOf(exchange: Exchange, thing: Thing, predecessor: Biography | undefined): boolean {
-  const { by, request, answer, before, after } = exchange;
-  if (by !== 'infra') return false;
-  const isRefused = /"code":\s*4\d\d/.test(answer);
-  const isWithoutEffect = !isRefused && changesBetween(before, after).length === 0;
+/** Whether the console's `act` has made the thing after the command's create of it, or beside one that proves nothing. */
+function meetsCreate({ predecessor }: Biography, thing: Thing, act: Exchange, all: readonly Exchange[]): boolean {
+  const madePredecessor = ({ by, request }: Exchange) => by === 'infra' && request === predecessor?.request;
   return (
-    request === predecessor?.request || (isWithoutEffect && /^POST /.test(request) && request.includes(thing.name))
+    predecessor?.cameDuringCreate === true ||
+    sentBefore(act, all).some(madePredecessor) ||
+    all.some((one) => isOpenEndedCreate(one, thing))
   );
+}
+
+/** Only a refusal proves that a create has made nothing. A lost request, a 503 or a failed operation doesn't. */
+function isOpenEndedCreate({ by, isWrite, request, answer, before, after }: Exchange, { name }: Thing): boolean {
+  const isCreate = by === 'infra' && isWrite && request.startsWith('POST ') && request.includes(name);
+  return isCreate && !/"code":\s*4\d\d/.test(answer) && changesBetween(before, after).length === 0;
 }
 
 /** A create whose "already exists" never reached `infra`. A request on the thing itself has its name in the path. */

@@ -42,9 +42,11 @@ export function judgeUnlisted(ledger: Ledger, labels: readonly string[], { rows 
     ledger.unanswered.has(label) &&
     ledger.givenUpByPreview.has(label) &&
     ledger.excuse('an unanswered create that differs');
+  const isHalfTaken = (label: string) =>
+    ledger.cutTakeOvers.has(label) && ledger.excuse('a take-over that a crash cuts in two');
   const forgotten = labels
     .filter((label) => !open.some((urn) => ledger.mayName(urn, label)))
-    .find((label) => !isGivenUpAsFound(label));
+    .find((label) => !isGivenUpAsFound(label) && !isHalfTaken(label));
   if (forgotten !== undefined)
     throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', forgotten);
 }

@@ -5,7 +5,7 @@ import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Thing } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
-import { isCreateOnly } from './reports.ts';
+import { isCreateOnly, lagsBehindDelete } from './reports.ts';
 import {
   Breach,
   type Command,
@@ -13,6 +13,7 @@ import {
   isByAuthority,
   isWarnedOf,
   namesField,
+  namesOpenIntent,
   shownFields,
   stepsOf,
   thingsLabelled,
@@ -39,11 +40,7 @@ export function judgeEdits(ledger: Ledger, { argv, document, declared, things, s
     const labelled = thingsLabelled(things, declaredLabel(one));
     const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
-    // A read may lag behind the delete of a run that was killed a moment ago. The plan names that delete.
-    const namesDelete = step.diagnostics.some(
-      ({ code, detail }) => code === 'OPEN_INTENT' && detail.includes('to delete'),
-    );
-    if (thing === undefined && step.change === 'none' && !isWarnedOf(step) && !namesDelete)
+    if (thing === undefined && step.change === 'none' && !isWarnedOf(step) && !lagsBehindDelete(ledger, step))
       throw new Breach(4, 'a missing resource is called as declared', one.address);
     for (const dial of thing === undefined ? [] : one.kind.dials) {
       const wanted = liveForm(dial, valueAt(one.step, `input.${dial.input}`));
@@ -108,9 +105,7 @@ export function judgeBystander(before: Command<Plan>, after: Command<Plan>): voi
   const sharesAny = after.declared.some(({ name }) => name.endsWith('all'));
   for (const now of stepsOf(after.document)) {
     const then = stepsOf(before.document).find(({ address }) => address === now.address);
-    // A read that lags blocks a step for a moment, and hides the results that other steps take from it.
-    if (then === undefined || [then, now].some(({ change, unknown }) => change === 'blocked' || unknown.length > 0))
-      continue;
+    if (then === undefined || [then, now].some(changesWithTime)) continue;
     const [was, is] = [then, now].map(({ input, change, diff }) =>
       JSON.stringify(sharesAny ? input : [input, change, diff]),
     );
@@ -121,4 +116,9 @@ export function judgeBystander(before: Command<Plan>, after: Command<Plan>): voi
         `${after.stack} ${now.address}: ${was} → ${is}`,
       );
   }
+}
+
+/** A read that lags blocks a step for a moment and hides its results, and a killed run's operation ends by itself. */
+function changesWithTime(step: PlannedStep): boolean {
+  return step.change === 'blocked' || step.unknown.length > 0 || namesOpenIntent(step, 'may still be running');
 }

@@ -4,8 +4,18 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import { isKey } from './keys.ts';
 import type { Ledger } from './ledger.ts';
-import { Breach, type Command, type Confirmed, changesBetween, diagnosticsOf, isWarnedOf, stepsOf } from './seen.ts';
+import {
+  Breach,
+  type Command,
+  type Confirmed,
+  changesBetween,
+  diagnosticsOf,
+  isWarnedOf,
+  namesOpenIntent,
+  stepsOf,
+} from './seen.ts';
 
 const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
 const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
@@ -20,7 +30,7 @@ export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, hist
     const present = [...things.values()].filter(isOwn);
     judgeOutcome(step, run, isOwn, history);
     if (!isUndisturbed) continue;
-    judgeWorld(step, run, present);
+    judgeWorld(ledger, step, run, present);
     const thing =
       present.find(({ key }) => key === step.resource_id) ?? present.find(({ name }) => name === declared?.name);
     if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
@@ -63,23 +73,19 @@ function appliedSteps({ argv, declared, shown }: Confirmed): readonly Declared[]
   return argv.some((word) => word.endsWith('.yaml')) ? declared : shown.declared;
 }
 
-function judgeWorld(step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
+function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
   const declared = appliedSteps(run).find(({ address }) => address === step.address);
   const wasDeleted = (thing: Thing) =>
     run.things.has(thing.key) &&
     (step.resource_id === null || thing.key.includes(step.resource_id) || !step.urn?.startsWith('yandex'));
   const remains = present.find(wasDeleted);
-  if (
-    step.outcome === 'deleted' &&
-    remains !== undefined &&
-    declared?.kind.rotates === undefined &&
-    !remains.type.endsWith('versions')
-  )
+  if (step.outcome === 'deleted' && remains !== undefined && !sharesLabel(remains, declared))
     throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
   const isEnsured =
     step.outcome === 'changed' || (step.outcome === 'noop' && step.record !== 'release' && !isWarnedOf(step));
   if (declared === undefined || run.argv[0] !== 'apply' || !isEnsured) return;
   const thing = present.find(({ name }) => name === declared.name);
+  if (thing === undefined && step.outcome === 'noop' && lagsBehindDelete(ledger, step)) return;
   if (thing === undefined)
     throw new Breach(3, `a step is called ${step.outcome}, and its resource is missing`, step.address);
   for (const dial of declared.kind.dials) {
@@ -95,6 +101,16 @@ function judgeWorld(step: AppliedStep, run: Confirmed, present: readonly Thing[]
         `${step.address} ${dial.input}`,
       );
   }
+}
+
+/** For a step that calls a missing resource as declared. */
+export function lagsBehindDelete(ledger: Ledger, step: Pick<AppliedStep, 'diagnostics'>): boolean {
+  return namesOpenIntent(step, 'to delete') && ledger.excuse('a read that lags behind an interrupted delete');
+}
+
+/** The keys of one account share a label, and so do the versions of one secret. */
+function sharesLabel(thing: Thing, declared: Declared | undefined): boolean {
+  return declared?.kind.rotates !== undefined || isKey(thing) || thing.type.endsWith('versions');
 }
 
 export function isCreateOnly(step: object, field: string): boolean {

@@ -85,3 +85,7 @@ export function isByAuthority({ address, urn, step, desired }: PlannedStep, decl
 export function isWarnedOf({ diagnostics }: PlannedStep): boolean {
   return diagnostics.some(({ severity }) => severity !== 'note');
 }
+
+export function namesOpenIntent({ diagnostics }: Pick<PlannedStep, 'diagnostics'>, words: string): boolean {
+  return diagnostics.some(({ code, detail }) => code === 'OPEN_INTENT' && detail.includes(words));
+}
