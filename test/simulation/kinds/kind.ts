@@ -21,6 +21,8 @@ export interface Dial {
   readonly as?: (value: never) => unknown;
   /** The cloud can't change it in place. */
   readonly isFixed?: true;
+  /** Somebody in the console can clear it. */
+  readonly isOptional?: true;
   /** No playbook declares it. */
   readonly isByHand?: true;
 }
@@ -80,7 +82,7 @@ export function byHand(input: string, ...values: unknown[]): Dial {
 }
 
 export function text(input: string): Dial {
-  return dial(input, 'first', 'second', 'third');
+  return { ...dial(input, 'first', 'second', 'third'), isOptional: true };
 }
 
 export function labels(path = 'labels'): Dial[] {

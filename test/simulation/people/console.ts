@@ -3,7 +3,7 @@ import type { Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
 import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../referee/seen.ts';
-import { isSame, valueAt } from '../values.ts';
+import { type Fields, isSame, valueAt } from '../values.ts';
 import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
 
@@ -47,6 +47,27 @@ function edit({ dice, world, things, kindOf, plan }: Meddling): string | null {
   return act(world, `sets ${path} of ${labelOf(thing)} to ${JSON.stringify(value)}`, () =>
     thing.edit(path, asAnswered),
   );
+}
+
+/** Clears a free text or a label that the thing has. The blocks that only held it go too. */
+function clear({ dice, world, things, kindOf }: Meddling): string | null {
+  const all = things.flatMap((thing) =>
+    (kindOf(thing)?.dials ?? [])
+      .filter((dial) => dial.isOptional && valueAt(thing.fields, livePath(dial)) !== undefined)
+      .map((dial) => ({ thing, path: outermostHolder(thing.fields, livePath(dial)) })),
+  );
+  const chosen = dice.maybe(all);
+  if (chosen === undefined) return null;
+  const { thing, path } = chosen;
+  return act(world, `clears ${path} of ${labelOf(thing)}`, () => thing.edit(path, undefined));
+}
+
+/** The shortest path that holds nothing but the value at `path`. An element of a list stays. */
+function outermostHolder(fields: Fields, path: string): string {
+  const around = path.split('.').slice(0, -1).join('.');
+  const holdsMore =
+    around === '' || /(^deployed|\.\d+)$/.test(around) || Object.keys(valueAt(fields, around) ?? {}).length > 1;
+  return holdsMore ? path : outermostHolder(fields, around);
 }
 
 /** The clouds refuse to delete what is in use, so the console does not either. */
@@ -148,6 +169,7 @@ function grant({ dice, world, things, nextNumber }: Meddling): string | null {
 
 export const ACTS = {
   'edit by hand': edit,
+  'clear by hand': clear,
   'delete by hand': remove,
   'make again': makeAgain,
   'make first': makeFirst,

@@ -2,8 +2,8 @@
 import type { DriftReport, Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Playbook, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
-import { judgeAcceptedValues } from '../referee/plans.ts';
-import { type Command, stepsOf } from '../referee/seen.ts';
+import { judgeAcceptedValues } from '../referee/adoptions.ts';
+import { type Command, type Confirmed, stepsOf } from '../referee/seen.ts';
 import type { Weather } from '../world/scheduler.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -18,23 +18,24 @@ export interface Operating {
   weatherFor(plan: Command<Plan> | null): Weather;
 }
 
-async function carryOut(operating: Operating, shown: Command<Plan>): Promise<void> {
+/** Returns the last confirmed run, if the plan had any work. */
+async function carryOut(operating: Operating, shown: Command<Plan>): Promise<Confirmed | undefined> {
   const { dice, terminal, stack } = operating;
   const hasWork = stepsOf(shown.document).some(
     ({ change, record }) => record !== null || !/none|blocked|skipped/.test(change),
   );
   // A destroy without work still says, by its exit code, whether anything stays.
-  if (!shown.document?.digest || !(hasWork || shown.argv[0] === 'destroy')) return;
+  if (!shown.document?.digest || !(hasWork || shown.argv[0] === 'destroy')) return undefined;
   const weather = operating.weatherFor(shown);
   const isStored = dice.chance(0.3);
   const confirm = async () => {
     const run = await terminal.confirm(shown, weather, isStored);
     // A killed or failed run resumes under its digest.
-    if (run.exitCode !== 0 && run.exitCode !== 5 && dice.chance(0.5))
-      await terminal.confirm(shown, operating.weatherFor(null), isStored);
+    const resumes = run.exitCode !== 0 && run.exitCode !== 5 && dice.chance(0.5);
+    return resumes ? await terminal.confirm(shown, operating.weatherFor(null), isStored) : run;
   };
   const isWatched = shown.argv.includes('--write') || dice.chance(0.05);
-  await (isWatched ? terminal.referee.judgeNeighbours(stack, confirm) : confirm());
+  return await (isWatched ? terminal.referee.judgeNeighbours(stack, confirm) : confirm());
 }
 
 function applying(flags: (operating: Operating) => string[] | undefined) {
@@ -61,11 +62,20 @@ function aimed(flag: string, { dice, playbook }: Operating): string[] | undefine
 const sometimes = ({ dice }: Operating, chance: number, ...flags: string[]) => (dice.chance(chance) ? flags : []);
 const found = (operating: Operating) => sometimes(operating, 0.3, '--include-found');
 
+async function adopt(operating: Operating, ...flags: string[]): Promise<void> {
+  const { terminal, stack } = operating;
+  const start = terminal.exchanges.length;
+  const shown = await terminal.type<Plan>(stack, ['adopt', '--stack', stack, ...flags]);
+  const run = await carryOut(operating, shown);
+  const isAlone = terminal.exchanges.slice(start).every(({ by }) => by === 'infra');
+  if (isAlone) await terminal.referee.judgeAdoption(run ?? shown);
+}
+
 async function adoptWrite(operating: Operating): Promise<void> {
   const { terminal, stack, playbook } = operating;
   const before = playbook.declaredIn(stack);
   const applied = new Map(terminal.referee.ledger.applied);
-  await confirming('adopt', () => ['--write'])(operating);
+  await adopt(operating, '--write');
   judgeAcceptedValues(before, playbook.declaredIn(stack), (label) => applied.get(`${stack} ${label}`));
 }
 
@@ -99,7 +109,7 @@ export const COMMANDS = {
     if (stepsOf(plan.document).some(({ change }) => change !== 'none')) reviewed.push(plan);
   },
   'apply later': applyLater,
-  adopt: confirming('adopt', () => []),
+  adopt: (operating) => adopt(operating),
   'adopt --write': adoptWrite,
   'take over': confirming('adopt', ({ dice, stack }) => [
     '--take-over',

@@ -75,31 +75,6 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
     throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
 }
 
-/** `adopt --write` accepts drift. A declared value that was never applied is no drift, so it stays. */
-export function judgeAcceptedValues(
-  before: readonly Declared[],
-  after: readonly Declared[],
-  appliedOf: (label: string) => Applied | undefined,
-): void {
-  for (const [index, one] of before.entries()) {
-    const applied = appliedOf(declaredLabel(one));
-    for (const dial of applied === undefined ? [] : one.kind.dials) {
-      const { input } = dial;
-      const [recorded, edited, written] = [applied, one, after[index]].map((each) =>
-        valueAt(each?.step, `input.${input}`),
-      );
-      // An adoption records the live value, whatever the step declared then.
-      const wasLive = isSame(liveForm(dial, edited), valueAt(applied?.thing.fields, livePath(dial)));
-      if (!isSame(recorded, edited) && !wasLive && !isSame(edited, written))
-        throw new Breach(
-          4,
-          'adopt --write has dropped an edit that was never applied',
-          `${one.address} ${input}: ${edited} → ${written}`,
-        );
-    }
-  }
-}
-
 /** Rule 7, for two plans of one stack around a command of another. What it declares never changes. */
 export function judgeBystander(before: Command<Plan>, after: Command<Plan>): void {
   const sharesAny = after.declared.some(({ name }) => name.endsWith('all'));

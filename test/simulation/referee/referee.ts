@@ -1,7 +1,8 @@
-import type { DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { ApplyReport, DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { STACKS, type Stack } from '../playbooks.ts';
 import type { Exchange, Things } from '../world/things.ts';
+import { judgeAdopted, judgeWritten } from './adoptions.ts';
 import { judgeDelete } from './deletes.ts';
 import { judgeDrift } from './drift.ts';
 import { judgeOwnedKeys, judgeStoredKeys, settledKeys } from './keys.ts';
@@ -149,6 +150,15 @@ export class Referee {
     if (exitCode !== 0 || argv[0] !== 'apply' || shown.argv.includes('--prune')) await this.judgeMemory(stack);
   }
 
+  /** For an adoption with nobody else at work: its confirmed run, or its review if that had nothing to adopt. */
+  async judgeAdoption(adoption: Command<Plan | ApplyReport>): Promise<void> {
+    const { stack, exitCode, argv } = adoption;
+    if (exitCode !== 0) return;
+    judgeAdopted(adoption, await this.#witness.ask<DriftReport>(stack, 'drift', '--stack', stack));
+    if (argv.includes('--write') && argv.includes('--confirm'))
+      judgeWritten(adoption, await this.#witness.ask<Plan>(stack, 'plan', '--stack', stack));
+  }
+
   async #judgeKeys(run: Confirmed): Promise<void> {
     const keys = settledKeys(this.ledger, run, this.#witness.things());
     if (keys.length > 0)
@@ -176,7 +186,7 @@ export class Referee {
   }
 
   /** Rule 7: `act` is a command of one stack. The other stacks' steps stay, but for things that both stacks name. */
-  async judgeNeighbours(stack: Stack, act: () => Promise<unknown>): Promise<void> {
+  async judgeNeighbours<Result>(stack: Stack, act: () => Promise<Result>): Promise<Result> {
     const others = STACKS.filter((other) => other !== stack);
     const plans = async () => {
       const asked: Command<Plan>[] = [];
@@ -185,9 +195,10 @@ export class Referee {
     };
     const before = await plans();
     const start = this.#witness.exchanges.length;
-    await act();
-    if (this.#witness.exchanges.slice(start).some(({ by }) => by === 'console')) return;
-    for (const [index, plan] of (await plans()).entries()) judgeBystander(before[index] ?? plan, plan);
+    const result = await act();
+    const isAlone = this.#witness.exchanges.slice(start).every(({ by }) => by === 'infra');
+    for (const [index, plan] of (isAlone ? await plans() : []).entries()) judgeBystander(before[index] ?? plan, plan);
+    return result;
   }
 }
 

@@ -1,0 +1,62 @@
+// Rules 3 and 4, judged after `adopt`.
+import type { ApplyReport, DriftReport, Plan, PlannedStep } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import type { Applied } from './ledger.ts';
+import { Breach, type Command, declaredLabel, shownFields, stepsOf } from './seen.ts';
+
+type Adoption = Command<Plan | ApplyReport>;
+
+function adoptedSteps({ document }: Adoption): PlannedStep[] {
+  return stepsOf<PlannedStep>(document).filter(
+    ({ change, held, present }) => present === true && held === null && (change === 'adopt' || change === 'none'),
+  );
+}
+
+/** The log has the live values of each declared field. */
+export function judgeAdopted(adoption: Adoption, { document }: Command<DriftReport>): void {
+  const urns = adoptedSteps(adoption).map(({ urn }) => urn);
+  const drifted = document?.resources?.find(({ urn, fields }) => urns.includes(urn) && fields.length > 0);
+  if (drifted !== undefined)
+    throw new Breach(3, 'a resource has drift after its adoption', `${drifted.urn} ${JSON.stringify(drifted.diff)}`);
+}
+
+/** The playbook has the live values, but for those that the report names as left alone. */
+export function judgeWritten(adoption: Adoption, { document }: Command<Plan>): void {
+  const values = (valueAt(adoption.document, 'write.values') ?? []) as { address: string; left_alone: unknown }[];
+  const isWritten = (address: string) => {
+    const own = values.filter((value) => value.address === address);
+    return own.length > 0 && own.every(({ left_alone }) => left_alone === null);
+  };
+  const differing = stepsOf(document).find(
+    (step) => isWritten(step.address) && step.change === 'update' && step.unknown.length === 0,
+  );
+  if (differing !== undefined)
+    throw new Breach(3, 'a step differs after adopt --write', `${differing.address} ${shownFields(differing)}`);
+}
+
+/** `adopt --write` accepts drift. A declared value that was never applied is no drift, so it stays. */
+export function judgeAcceptedValues(
+  before: readonly Declared[],
+  after: readonly Declared[],
+  appliedOf: (label: string) => Applied | undefined,
+): void {
+  for (const [index, one] of before.entries()) {
+    const applied = appliedOf(declaredLabel(one));
+    for (const dial of applied === undefined ? [] : one.kind.dials) {
+      const { input } = dial;
+      const [recorded, edited, written] = [applied, one, after[index]].map((each) =>
+        valueAt(each?.step, `input.${input}`),
+      );
+      // An adoption records the live value, whatever the step declared then.
+      const wasLive = isSame(liveForm(dial, edited), valueAt(applied?.thing.fields, livePath(dial)));
+      if (!isSame(recorded, edited) && !wasLive && !isSame(edited, written))
+        throw new Breach(
+          4,
+          'adopt --write has dropped an edit that was never applied',
+          `${one.address} ${input}: ${edited} → ${written}`,
+        );
+    }
+  }
+}
