@@ -4,12 +4,22 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Applied } from './ledger.ts';
-import { Breach, type Command, declaredLabel, shownFields, stepsOf } from './seen.ts';
+import { Breach, type Command, declaredLabel, namesOpenIntent, shownFields, stepsOf } from './seen.ts';
 
 type Adoption = Command<Plan | ApplyReport>;
 
-function adoptedSteps({ document }: Adoption): PlannedStep[] {
-  return stepsOf<PlannedStep>(document).filter(
+interface WrittenValue {
+  readonly address: string;
+  readonly path: string;
+  readonly left_alone: string | null;
+}
+
+/** A review counts the values of an interrupted write as recorded, but only a confirmed run records them. */
+function adoptedSteps({ document, argv }: Adoption): PlannedStep[] {
+  const steps = stepsOf<PlannedStep>(document).filter(
+    (step) => argv.includes('--confirm') || !namesOpenIntent(step, ''),
+  );
+  return steps.filter(
     ({ change, held, present }) => present === true && held === null && (change === 'adopt' || change === 'none'),
   );
 }
@@ -22,18 +32,15 @@ export function judgeAdopted(adoption: Adoption, { document }: Command<DriftRepo
     throw new Breach(3, 'a resource has drift after its adoption', `${drifted.urn} ${JSON.stringify(drifted.diff)}`);
 }
 
-/** The playbook has the live values, but for those that the report names as left alone. */
+/** No value that the report calls written differs in the next plan, nor does a block around it. */
 export function judgeWritten(adoption: Adoption, { document }: Command<Plan>): void {
-  const values = (valueAt(adoption.document, 'write.values') ?? []) as { address: string; left_alone: unknown }[];
-  const isWritten = (address: string) => {
-    const own = values.filter((value) => value.address === address);
-    return own.length > 0 && own.every(({ left_alone }) => left_alone === null);
-  };
-  const differing = stepsOf(document).find(
-    (step) => isWritten(step.address) && step.change === 'update' && step.unknown.length === 0,
-  );
-  if (differing !== undefined)
-    throw new Breach(3, 'a step differs after adopt --write', `${differing.address} ${shownFields(differing)}`);
+  const values = (valueAt(adoption.document, 'write.values') ?? []) as WrittenValue[];
+  for (const { address, path } of values.filter(({ left_alone }) => left_alone === null)) {
+    const step = stepsOf(document).find((one) => one.address === address && one.change === 'update');
+    const fields = step === undefined || step.unknown.length > 0 ? [] : shownFields(step);
+    if (fields.some((field) => `${path}.`.startsWith(`${field}.`)))
+      throw new Breach(3, 'a value differs after adopt --write', `${address} ${path}`);
+  }
 }
 
 /** `adopt --write` accepts drift. A declared value that was never applied is no drift, so it stays. */
