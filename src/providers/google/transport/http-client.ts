@@ -7,7 +7,15 @@ import { once } from '../../../core/values/value.ts';
 import { INTERRUPTED, isTimeUp, type Limits } from '../../../http/client.ts';
 import type { HttpProxy } from '../../../http/proxy.ts';
 import type { TokenSource } from './auth.ts';
-import { type ApiCall, type ApiFailure, type ApiResult, apiAt, type GoogleClient, MOST_AT_ONCE } from './client.ts';
+import {
+  type ApiCall,
+  type ApiFailure,
+  type ApiResult,
+  apiAt,
+  type GoogleClient,
+  MOST_AT_ONCE,
+  type Renew,
+} from './client.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
 import { decodeFailure, type FailureContext, failureOf } from './failures.ts';
@@ -73,6 +81,14 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     return { ...sent, sentAt };
   }
 
+  /** The call with the request that its sender has built anew after a wait, or why it must not be sent. */
+  function renewed(first: ApiCall, request: Awaited<ReturnType<Renew>>) {
+    if ('code' in request) return request;
+    const call: ApiCall = { ...first, ...request };
+    const url = callUrl(call, options.endpoints, credential.reach);
+    return url instanceof URL ? { call, url } : url;
+  }
+
   async function sendWithRetries(first: ApiCall, firstUrl: URL): Promise<ApiResult> {
     let [call, url] = [first, firstUrl];
     const throttle = throttleOf(isFolderQuota(call) ? 'crm folders' : apiAt(call.service));
@@ -84,25 +100,18 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       budgetMs -= timing.now() - sentAt;
       const delayMs = retries.delayAfter(attempt);
       const isFinal = delayMs === null || delayMs > budgetMs;
-      const isLimited = isOverQuota(attempt);
-      // A limit that outlasts the budget fails the other calls too, and slowing them down would only delay the report.
-      if (isLimited && !isFinal) throttle.limited(sentAt, delayMs);
-      if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
-      throttle.leave();
+      leaveThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
       if (isFinal) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
-      reportWait(call.service, delayMs, isLimited);
+      reportWait(call.service, delayMs, isOverQuota(attempt));
       await timing.sleep(delayMs, call.signal);
       budgetMs -= delayMs;
       if (delayMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
-      const request = await call.renew();
-      if ('code' in request) return retries.result({ kind: 'withheld', why: request });
-      call = { ...first, ...request };
-      const renewedUrl = callUrl(call, options.endpoints, credential.reach);
-      if (!(renewedUrl instanceof URL)) return retries.result({ kind: 'withheld', why: renewedUrl });
-      url = renewedUrl;
+      const next = renewed(first, await call.renew());
+      if ('code' in next) return retries.result({ kind: 'withheld', why: next });
+      ({ call, url } = next);
     }
     return retries.result({ kind: 'unsent', trouble: INTERRUPTED });
   }
@@ -138,6 +147,19 @@ function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
     reportedUntil.set(key, now + ms);
     onWait?.(service, ms, limited);
   };
+}
+
+/** Tells the throttle how the attempt went, and gives up its turn. `retryInMs` is null after a call's last attempt. */
+function leaveThrottle(
+  throttle: Throttle,
+  attempt: Attempt,
+  { sentAt, retryInMs }: { sentAt: number; retryInMs: number | null },
+): void {
+  const isLimited = isOverQuota(attempt);
+  // A limit that outlasts the budget fails the other calls too, and slowing them down would only delay the report.
+  if (isLimited && retryInMs !== null) throttle.limited(sentAt, retryInMs);
+  if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
+  throttle.leave();
 }
 
 function isOverQuota(attempt: Attempt): boolean {
