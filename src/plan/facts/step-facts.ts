@@ -360,8 +360,8 @@ function adoptedDesired(run: ObservedStep): JsonObject {
 export function editedDesired({ desired, live }: ObservedStep): JsonObject | null {
   const leaves = live?.change.leaves ?? [];
   const declared = displayObject(desired);
-  const edits = withWholeBlocks(leaves, declared).map((difference) => inputEdits(declared, difference));
-  if (edits.length === 0 || !edits.every((own) => own !== null)) return null;
+  const edits = withWholeBlocks(leaves, declared).map((difference) => inputEdits(declared, difference) ?? []);
+  if (edits.length === 0 || edits.some((own) => own.length === 0)) return null;
   return objectOf(edited(declared, edits.flat()));
 }
 

@@ -142,3 +142,15 @@ test('a rule for all TCP ports is the same with and without its ports', async ()
   });
   expect(await changes(cloud)).toEqual({});
 });
+
+test('a container that was never deployed has no drift after adopt --write', async () => {
+  const cloud = await openCloud({});
+  declare(cloud, { container: ['serverless.container', { name: 'web', image: 'cr.yandex/x/app:1' }] });
+  const stderr = 'ERROR: rpc error: code = FailedPrecondition desc = the image is not there';
+  cloud.fake.addFaults({ match: 'serverless container revision deploy', action: { kind: 'exit', stderr } });
+  await cloud.converge();
+  const adopt = (...flags: string[]) => cloud.run(['adopt', 'playbook.yaml', '--write', '--format', 'json', ...flags]);
+  await adopt('--confirm', JSON.parse((await adopt()).stdout).digest);
+  const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
+  expect(JSON.parse(stdout).resources).toMatchObject([{ drift: 'in_sync' }]);
+});
