@@ -1,3 +1,5 @@
+import { mapLeaves } from '../paths.ts';
+import { OTHER_SECRET, REDACTED } from '../secrets/redaction.ts';
 import { redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json } from '../values/value.ts';
 
@@ -49,5 +51,7 @@ export function uncomparedPlaces(
   desired: Json,
   { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },
 ) {
-  return redactedPlaces(desired).filter((keys) => !comparedSecrets.includes(keys.join('.')));
+  // An adoption records a live value that it may not show as `OTHER_SECRET`, which equals any other hidden value.
+  const hidden = mapLeaves(desired, (leaf) => (leaf === OTHER_SECRET ? REDACTED : leaf)) as Json;
+  return redactedPlaces(hidden).filter((keys) => !comparedSecrets.includes(keys.join('.')));
 }
