@@ -93,7 +93,10 @@ function membersAt(value: Json, path: string) {
     const id = /^\[(.*?)\](?=$|[.[])/.exec(path)?.[1];
     if (id === undefined) return [];
     const elements = value.map((member, key) => ({ key, member, length: id.length + 2 }));
-    return [...elements.filter(({ member }) => hasId(member, id)), ...elements.filter(({ key }) => `${key}` === id)];
+    // Plans name an element by its `name`, by another member that tells the elements apart, or by its position.
+    const named = elements.filter(({ member }) => `${memberOf(member, 'name')}` === id);
+    const known = named.length > 0 ? named : elements.filter(({ member }) => hasId(member, id));
+    return [...known, ...elements.filter(({ key }) => `${key}` === id)];
   }
   if (!isJsonObject(value) || !path.startsWith('.')) return [];
   const names = [...path.matchAll(/(?<=.)(?:[.[]|$)/g)].map(({ index }) => path.slice(1, index));
@@ -103,12 +106,10 @@ function membersAt(value: Json, path: string) {
   });
 }
 
-/** Plans name an element by its `name`, or by another member that tells the elements apart. */
+/** Among elements with names, a number is a position: `[0]` does not mean `{ name: a, value: "0" }`. */
 function hasId(element: Json, id: string): boolean {
-  const name = memberOf(element, 'name');
-  return (name === undefined ? Object.values(isJsonObject(element) ? element : {}) : [name]).some(
-    (one) => `${one}` === id,
-  );
+  const isPosition = /^\d+$/.test(id) && memberOf(element, 'name') !== undefined;
+  return !isPosition && Object.values(isJsonObject(element) ? element : {}).some((one) => `${one}` === id);
 }
 
 /** `displayName` in the input is the field `display_name`. */
