@@ -505,8 +505,11 @@ function decideAcceptance(prepared: Prepared, run: Deciding, seen: ComparedResou
   // Under `exec` the change stays `adopt` even if it is recorded already, so that the step's `confirm` digest still
   // matches on a second run.
   const isDone = isRecorded && fields.length === 0 && prepared.verb !== 'exec';
-  decide(run, isDone ? 'none' : 'adopt', ...seen.warnings);
+  decide(run, isDone ? 'none' : 'adopt', ...seen.warnings.filter(({ code }) => !OF_UPDATE.includes(code)));
 }
+
+/** The warnings about the effects of an update. An adoption sends none. */
+const OF_UPDATE: readonly string[] = ['INTERRUPTS', 'RESTARTS'] satisfies Code[];
 
 /**
  * Decides a step under `adopt --baseline`. The baseline is the log's record of the fields that the step does not

@@ -105,7 +105,9 @@ function asAdopted(target: Compared, actual: JsonObject) {
   const isOutdated = specOf(recorded) !== '' && specOf(desired) !== '' && specOf(recorded) !== specOf(desired);
   if (!isOutdated || !hasBaseline(target)) return null;
   const relabelled = { ...desired, labels: { ...mapAt(desired, 'labels'), [SPEC_LABEL]: specOf(recorded) } };
-  if (!jsonEquals(relabelled, recorded)) return null;
+  // A step that declares an empty text, such as a description, may have no such field.
+  const blanks = Object.keys(recorded).filter((key) => recorded[key] === '' && !(key in desired));
+  if (!jsonEquals(relabelled, omit(recorded, blanks))) return null;
   const change = changeOfFields({ declaration, desired: relabelled }, actual);
   return change.kind === 'none' ? { change, recorded } : null;
 }

@@ -127,3 +127,43 @@ test('drift watches the settings of a cluster beside the declared ones', async (
     { path: 'postgresql_config.max_connections' },
   ]);
 });
+
+async function adopted(cloud: Awaited<ReturnType<typeof cloudWith>>, ...flags: string[]) {
+  const adopt = (...more: string[]) => cloud.run(['adopt', 'playbook.yaml', '--format', 'json', ...flags, ...more]);
+  return JSON.parse((await adopt('--confirm', JSON.parse((await adopt()).stdout).digest)).stdout);
+}
+
+test('the plan is clean after adopt --write has accepted a cleared description', async () => {
+  const cloud = await converged([ensure('net', 'vpc.network', { name: 'net', description: 'Main' })]);
+  await cloud.yc('vpc', 'network', 'update', '--name', 'net', '--description', '');
+  await adopted(cloud, '--write');
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+test('drift says that it has not checked a variable that an adoption has hidden', async () => {
+  const image = 'cr.yandex/x/app:1';
+  const cloud = await cloudWith({
+    web: ['serverless.container', { name: 'web', image, environment: { LEVEL: 'info' } }],
+  });
+  const [{ id }] = Object(await cloud.yc('serverless', 'container', 'list'));
+  const deploy = (level: string) =>
+    cloud.yc(
+      ...`serverless container revision deploy --container-id ${id} --image ${image} --environment LEVEL=${level}`.split(
+        ' ',
+      ),
+    );
+  await deploy('debug');
+  await adopted(cloud);
+  await deploy('trace');
+  const report = JSON.parse((await cloud.run(['drift', 'playbook.yaml', '--format', 'json'])).stdout);
+  expect(report.not_checked).toContainEqual(expect.objectContaining({ reason: 'secrets', count: 1 }));
+  expect(report.diagnostics).toMatchObject([{ code: 'SECRET_NOT_COMPARED' }]);
+});
+
+test('an adoption does not warn of the restart that an update would cause', async () => {
+  const cloud = await cloudWith(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'));
+  const [{ id }] = Object(await cloud.yc('managed-postgresql', 'cluster', 'list'));
+  await cloud.yc('managed-postgresql', 'cluster', 'update', '--id', id, '--resource-preset', 's3-c4-m16');
+  expect(JSON.stringify((await cloud.plan()).plan.steps)).toContain('INTERRUPTS');
+  expect(JSON.stringify((await adopted(cloud)).steps)).not.toContain('INTERRUPTS');
+});
