@@ -76,8 +76,12 @@ async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<Fo
 function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: ForgetRequest): Owned {
   const { urn, stack } = request;
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
-  if (owned === null)
-    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, advice`${infra('log owned')} lists what is owned`);
+  if (owned === null) {
+    const hint = state.openIntents.some(({ intent }) => intent.urn === urn)
+      ? advice`Its create was interrupted. Settle that with ${infra('recover')}, then forget it.`
+      : advice`${infra('log owned')} lists what is owned`;
+    throw cannotForget('NOT_OURS', request, `no stack owns ${urn}.`, hint);
+  }
   const claimants = [...claimsOn(owned).map((claim) => claim.stack), ...claimantsOf(state, owned.urn)];
   if (stack !== null && !claimants.includes(stack)) {
     const detail = `${owned.urn} is owned by stack ${JSON.stringify(owned.stack)}, and --stack says ${stack}.`;

@@ -188,7 +188,7 @@ function lastSeen(
 
 function settledHint({ open, verdict, facts }: Settlement, { rollback }: RecoverRequest): Hint | null {
   const { operation } = open.intent;
-  const kept = advice`It is kept, and the stack owns it. The next apply uses it, and ${infra('destroy')} removes it.`;
+  const kept = advice`It is kept, and the stack owns it. The next apply uses it, and ${infra('destroy')} removes it unless it is protected.`;
   if (operation === 'create' && facts[0]?.origin === 'found')
     return 'It exists, but nothing proves that the run made it. It is recorded as found.';
   if (verdict === 'done') return operation === 'create' && !rollback ? kept : null;

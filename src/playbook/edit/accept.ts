@@ -15,7 +15,7 @@ import { type EditableFile, type EditedFile, type OtherStack, type Proposal, typ
 
 export interface StepDifference extends Difference {
   readonly step: Step;
-  /** The declared value was never applied, so the difference is no drift. */
+  /** The declared value was never applied, so it must stay. */
   readonly isPending: boolean;
 }
 

@@ -12,7 +12,7 @@ const WHY_LEFT_ALONE: Readonly<Record<EditObstacle, string>> = {
   shared: 'Its source is used elsewhere too, or does not take the live value.',
   not_in_your_files: 'It comes from the command line, a package or a shipped module.',
   not_written: 'The playbook does not write it in this form.',
-  pending: 'The declared value was never applied, so this is no drift. It is pending until the next apply.',
+  pending: 'The declared value was never applied. It stays, and the next apply replaces the live value with it.',
 };
 
 /** `confirmation` is the command that makes the edit, where the plan's view has none because nothing is adopted. */

@@ -120,3 +120,14 @@ test('a create that lands just after an exec has found nothing to adopt is not f
   await stacks.cloud.outOfBand('PUT', `/v1/${TOPIC}`, { labels: { of: 'dev' } });
   expect(await stacks.confirm('destroy --stack dev')).toContain('1 deleted');
 });
+
+test('forget names recover for a resource that is only in an open intent', async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('jobs')]);
+  await stacks.confirm('apply --stack dev');
+  stacks.cutAfterCreateIntent();
+  const forget = `forget google:pubsub:topics:${TOPIC} --stack dev`;
+  expect((await stacks.run(forget)).output).toContain('infra recover');
+  await stacks.run('recover --stack dev');
+  expect((await stacks.run(forget)).code).toBe(0);
+});

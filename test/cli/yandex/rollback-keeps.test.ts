@@ -87,7 +87,7 @@ it('keeping and rolling back are alternatives, and both say so', async () => {
   expect(kept.document.resolved).toMatchObject([
     {
       verdict: 'found',
-      hint: 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it.',
+      hint: 'It is kept, and the stack owns it. The next apply uses it, and infra destroy removes it unless it is protected.',
     },
   ]);
   const late = await cloud.recover('--rollback');
