@@ -123,7 +123,7 @@ const FAVOURITES = [
   'rrset',
 ];
 
-/** A life starts with an apply in each stack, and ends with the faults stopping. Each life leaves out some kinds of event. */
+/** A life starts with an apply in each stack, and ends with a drift check of each and the faults stopping. Each life leaves out some kinds of event. */
 export function eventsOf(seed: number): LifeEvent[] {
   const dice = new Dice(seed ^ 0x5eed);
   const weights = Object.fromEntries(
@@ -143,7 +143,7 @@ export function eventsOf(seed: number): LifeEvent[] {
   }
   const last = dice.pick([PREVIEW, ...STACKS]);
   planned.push([last === PREVIEW ? 'edit field' : 'release all', last]);
-  for (const each of STACKS) planned.push(['get on', each]);
+  for (const each of STACKS) planned.push(['drift', each], ['get on', each]);
   planned.push(['drift', stack]);
   for (const name of dice.pick(FINALES)) planned.push([name, last]);
   return planned.map(([name, actor], index) => ({ index, name, stack: actor, seed: dice.seed() }));

@@ -52,9 +52,10 @@ function judgeOutcome(
     (by === 'infra' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
   // A resumed operation was sent by an earlier run.
   const sent = step.diagnostics.length > 0 || run.exchanges.some(isPoll) ? history : run.exchanges;
-  const name = run.shown.declared.find(({ address }) => address === step.address)?.name;
-  const isAbout = (one: Exchange) =>
-    one.isWrite && one.fate === 'answered' && one.request.includes(name ?? step.resource_id ?? '');
+  const { name, kind } = run.shown.declared.find(({ address }) => address === step.address) ?? {};
+  // The write of a policy names all its members, also those that it leaves as they are.
+  const isAbout = ({ isWrite, fate, request }: Exchange) =>
+    isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && request.includes(name ?? step.resource_id ?? '');
   if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one)))
     throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
   const wasMadeOrDeleted = (one: Exchange) =>
