@@ -266,11 +266,10 @@ function compare(
     spellings: live?.change.memory.spellings,
   };
   const unexcused = unmanaged.filter(({ path }) => !Object.hasOwn(excused, path));
-  const ofChanges = [
-    ...(ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : []),
-    ...unmanagedDangers(unexcused),
-  ];
-  const dangers = [...(ignored === null ? ofChanges : []), ...droppedFields(entry)];
+  const ofDrift = ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : [];
+  // A member that has displaced a declared one is both a declared and an undeclared difference.
+  const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
+  const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
   request.onResult({ ...entry, dangers });
   return { ...entry, dangers };
 }

@@ -90,6 +90,10 @@ export const GOOGLE = {
     'The service was used recently',
     'Google refuses to disable an API that was used in the last 30 days. `--allow-used-services` skips that check.',
   ),
+  ROLE_REMAINS: warn(
+    'The member keeps the role',
+    'A grant is known by its role, its member and its whole condition. The grant that this step removes does not exist, but the member has the same role under another condition, or without one.',
+  ),
   STOPS_WORKLOADS: warn(
     'This stops running workloads',
     "The step unlinks billing, links a closed billing account, or disables an API. Google then stops the project's machines and services that need the billing or the API.",

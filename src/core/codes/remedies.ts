@@ -153,6 +153,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   SERVICE_NOT_FOUND: "Check the service's name. `gcloud services list --available` lists the names.",
   SERVICE_HAS_DEPENDENTS: 'First disable the APIs that the message names, or leave this API enabled.',
   SERVICE_IN_USE: 'Make sure that nothing needs the service, and pass `--allow-used-services`.',
+  ROLE_REMAINS: "To remove that grant, give the step its `condition`, with the same title, description and expression.",
   STOPS_WORKLOADS: 'Make sure that nothing in the project must keep running before you confirm.',
   TERMS_OF_SERVICE: 'Accept the terms in the console, and run the command again.',
   MEMBER_NOT_FOUND: "Check the member's address and prefix, or create the account first.",

@@ -396,7 +396,11 @@ function compareForDelete(run: Deciding, seen: ComparedObservation): void {
       ...seen.why,
       hint: seen.why.hint ?? "It may be someone else's. infra deletes only what it can read.",
     });
-  } else decide(run, 'none');
+  } else {
+    // The other warnings about a missing resource concern its create.
+    const warnings = seen.kind === 'absent' ? (seen.warnings ?? []) : [];
+    decide(run, 'none', ...warnings.filter(({ code }) => code === 'ROLE_REMAINS'));
+  }
 }
 
 /**

@@ -18,9 +18,10 @@ import { claimsOn, type Owned, withOwnProtection } from '../../core/log/fold.ts'
 import { memberAt } from '../../core/paths.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
-import type { ComparedResource } from '../../core/steps/resource.ts';
+import type { ComparedResource, FieldRule } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import { newestEntry } from '../facts/log-entries.ts';
+import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
 import type { PlannedStep } from '../step-run.ts';
 
@@ -45,7 +46,8 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   const entry = newestEntry(run);
   const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
   const claim = claims.find(({ stack }) => stack === run.stack);
-  if (claim !== undefined) return [...unsentInputs(run, claim), ...unchangedProtection(run, claim.protect, entry)];
+  if (claim !== undefined)
+    return [...unsentInputs(run, claim), ...keptLabels(run), ...unchangedProtection(run, claim.protect, entry)];
   // The log keeps a URN's `protect` after the resource is deleted, and applies it to the next resource with that URN.
   const isNew = entry === null && run.item.held === null;
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
@@ -69,6 +71,21 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
     const source = positionOf(item.step, keyInStep(first.edit));
     return diagnostic('EDIT_NOT_SENT', detail, { hint: hintFor(run, first.why), source });
   });
+}
+
+/** Warns of live labels that have left the step, if this run does not remove them. Only `exec` leaves them. */
+function keptLabels(run: PlannedStep): readonly Diagnostic[] {
+  const { live, item } = run;
+  if (live === null || item.reconcile !== 'enforce' || !COMPARING.includes(run.change)) return [];
+  const isKept = ([path, rule]: [string, FieldRule]) => {
+    const [map = '', ...key] = path.split('.');
+    const isLive = memberAt(live.change.before, [map, key.join('.')]) !== undefined;
+    return rule === 'dropped' && item.declaration.fields[path] !== rule && isLive;
+  };
+  const kept = Object.entries(withDroppedLabels(run).fields).filter(isKept);
+  if (kept.length === 0) return [];
+  const detail = `${shortList(kept.map(([path]) => path))}: exec removes no label, and no later apply will once this step has run.`;
+  return [diagnostic('EDIT_NOT_SENT', detail, { hint: "Remove it with the cloud's own tools." })];
 }
 
 /**

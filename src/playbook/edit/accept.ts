@@ -9,7 +9,7 @@ import { displayObject, isJsonObject, type Json, type JsonObject, once } from '.
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
 import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { positionOf } from '../yaml/tree.ts';
-import { type Difference, inputEdits, placeOfField } from './input-edits.ts';
+import { type Difference, holderOf, inputEdits, placeOfField } from './input-edits.ts';
 import { type EditableTexts, TemplateReads, traceEdit } from './sources.ts';
 import { type EditableFile, type EditedFile, type OtherStack, type Proposal, type Reader, Trial } from './trial.ts';
 
@@ -57,7 +57,13 @@ export async function acceptLiveValues<D extends StepDifference>(
   const files = editableFiles(editing.source, editing.cwd);
   const texts = new Map(files.map(({ path, text }) => [path, new TemplateReads(text)]));
   const inputOf = once((step: Step) => displayObject(step.input));
-  const proposals = new Map(differences.map((one) => [one, propose(one, inputOf(one.step), texts)]));
+  const holderKey = ({ step, path }: D) => JSON.stringify([step.address, holderOf(inputOf(step), path)]);
+  const withNewMember = new Set(differences.filter(isNewMember).map(holderKey));
+  // If a grant's `groupByEmail` has taken the place of its `userByEmail`, the removal alone would leave it no member.
+  const isDisplaced = (one: D) => isRemovedMember(one) && !one.isPending && withNewMember.has(holderKey(one));
+  const proposals = new Map(
+    differences.map((one) => [one, isDisplaced(one) ? 'not_written' : propose(one, inputOf(one.step), texts)] as const),
+  );
   const proposed = [...proposals.values()].filter((proposal) => typeof proposal !== 'string');
   const touched = [...new Set(proposed.flatMap(filesOf))];
   const { loaded = [], unloaded = [] } = touched.length === 0 ? {} : await editing.othersReading(touched);
@@ -77,6 +83,15 @@ export async function acceptLiveValues<D extends StepDifference>(
     return leftAlone('shared', [...(refused.get(proposal) ?? []), ...unloadedReaders(proposal)]);
   });
   return { values, files: trial.filesWith(proposed.filter(isProven)) };
+}
+
+/** No edit adds a member to a map. A label that has left the playbook looks the same, but is pending. */
+function isNewMember({ path, desired, isPending }: StepDifference): boolean {
+  return desired === null && !isPending && !path.endsWith(']');
+}
+
+function isRemovedMember({ path, actual }: StepDifference): boolean {
+  return actual === null && !path.endsWith(']');
 }
 
 function filesOf({ nodeEdits }: Proposal): readonly string[] {

@@ -53,6 +53,12 @@ export function inputEdits(input: JsonObject, difference: Difference): readonly 
   return Array.isArray(value) ? [{ kind: 'insert', keys: [...keys, value.length], value: actual }] : null;
 }
 
+/** The keys of the input's innermost value around the path. For a member that the input lacks, that is its map. */
+export function holderOf(input: JsonObject, path: string): Keys {
+  const around = path.replace(/\.?[^.]*$/, '');
+  return around === '' ? [] : (locate(input, `.${around}`, [])?.keys ?? holderOf(input, around));
+}
+
 /** The place of the field in the step, or of the nearest value around it. */
 export function placeOfField(step: Step, path: string, input = displayObject(step.input)): SourcePosition {
   const { positions, source } = step;

@@ -49,15 +49,18 @@ function valueEntry({ address, path, source, declared, accepted, leftAlone, shar
     status: leftAlone === null ? 'changes' : 'deviates',
     rule: leftAlone === null ? 'edit' : 'left-alone',
     remarks: [
-      ...(leftAlone === null ? [] : [sharedWith.length > 0 ? sharedWords(sharedWith) : WHY_LEFT_ALONE[leftAlone]]),
+      ...(leftAlone === null
+        ? []
+        : [sharedWith.length > 0 ? sharedWords(sharedWith, accepted) : WHY_LEFT_ALONE[leftAlone]]),
       ...dangers.map(({ text }) => `Dangerous: ${escapeText(text)}.`),
     ],
     source,
   });
 }
 
-function sharedWords(stacks: readonly string[]): string {
+function sharedWords(stacks: readonly string[], accepted: EditedValue['accepted']): string {
   const names = escapeText(stacks.join(', '));
+  if (accepted === null) return `Removing it would remove it for ${names} too.`;
   const readers = stacks.length === 1 ? `The stack ${names} reads` : `The stacks ${names} read`;
   return `${readers} its source too. Give this stack a value of its own, in its workload file.`;
 }

@@ -1,8 +1,8 @@
 // `adopt --write`: the edit of the playbook's files that goes with an adoption.
 
 import { readFile } from 'node:fs/promises';
+import { type DescribedDanger, dangersBetween, described } from '../../../core/changes/dangers.ts';
 import { differencesOf, isModifier } from '../../../core/changes/differences.ts';
-import type { FieldDanger } from '../../../core/changes/field-dangers.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../../core/diagnostics.ts';
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
 import type { PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
@@ -117,13 +117,16 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
   const { action, desired: declared, diff } = adopted;
   const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
   const type = catalogue.findAction(action, null)?.resourceType ?? '';
-  const dangersWith = (fields: JsonObject) => catalogue.dangersOf(type, declared ?? {}, { ...declared, ...fields });
+  const dangersWith = (fields: JsonObject) =>
+    dangersBetween(catalogue, type, [declared ?? {}, { ...declared, ...fields }])
+      .filter(({ kind }) => kind !== 'role-lost')
+      .map(described);
   return Object.entries(diff).flatMap(([field, sides]) => {
     const all = withWholeBlocks(differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }), declared);
     const differences = all.filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue));
     const caused = causedBy(field, live, dangersWith);
     // A danger may name another field than its cause: a port that is added to an open rule is one of `sourceRanges`.
-    const namesNone = (danger: FieldDanger) => !differences.some(({ path }) => overlap(danger.path, path));
+    const namesNone = (danger: DescribedDanger) => !differences.some(({ path }) => overlap(danger.path, path));
     return differences.map(({ path, desired, actual, unsetPath }) => {
       const dangers = caused.filter((danger) => overlap(danger.path, path) || namesNone(danger));
       return { step, path, desired, actual, unsetPath, dangers };
@@ -132,7 +135,7 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
 }
 
 /** The dangers of the live values that this field brings by itself, or that would not be there without it. */
-function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObject) => readonly FieldDanger[]) {
+function causedBy(field: string, live: JsonObject, dangersWith: (fields: JsonObject) => readonly DescribedDanger[]) {
   const textsWith = (fields: JsonObject) => dangersWith(fields).map(({ text }) => text);
   const [alone, without] = [textsWith({ [field]: live[field] ?? null }), textsWith(omit(live, [field]))];
   return dangersWith(live).filter(({ text }) => alone.includes(text) || !without.includes(text));
@@ -144,8 +147,9 @@ function isMark(path: string, { input }: Step, { marks = [] }: ProviderCatalogue
   return marks.includes(field) && !Object.hasOwn(mapAt(input, field), key.join('.'));
 }
 
-/** A danger's path names no elements of lists. */
-function overlap(dangerPath: string, leafPath: string): boolean {
+/** A danger's path names no elements of lists. That of a grant is null. */
+function overlap(dangerPath: string | null, leafPath: string): boolean {
+  if (dangerPath === null) return false;
   const [one, other] = [`${dangerPath}.`, `${leafPath.replace(/\[.*?\]/g, '')}.`];
   return one.startsWith(other) || other.startsWith(one);
 }

@@ -39,6 +39,13 @@ export function hasGrant(policy: JsonObject, grant: Grant): boolean {
   return bindingsOf(policy).some((binding) => fits(binding, grant) && holds(binding, grant.member));
 }
 
+/** Whether the member has the grant's role under any condition, or none. */
+export function hasRole(policy: JsonObject, { role, member }: Grant): boolean {
+  return bindingsOf(policy)
+    .map(objectOf)
+    .some((binding) => binding['role'] === role && holds(binding, member));
+}
+
 /** Whether the member has the role already wherever the grant's condition holds. */
 export function coversGrant(policy: JsonObject, { role, member, condition }: Grant): boolean {
   const expressionOf = (value: Json | undefined) => textAt(objectOf(value), 'expression');

@@ -48,6 +48,7 @@ import {
   type Grant,
   grantKey,
   hasGrant,
+  hasRole,
   isDowngraded,
   type PlacedGrant,
   type PolicyEdit,
@@ -256,10 +257,18 @@ function fromForeign(urn: string, desired: JsonObject): Foreign {
 async function observe(policy: JsonObject, target: Target, reads: Reads): Promise<Observation> {
   const [resource, grant] = [resourceOf(target.desired), grantOf(target.desired)];
   if (isDowngraded(policy)) return unreadable({ why: policyDowngraded(resource) }, target);
-  if (!hasGrant(policy, grant)) return coversGrant(policy, grant) ? { kind: 'absent', gainsNothing: true } : ABSENT;
+  if (!hasGrant(policy, grant)) return missing(policy, grant, target);
   if (resource.startsWith('projects/') && (await reads.isBeingDeleted(idOf(resource)))) return ABSENT;
   const actual = resultOf(resource, grant);
   return found(actual, { actual, state: 'bound', ...(target.forDelete && lockout(policy, target, reads.caller)) });
+}
+
+function missing(policy: JsonObject, grant: Grant, { forDelete }: Target): Observation {
+  if (forDelete && hasRole(policy, grant)) {
+    const detail = `This grant does not exist, but ${grant.member} has ${grant.role} under another condition, or without one.`;
+    return { kind: 'absent', warnings: [diagnostic('ROLE_REMAINS', detail)] };
+  }
+  return coversGrant(policy, grant) ? { kind: 'absent', gainsNothing: true } : ABSENT;
 }
 
 /** The plan only warns. The writer refuses, unless --allow-self-lockout is given. */
