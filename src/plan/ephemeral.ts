@@ -60,7 +60,7 @@ export function markDisposable(run: StepRun): void {
 function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
   const { kind, change, held, item, ownership } = run;
   const recordsClaim = kind === 'ensure' && change === 'none' && held === null && item.reconcile !== 'adopt';
-  const isShareable = item.spec.isGrant === true || ownership.hasTrait(item.spec, 'isProjectWide');
+  const isShareable = ownership.hasTrait(item.spec, 'isGrant') || ownership.hasTrait(item.spec, 'isProjectWide');
   return recordsClaim && !isShareable && ownEntry(run) === null && others.some(isMade);
 }
 

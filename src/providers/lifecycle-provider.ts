@@ -283,6 +283,8 @@ export type OperationFinding =
       readonly id: string;
       readonly resource: Json;
       readonly creationMark?: CreationMark | undefined;
+      /** The fields that a later request of the create was to set, and that the resource lacks. */
+      readonly unappliedFields?: readonly string[];
       /** It can't carry a nonce, so somebody else may have made it, with other values in the fields that no read shows. */
       readonly unproven?: { readonly unreadFields: readonly string[] };
     }

@@ -8,9 +8,10 @@ import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
 import { retainedFrom } from '../../ownership/retention.ts';
+import { stepNameOf } from '../../ownership/selection.ts';
 import type { PlanContext } from '../context.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
-import { linkSteps, type PreparedStep } from '../prepare/link.ts';
+import { fullStepName, linkSteps, type PreparedStep } from '../prepare/link.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { isNamed, unknownTargets } from '../prepare/selection.ts';
 import { StepRun } from '../step-run.ts';
@@ -90,6 +91,7 @@ export async function checkReplacement(context: PlanContext, run: StepRun): Prom
   const obstacles = [
     ...(await whyRetained(context, run, owned)),
     ...(await whyNeeded(context, run, owned)),
+    ...(await whyOnlyMoved(context, run, owned)),
     ...whyNotCreatable(run),
     ...whyNotStored(context.prepared, run),
     ...deletion.diagnostics.filter(isError),
@@ -222,6 +224,33 @@ async function liveDependants(context: PlanContext, run: StepRun) {
     return [{ ...spec, urn, step: address, lastDesired: displayObject(desired) }];
   });
   return (await Promise.all(reads)).flat();
+}
+
+/**
+ * The error if the step is a loop element without a key, and the list has only shifted: another element declares
+ * `owned`, the resource to replace, or another position owns the new resource already. A replacement would then delete
+ * a resource that is still declared.
+ */
+async function whyOnlyMoved(context: PlanContext, run: StepRun, owned: Owned): Promise<readonly Diagnostic[]> {
+  const { declaration, step } = run.item;
+  if (declaration.options['is_positional'] !== true || run.live?.change.fixed.length === 0) return [];
+  const identifying = Object.keys(run.desired).filter((key) => key === 'name' || declaration.fields[key] === 'fixed');
+  const isSame = (one: Json, other: Json) =>
+    identifying.every((key) => jsonEquals(objectOf(one)[key], objectOf(other)[key]));
+  const siblings = [...context.prepared.declared.values()].filter(
+    (item) => fullStepName(item) === fullStepName(run.item) && item.step.address !== step.address,
+  );
+  const declared = await Promise.all(siblings.map((item) => readAsDeclared(context, item.step.address)));
+  const recorded = [...run.ownership.model.owned.values()].filter(
+    (other) => other.urn !== owned.urn && other.stack === owned.stack && stepNameOf(other) === step.name,
+  );
+  const hasMoved =
+    declared.some(({ desired }) => isSame(displayObject(desired), owned.lastDesired)) ||
+    recorded.some(({ lastDesired }) => isSame(lastDesired, displayObject(run.desired)));
+  if (!hasMoved) return [];
+  const detail = 'This loop element has no key, so its position identifies it, and the elements have changed places.';
+  const hint = 'Give every element a key, and plan without --replace.';
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
 }
 
 /**

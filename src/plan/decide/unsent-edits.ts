@@ -93,7 +93,12 @@ function keptLabels(run: PlannedStep): readonly Diagnostic[] {
  * edit is sent or needs no request. For example, a field that was removed from the step keeps its live value. This is
  * the default for kinds without their own `whyUnsent`.
  */
-function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Owned, edit: InputEdit): Unsent | null {
+function byFieldRules(
+  run: PlannedStep,
+  { change, undeclared }: ComparedResource,
+  claim: Owned,
+  edit: InputEdit,
+): Unsent | null {
   const { declaration, catalogue, spec } = run.item;
   const [field = ''] = edit.keys;
   const rule = declaration.fields[field];
@@ -107,7 +112,9 @@ function byFieldRules(run: PlannedStep, { change }: ComparedResource, claim: Own
   // No warning for a field that has a new value, or that the diff touches. Nor for a key that left a merged map such as
   // `labels`, because the update removes that key.
   if (edit.after !== null || rule === 'merged' || touches(edit, differencesOf(change))) return null;
-  const isEmptyAnyway = field in change.before && !memberAt(change.before, edit.keys);
+  // `before` may have only the declared keys of a map.
+  const setting = undeclared?.(displayObject(run.desired)).settings.find(({ path }) => path === edit.field);
+  const isEmptyAnyway = field in change.before && !(memberAt(change.before, edit.keys) ?? setting?.value);
   return isEmptyAnyway ? null : LEFT_AS_IT_IS;
 }
 

@@ -21,7 +21,8 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
   const open = evidence.lostOperation == null ? logged : { ...logged, operationName: evidence.lostOperation };
   const verdict = verdictOn(author, open, evidence);
   const answer = evidence.finding ?? evidence.seen;
-  const spelled = withSpellings(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.seen);
+  const reached = withoutUnapplied(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.finding);
+  const spelled = withSpellings(reached, evidence.seen);
   // Only a create takes its baseline from this read. The intent of an update already has the baseline from before the
   // update.
   const made = open.intent.operation === 'create' && evidence.seen.kind === 'present' ? evidence.seen : null;
@@ -47,6 +48,11 @@ export function settleIntent(author: Author, logged: OpenIntent, evidence: Inten
       facts: unfinishedCreate(author, logged, fulfilled, evidence.seen),
     };
   return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
+}
+
+function withoutUnapplied(fact: ProviderFact, finding: IntentEvidence['finding']): ProviderFact {
+  const unapplied = finding?.kind === 'found' ? finding.unappliedFields : undefined;
+  return unapplied === undefined ? fact : { ...fact, desired: omit(objectOf(fact.desired), unapplied) };
 }
 
 /**

@@ -36,22 +36,23 @@ function kindOfLost(request: LostRequest): KindDefinition | null {
   return definition === null || (request.isFollowUp && !hasFollowUps(definition, request)) ? null : definition;
 }
 
-/** A slow child has one command, and a delete ends with its only slow one. `unlessCompleting` sees to a create. */
+/** A slow child has one command, and a delete ends with its only slow one. `withCompletion` sees to a create. */
 function hasFollowUps({ child }: KindDefinition, { change }: LostRequest): boolean {
   return child === undefined && change === 'update';
 }
 
-/** The nonce proves a slow create, but says nothing of its next command, such as a container's first deployment. */
-export async function unlessCompleting(yc: Yc, target: Target, finding: OperationFinding): Promise<OperationFinding> {
+/** The nonce proves a create, but says nothing of its next command, such as a container's first deployment. */
+export async function withCompletion(yc: Yc, target: Target, finding: OperationFinding): Promise<OperationFinding> {
   const { declaration, interrupted: fact, operationState } = target;
-  if (finding.kind !== 'found' || operationState !== 'succeeded' || fact === undefined) return finding;
+  if (finding.kind !== 'found' || operationState === 'running' || fact === undefined) return finding;
   const [definition, desired] = [kindOf(fact.resource_type), objectOf(fact.desired)];
-  if (setAfterCreate(definition, desired).length === 0) return finding;
-  const operation = await findRunning(yc, definition, finding.id);
-  if (operation?.state === 'failed') return finding;
+  const later = setAfterCreate(definition, desired);
+  if (later.length === 0) return finding;
+  const mayRun = operationState === 'succeeded' && (await findRunning(yc, definition, finding.id))?.state !== 'failed';
   const fields = spelledAsDeclared(await readWhole(yc, definition, finding.id), desired);
   if (completionWords(declaration, desired, finding.id, fields).length === 0) return finding;
-  return { kind: 'unreadable', why: undecided({ change: 'create', fact }) };
+  if (mayRun) return { kind: 'unreadable', why: undecided({ change: 'create', fact }) };
+  return { ...finding, unappliedFields: later.filter((key) => !(key in fields)) };
 }
 
 /** Whether a write that left no trace may block its step, until the user abandons it. */

@@ -24,7 +24,7 @@ import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
 import { withArticle } from './kind.ts';
 import type { Live } from './live.ts';
-import { traceLostWrite, unlessCompleting } from './lost-writes.ts';
+import { traceLostWrite, withCompletion } from './lost-writes.ts';
 import type { KindDefinition } from './model.ts';
 import { summaryOf } from './results.ts';
 import { Search } from './search.ts';
@@ -120,7 +120,7 @@ function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFi
   const [definition, reads] = [kindOf(target.declaration.action.resourceType), openReads(yc)];
   return isChild(definition)
     ? findCreatedChild(definition, target, reads, nonce)
-    : new Search(reads, target).findByNonce(nonce).then((finding) => unlessCompleting(yc, target, finding));
+    : new Search(reads, target).findByNonce(nonce).then((finding) => withCompletion(yc, target, finding));
 }
 
 /** The resource that must have no other write meanwhile. A static key's write adds a version to its secret. */

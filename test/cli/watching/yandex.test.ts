@@ -1,7 +1,16 @@
 import { expect, test } from 'vitest';
-import { expectExit } from '../../support/e2e/cloud.ts';
+import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
-import { cloudWith, EVERYTHING, edited, MACHINE, only, settled, writesOf } from '../yandex/services/support.ts';
+import {
+  cloudWith,
+  declare,
+  EVERYTHING,
+  edited,
+  MACHINE,
+  only,
+  settled,
+  writesOf,
+} from '../yandex/services/support.ts';
 import { converged, ensure, NET, SUBNET } from '../yandex/support.ts';
 
 test("Yandex's operations name the author, and its lists find what no stack owns", async () => {
@@ -166,4 +175,21 @@ test('an adoption does not warn of the restart that an update would cause', asyn
   await cloud.yc('managed-postgresql', 'cluster', 'update', '--id', id, '--resource-preset', 's3-c4-m16');
   expect(JSON.stringify((await cloud.plan()).plan.steps)).toContain('INTERRUPTS');
   expect(JSON.stringify((await adopted(cloud)).steps)).not.toContain('INTERRUPTS');
+});
+
+test('a setting that leaves a cluster, and stays live, is named', async () => {
+  const cluster = (postgresql_config: object) =>
+    edited(only(EVERYTHING, 'net', 'gateway', 'routes', 'sub', 'pg'), { pg: { postgresql_config } });
+  const cloud = await cloudWith(cluster({ work_mem: 1024, max_connections: 200 }));
+  declare(cloud, cluster({ work_mem: 1024 }));
+  const { diagnostics } = stepAt((await cloud.plan()).plan, 'pg');
+  expect(diagnostics).toMatchObject([{ code: 'EDIT_NOT_SENT', detail: expect.stringContaining('max_connections') }]);
+});
+
+test("a preview shares a lasting stack's grant", async () => {
+  const grant = { role: 'viewer', subject: 'userAccount:ajeanna0000000000000', folder_id: FOLDER };
+  const cloud = await cloudWith({ grant: ['iam.grant', grant] });
+  cloud.writeText('playbook.yaml', cloud.readText('playbook.yaml').replace(/"stack": "[^"]*",/, ''));
+  cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { "pr-*": { ephemeral: true } }\n');
+  expect((await cloud.plan('--stack', 'pr-1')).plan.steps).toMatchObject([{ change: 'none', stack: 'pr-1' }]);
 });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { FOLDER } from '../../support/e2e/yandex.ts';
 import { converged, DISK, declare, ensure, MACHINE, NET, SUB } from './support.ts';
 
 const disks = (elements: unknown, name = '{{ iter.it.disk }}') =>
@@ -64,4 +65,35 @@ it('takes only the removed element for an orphan once the loop has keys', async 
   declare(cloud, [disks(keyed('logs'))]);
   const { stdout } = await cloud.run(['orphans', 'playbook.yaml', '--format', 'json']);
   expect(JSON.parse(stdout).orphans).toMatchObject([{ last_desired: { name: 'postgres' } }]);
+});
+
+const grants = (elements: unknown) =>
+  ensure(
+    'grant',
+    'iam.grant',
+    { name: undefined, role: 'editor', subject: 'userAccount:aje{{ iter.it.user }}0000000000000', folder_id: FOLDER },
+    elements,
+  );
+const users = (...names: string[]) => names.map((user) => ({ user }));
+
+it.each([
+  ['an element is put in front', users('anna', 'bert', 'carl'), ['grant[0]', 'grant[1]']],
+  ['the first element is removed', users('carl'), ['grant[0]']],
+])('replaces no grant that only moved when %s', async (_, elements, addresses) => {
+  const cloud = await converged([grants(users('bert', 'carl'))]);
+  declare(cloud, [grants(elements)]);
+  const { plan } = await cloud.plan('--prune', ...addresses.flatMap((address) => ['--replace', address]));
+  for (const address of addresses)
+    expect(stepAt(plan, address)).toMatchObject({
+      change: 'blocked',
+      diagnostics: [{ hint: expect.stringContaining('a key') }],
+    });
+  expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
+});
+
+it('replaces a grant whose element was edited in place, and names the role that is lost', async () => {
+  const cloud = await converged([grants(users('bert', 'carl'))]);
+  declare(cloud, [grants(users('anna', 'carl'))]);
+  const { plan } = await cloud.plan('--replace', 'grant[0]');
+  expect(stepAt(plan, 'grant[0]')).toMatchObject({ change: 'replace', dangers: ['role-gained', 'role-lost'] });
 });

@@ -154,3 +154,15 @@ test('a container that was never deployed has no drift after adopt --write', asy
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--format', 'json']);
   expect(JSON.parse(stdout).resources).toMatchObject([{ drift: 'in_sync' }]);
 });
+
+test('the settings of a first deployment that failed count as never applied', async () => {
+  const cloud = await openCloud({});
+  declare(cloud, { container: ['serverless.container', { name: 'web', image: 'cr.yandex/x/app:1', memory_mib: 256 }] });
+  const stderr = 'ERROR: rpc error: code = FailedPrecondition desc = the image is not there';
+  cloud.fake.addFaults({ match: 'serverless container revision deploy', action: { kind: 'exit', stderr } });
+  await cloud.converge();
+  await cloud.run(['recover', 'playbook.yaml']);
+  expectExit(await cloud.run(['drift', 'playbook.yaml']), 0);
+  const { write } = JSON.parse((await cloud.run(['adopt', 'playbook.yaml', '--write', '--format', 'json'])).stdout);
+  expect(write.files).toEqual([]);
+});
