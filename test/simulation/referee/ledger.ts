@@ -251,8 +251,9 @@ function meetsCreate({ predecessor }: Biography, thing: Thing, act: Exchange, al
 }
 
 /** Only a refusal proves that a create has made nothing. A lost request, a 503 or a failed operation doesn't. */
-function isOpenEndedCreate({ by, isWrite, request, answer, before, after }: Exchange, { name }: Thing): boolean {
-  const isCreate = by === 'infra' && isWrite && request.startsWith('POST ') && request.includes(name);
+function isOpenEndedCreate({ by, isWrite, request, answer, before, after }: Exchange, { name, type }: Thing): boolean {
+  const method = type.startsWith('pubsub.') ? 'PUT ' : 'POST ';
+  const isCreate = by === 'infra' && isWrite && request.startsWith(method) && request.includes(name);
   return isCreate && !/"code":\s*4\d\d/.test(answer) && changesBetween(before, after).length === 0;
 }
 
