@@ -169,7 +169,10 @@ export class Search {
     const ofUse = isInModule
       ? ' For a renamed use of a module, set logical_id beside `use` to its former address.'
       : '';
-    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.${ofUse}`;
+    const ofLoop = this.#wanted.declaration.address.endsWith(']')
+      ? ' In a loop, write a template that gives each element its own, or give this element its former key.'
+      : '';
+    const hint = `If so, set logical_id: ${live.labels[RESOURCE_LABEL]} beside input.${ofLoop}${ofUse}`;
     throw new NameTaken(live, { ...why, detail: `${why.detail} ${guess}`, hint });
   }
 

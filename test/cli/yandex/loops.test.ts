@@ -97,3 +97,12 @@ it('replaces a grant whose element was edited in place, and names the role that 
   const { plan } = await cloud.plan('--replace', 'grant[0]');
   expect(stepAt(plan, 'grant[0]')).toMatchObject({ change: 'replace', dangers: ['role-gained', 'role-lost'] });
 });
+
+it('keeps the resource of an element with a new key, by the template that the hint asks for', async () => {
+  const cloud = await converged([disks(keyed('postgres', 'logs'))]);
+  const rekeyed = disks([{ key: 'db', disk: 'postgres' }, ...keyed('logs')]);
+  declare(cloud, [rekeyed]);
+  expect(stepAt((await cloud.plan()).plan, 'disk[db]').diagnostics[0]?.hint).toContain('write a template');
+  await converged([{ ...rekeyed, tool: { ...Object(rekeyed['tool']), logical_id: 'disk-{{ iter.it.disk }}' } }], cloud);
+  expect(cloud.counts['disk']).toBe(2);
+});
