@@ -193,3 +193,13 @@ test("a preview shares a lasting stack's grant", async () => {
   cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\nstacks: { "pr-*": { ephemeral: true } }\n');
   expect((await cloud.plan('--stack', 'pr-1')).plan.steps).toMatchObject([{ change: 'none', stack: 'pr-1' }]);
 });
+
+test('adopt --write takes no value from the playbook that only an earlier resource of that name got', async () => {
+  const cloud = await cloudWith({
+    web: ['serverless.container', { name: 'web', image: 'cr.yandex/x/app:1', memory_mib: 256 }],
+  });
+  const [{ id }] = Object(await cloud.yc('serverless', 'container', 'list'));
+  await cloud.yc('serverless', 'container', 'delete', '--id', id).catch(() => undefined);
+  await cloud.yc('serverless', 'container', 'create', '--name', 'web');
+  expect(await adopted(cloud, '--write')).toMatchObject({ steps: [{ outcome: 'adopted' }], write: { files: [] } });
+});
