@@ -4,7 +4,7 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Applied } from './ledger.ts';
-import { Breach, type Command, declaredLabel, namesOpenIntent, shownFields, stepsOf } from './seen.ts';
+import { Breach, type Command, declaredLabel, namesOpenIntent, stepsOf } from './seen.ts';
 
 type Adoption = Command<Plan | ApplyReport>;
 
@@ -37,10 +37,17 @@ export function judgeWritten(adoption: Adoption, { document }: Command<Plan>): v
   const values = (valueAt(adoption.document, 'write.values') ?? []) as WrittenValue[];
   for (const { address, path } of values.filter(({ left_alone }) => left_alone === null)) {
     const step = stepsOf(document).find((one) => one.address === address && one.change === 'update');
-    const fields = step === undefined || step.unknown.length > 0 ? [] : shownFields(step);
-    if (fields.some((field) => `${path}.`.startsWith(`${field}.`)))
+    if (step !== undefined && step.unknown.length === 0 && differsAt(step, path))
       throw new Breach(3, 'a value differs after adopt --write', `${address} ${path}`);
   }
+}
+
+/** A kind without leaves shows a whole map, in which another key may differ. */
+function differsAt({ leaves, diff }: PlannedStep, path: string): boolean {
+  if (leaves.length > 0) return leaves.some((leaf) => `${path}.`.startsWith(`${leaf.path}.`));
+  const [field = '', ...keys] = path.split('.');
+  const [desired, actual] = ['desired', 'actual'].map((side) => valueAt(diff[field], [side, ...keys].join('.')));
+  return !isSame(desired, actual);
 }
 
 /** `adopt --write` accepts drift. A declared value that was never applied is no drift, so it stays. */

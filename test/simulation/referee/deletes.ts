@@ -57,10 +57,12 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   if (run.argv[0] === 'apply' && run.shown.declared.some((one) => declaredLabel(one) === label))
     throw breach(write, 2, 'a declared resource was pruned', thing);
   const isUser = (other: Thing) => {
-    const { claims, needs } = ledger.biographyOf(other);
+    const { claims, needs, isCertainlyProtected } = ledger.biographyOf(other);
     // An API needs billing only in order to be enabled.
     const isNeeded = needs.includes(label) && !(other.type === 'api' && thing.type === 'billing');
-    return claims.has(run.stack) && isNeeded;
+    // Unprotected contents go with their container. Google still answers those of a soft-deleted one.
+    const goesAlong = other.parent === thing.key && !isCertainlyProtected;
+    return claims.has(run.stack) && isNeeded && !goesAlong;
   };
   const user = [...write.exchange.after.values()].find(isUser);
   if (user !== undefined)

@@ -156,7 +156,8 @@ function ofPolicy(world: World, key: string, policy: StoredPolicy): Handle[] {
 
 function container(world: World, resource: Parameters<World['stamp']>[0], type: string): Handle {
   const edit = (path: string, value: unknown) => {
-    setAt(resource, path, value);
+    // The emulator's projects always have a map of labels.
+    setAt(resource, path, value ?? (path === 'labels' ? {} : undefined));
     world.stamp(resource);
   };
   return {
