@@ -43,9 +43,10 @@ function isUntouched({ biography: { wasTouched, writers, predecessor }, stack }:
   return !wasTouched && [...writers, ...(predecessor?.claims ?? [])].every((other) => other === stack);
 }
 
-/** A deleted folder or project keeps its grants for an undelete. Drift reports the folder or project itself. */
+/** A deleted folder or project keeps its grants and tags for an undelete, and Google still answers them. */
 function waitsInDeletedHolder({ type, parent }: Thing, things: Things): boolean {
-  return type === 'grant' && parent !== null && /^(folders|projects)\/[^/]+$/.test(parent) && !things.has(parent);
+  const isKept = type === 'grant' || type === 'cloudresourcemanager.tagBindings';
+  return isKept && parent !== null && /^(folders|projects)\/[^/]+$/.test(parent) && !things.has(parent);
 }
 
 function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: DriftReport): void {
