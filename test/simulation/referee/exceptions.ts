@@ -5,6 +5,7 @@
 export const EXCEPTIONS = {
   'an edit just before the write': 'Without an etag, the cloud cannot refuse a write that follows an edit closely.',
   'an edit during a create': 'A create sends every declared field, also in the requests that complete it.',
+  'an edit of a hidden value': 'A digest has no trace of a value that may be a secret.',
   'a namesake without a mark': 'The cloud answers nothing that tells the two apart, or the resource holds no data.',
   'a namesake of a found resource': 'Only a create or an adoption records a mark.',
   'a namesake of an unanswered create': 'Nothing says who made a resource that is exactly as declared.',

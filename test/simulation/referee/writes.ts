@@ -29,6 +29,8 @@ const WITH_ETAG = [
   'cloudquotas.quotaPreferences',
 ];
 
+const OVERWRITTEN = 'a field was overwritten that somebody changed after the plan';
+
 /** One write of a confirmed run. */
 export interface Write {
   readonly ledger: Ledger;
@@ -83,6 +85,8 @@ export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
     const isCompleting = cameDuringCreate && stepFor(write, before, 'create', 'replace') !== undefined;
     if (complaint !== null && isCompleting) ledger.excuse('an edit during a create');
     else if (complaint !== null && isUnseenEdit(write, before)) ledger.excuse('an edit just before the write');
+    else if (complaint === OVERWRITTEN && isHiddenInPlan(write, before, dial))
+      ledger.excuse('an edit of a hidden value');
     else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);
     if (run.stack === PREVIEW && [...claims].some((stack) => stack !== PREVIEW))
       throw breach(write, 7, "a preview changed a lasting stack's resource", after);
@@ -107,7 +111,7 @@ function complaintAbout(write: Write, thing: Thing, dial: Dial, written: unknown
   const [inPlan, now] = [planned, thing].map(({ fields }) => valueAt(fields, livePath(dial)));
   return isSame(inPlan, now) || sparesElements(inPlan, now, written) || lastEditor(write, thing, dial) === 'infra'
     ? null
-    : 'a field was overwritten that somebody changed after the plan';
+    : OVERWRITTEN;
 }
 
 /** The write of a list adds and removes only elements that are as the plan saw them, so it undoes nobody's edit. */
@@ -124,15 +128,27 @@ function lastEditor({ history, exchange }: Write, { key }: Thing, dial: Dial): E
   return earlier.findLast(({ before, after }) => before !== after && !isSame(valueIn(before), valueIn(after)))?.by;
 }
 
-/** Somebody edited the thing while the write was on its way, and its API takes no etag. */
-export function isUnseenEdit({ run: { exchanges }, exchange }: Write, { key, type }: Thing): boolean {
-  const raced = exchanges
-    .slice(0, exchanges.indexOf(exchange))
-    .findLast(
-      ({ by, before, after }) =>
-        by === 'console' && changesBetween(before, after).some(({ thing }) => thing.key === key),
-    );
-  return raced?.isRace === true && !WITH_ETAG.includes(type);
+/** `infra` trusts a read for so long, unless the write has had a wait of its own. */
+const FRESH_MS = 5000;
+
+/** Somebody edited the thing while the write was on its way or briefly queued, and its API takes no etag. */
+export function isUnseenEdit({ run: { exchanges }, exchange }: Write, { key, type, name }: Thing): boolean {
+  const earlier = exchanges.slice(0, exchanges.indexOf(exchange));
+  const edit = earlier.findLast(
+    ({ by, before, after }) => by === 'console' && changesBetween(before, after).some(({ thing }) => thing.key === key),
+  );
+  if (edit === undefined || WITH_ETAG.includes(type)) return false;
+  const id = key.split('/').at(-1) ?? key;
+  const hadChanceToSee = ({ by, request, isWrite, at }: Exchange) =>
+    by === 'infra' && (request.includes(name) || request.includes(id)) && (isWrite || at >= edit.at);
+  return edit.isRace === true || (exchange.at - edit.at <= FRESH_MS && !earlier.some(hadChanceToSee));
+}
+
+/** The plan showed that the field changes, but not its live value, because that may be a secret. */
+function isHiddenInPlan(write: Write, thing: Thing, { input }: Dial): boolean {
+  const [field = '', ...keys] = input.split('.');
+  const shown = valueAt(stepFor(write, thing, 'update')?.diff[field], ['actual', ...keys].join('.'));
+  return String(shown).startsWith('***redacted***');
 }
 
 export function judgePolicy(write: Write, { before, after }: Change): void {

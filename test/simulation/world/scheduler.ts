@@ -134,7 +134,16 @@ export class Scheduler {
     const fate: Exchange['fate'] = isLost ? 'lost' : reply?.isError ? 'failed' : 'answered';
     const { text, isWrite } = request;
     const answer = isLost ? '' : (reply?.text ?? '');
-    world.exchanges.push({ by: 'infra', request: text, isWrite, fate, answer, before, after: world.things() });
+    world.exchanges.push({
+      by: 'infra',
+      request: text,
+      isWrite,
+      fate,
+      answer,
+      at: world.now,
+      before,
+      after: world.things(),
+    });
     return isLost ? null : reply?.answer;
   }
 

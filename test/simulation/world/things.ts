@@ -31,6 +31,8 @@ export interface Exchange {
   /** `failed`: the cloud answered with an error. `lost`: `infra` got no answer. */
   readonly fate: 'answered' | 'failed' | 'lost';
   readonly answer: string;
+  /** The world's time. */
+  readonly at: number;
   /** An act in the console while a write of `infra` was on its way. */
   readonly isRace?: boolean;
   readonly before: Things;

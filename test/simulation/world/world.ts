@@ -46,7 +46,17 @@ export class World {
     const before: Things = this.things();
     act();
     const after = this.things();
-    this.exchanges.push({ by: 'console', request, isWrite: true, fate: 'answered', answer: '', isRace, before, after });
+    this.exchanges.push({
+      by: 'console',
+      at: this.now,
+      request,
+      isWrite: true,
+      fate: 'answered',
+      answer: '',
+      isRace,
+      before,
+      after,
+    });
   }
 
   /** Makes `Date` follow this clock: the fake `yc` stamps its resources by it. Returns the undo. */

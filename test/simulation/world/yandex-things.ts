@@ -41,6 +41,9 @@ const PART_TYPES: Readonly<Record<string, string>> = {
   objects: 'storage.objects',
 };
 
+/** The fake keeps these fields when they are cleared. */
+const CLEARED: Readonly<Fields> = { description: '' };
+
 /** A thing with the objects of the state that a console's act changes in place. */
 interface Found {
   readonly key: string;
@@ -90,7 +93,7 @@ export function yandexHandles(state: FakeYcState, onChange: () => void): Handle[
       onChange();
     };
     const edit = (path: string, value: unknown) =>
-      andTell(() => setAt(path.startsWith('deployed.') ? { deployed } : row, path, value));
+      andTell(() => setAt(path.startsWith('deployed.') ? { deployed } : row, path, value ?? CLEARED[path]));
     return [
       { key, type, name, parent, fields: structuredClone({ ...row, deployed }), edit, remove: () => andTell(remove) },
     ];
