@@ -168,9 +168,9 @@ export class Ledger {
         if (exitCode === null && argv.includes('--take-over')) this.cutTakeOvers.add(label);
         if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
           this.givenUpByPreview.add(label);
-        // A tombstone ends the claims of all stacks.
-        for (const each of step.record === 'tombstone' ? STACKS : isRecorded ? [stack] : [])
-          this.applied.delete(`${each} ${label}`);
+        // A tombstone ends the claims of all stacks, and a take-over may. That includes claims on an earlier thing.
+        const endsAll = step.record === 'tombstone' || argv.includes('--take-over');
+        for (const each of endsAll ? STACKS : isRecorded ? [stack] : []) this.applied.delete(`${each} ${label}`);
       }
       for (const thing of [...things.values()].filter((one) => labels.includes(labelOf(one)))) {
         const biography = this.biographyOf(thing);
