@@ -1,6 +1,6 @@
 import { isAtOrBelow } from '../core/changes/baseline.ts';
 import type { UnmanagedField } from '../core/changes/change.ts';
-import { dangersBetween, described } from '../core/changes/dangers.ts';
+import { dangersOfPastChange } from '../core/changes/dangers.ts';
 import { comparableSides, driftFrom, driftVerdict } from '../core/changes/diff.ts';
 import { type Differing, differencesOf } from '../core/changes/differences.ts';
 import type { Omission } from '../core/changes/omissions.ts';
@@ -293,8 +293,7 @@ function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, 
   const { provider, resourceType } = declaration.action;
   const [now, recorded] = comparableSides(live.change);
   const catalogue = catalogues.get(provider);
-  const dangers = catalogue ? dangersBetween(catalogue, resourceType, [recorded, now]) : [];
-  return dangers.filter(({ kind }) => kind !== 'role-lost').map(described);
+  return catalogue ? dangersOfPastChange(catalogue, resourceType, [recorded, now]) : [];
 }
 
 /** A known deviation that drift shows as ignored; from infra.yaml. */

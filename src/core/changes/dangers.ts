@@ -86,6 +86,13 @@ export function dangersBetween(catalogue: DangerCatalogue, resourceType: string,
   ];
 }
 
+/** The dangers of a change that somebody has made already. A role that is lost is none. */
+export function dangersOfPastChange(catalogue: DangerCatalogue, resourceType: string, sides: Sides): DescribedDanger[] {
+  return dangersBetween(catalogue, resourceType, sides)
+    .filter(({ kind }) => kind !== 'role-lost')
+    .map(described);
+}
+
 /** Gives a danger its text, such as "user:ann gains roles/owner", for reporting a change that has already happened. */
 export function described(danger: Danger): DescribedDanger {
   if ('text' in danger) return danger;

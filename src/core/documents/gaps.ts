@@ -1,4 +1,3 @@
-import { mapLeaves } from '../paths.ts';
 import { OTHER_SECRET, REDACTED } from '../secrets/redaction.ts';
 import { redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json } from '../values/value.ts';
@@ -52,6 +51,5 @@ export function uncomparedPlaces(
   { comparedSecrets = [] }: { readonly comparedSecrets?: readonly string[] | undefined },
 ) {
   // An adoption records a live value that it may not show as `OTHER_SECRET`, which equals any other hidden value.
-  const hidden = mapLeaves(desired, (leaf) => (leaf === OTHER_SECRET ? REDACTED : leaf)) as Json;
-  return redactedPlaces(hidden).filter((keys) => !comparedSecrets.includes(keys.join('.')));
+  return redactedPlaces(desired, [REDACTED, OTHER_SECRET]).filter((keys) => !comparedSecrets.includes(keys.join('.')));
 }

@@ -176,11 +176,11 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, hideLike(item, modelsAt(key))]));
 }
 
-/** For each `***redacted***` inside the value, the keys that lead to it. */
-export function redactedPlaces(value: Value): readonly Keys[] {
+/** For each `***redacted***` inside the value, or each of other `placeholders`, the keys that lead to it. */
+export function redactedPlaces(value: Value, placeholders: readonly unknown[] = [REDACTED]): readonly Keys[] {
   const places: Keys[] = [];
   eachLeaf(value, (leaf, keys) => {
-    if (leaf === REDACTED) places.push(keys);
+    if (placeholders.includes(leaf)) places.push(keys);
   });
   return places;
 }

@@ -80,7 +80,9 @@ export class Concealer {
       .filter(({ stack }) => stacks.has(stack))
       .flatMap(({ lastDesired, memory }) => [lastDesired, memory?.spellings ?? null]);
     this.#public = new Set([...inputs.values(), ...applied].flatMap(textsOf));
-    const places = [...inputs.values(), ...owned.map(({ lastDesired }) => lastDesired)].flatMap(redactedPlaces);
+    const places = [...inputs.values(), ...owned.map(({ lastDesired }) => lastDesired)].flatMap((value) =>
+      redactedPlaces(value),
+    );
     const dropped = owned.flatMap(({ memory }) => memory?.dropped ?? []).filter(({ secret }) => secret);
     const droppedPaths = dropped.map(({ path }) => `.${path.replace(/\[.*?\]/g, '')}`);
     this.#secretPaths = [...new Set([...places.map(pathOf), ...droppedPaths])];

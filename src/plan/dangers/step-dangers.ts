@@ -117,7 +117,8 @@ function warningDangers({ diagnostics }: Step): readonly Danger[] {
 /**
  * The dangers in the step's field values, such as a firewall rule that is open to everybody. For an update or a move,
  * they are taken from the provider's comparison. A delete is judged as removing all its fields, and any other change as
- * setting them all. A replacement also takes the roles that only the old resource gave. A new grant has none if its member has that access already (`gainsNothing`).
+ * setting them all. A replacement also takes the roles that only the old resource gave. A new grant has none if its
+ * member has that access already (`gainsNothing`).
  */
 function valueDangers(step: Step, { catalogue, change, gainsNothing }: DangerContext): readonly Danger[] {
   if (step.change === 'create' && gainsNothing) return [];

@@ -315,8 +315,7 @@ function protectionOfFailed(run: DecidedStep): readonly ProviderFact[] {
 export function isAdopted(run: DecidedStep): boolean {
   const ours = ownEntry(run);
   if (ours === null) return false;
-  const live = omit(liveValues(run), missingFields(run));
-  const forms = [live, adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
+  const forms = [presentValues(run), adoptedDesired(run), ...(run.edited ? [run.edited] : [])];
   const kept = ours.isAdoption ? forms.map((values) => withPendingRemovals(values, run, withDroppedLabels(run))) : [];
   return [...forms, ...kept].some((values) => jsonEquals(ours.lastDesired, values));
 }
@@ -332,10 +331,11 @@ export function liveValues({ item, desired, live }: ObservedStep): JsonObject {
   return Object.fromEntries(managed.map((field) => [field, actual[field] ?? (desired[field] as Json)]));
 }
 
-/** The declared top-level fields that the live resource lacks. An adoption accepts that, so it records none of them. */
-function missingFields({ desired, live }: ObservedStep): readonly string[] {
-  const { normalized = {}, diff = {} } = live?.change ?? {};
-  return Object.keys(desired).filter((field) => normalized[field] === null && field in diff);
+/** `liveValues` without the declared fields that the live resource lacks. An adoption accepts that they are missing. */
+function presentValues(run: ObservedStep): JsonObject {
+  const { normalized = {}, diff = {} } = run.live?.change ?? {};
+  const missing = Object.keys(run.desired).filter((field) => normalized[field] === null && field in diff);
+  return omit(liveValues(run), missing);
 }
 
 /**
@@ -345,7 +345,7 @@ function missingFields({ desired, live }: ObservedStep): readonly string[] {
  * (`catalogue.marks`).
  */
 function adoptedDesired(run: ObservedStep): JsonObject {
-  const live = omit(liveValues(run), missingFields(run));
+  const live = presentValues(run);
   if (run.item.catalogue.marks !== undefined) return live;
   const { desired, fields } = run.item.declaration;
   const maps = Object.entries(desired).filter(([field]) => fields[field] === 'merged' && field in live);

@@ -1,7 +1,7 @@
 // `adopt --write`: the edit of the playbook's files that goes with an adoption.
 
 import { readFile } from 'node:fs/promises';
-import { type DescribedDanger, dangersBetween, described } from '../../../core/changes/dangers.ts';
+import { type DescribedDanger, dangersOfPastChange } from '../../../core/changes/dangers.ts';
 import { differencesOf, isModifier } from '../../../core/changes/differences.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../../core/diagnostics.ts';
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
@@ -121,9 +121,7 @@ function valuesToWrite(step: Step, adopted: PlanStep, catalogue: ProviderCatalog
   const live = Object.fromEntries(Object.entries(diff).map(([field, { actual }]) => [field, actual]));
   const type = catalogue.findAction(action, null)?.resourceType ?? '';
   const dangersWith = (fields: JsonObject) =>
-    dangersBetween(catalogue, type, [declared ?? {}, { ...declared, ...fields }])
-      .filter(({ kind }) => kind !== 'role-lost')
-      .map(described);
+    dangersOfPastChange(catalogue, type, [declared ?? {}, { ...declared, ...fields }]);
   return Object.entries(diff).flatMap(([field, sides]) => {
     const all = withWholeBlocks(differencesOf({ diff: { [field]: sides }, leaves: adopted.leaves }), declared);
     const differences = all.filter(({ path }) => !isModifier(path) && !isMark(path, step, catalogue));

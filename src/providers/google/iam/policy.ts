@@ -39,20 +39,19 @@ export function hasGrant(policy: JsonObject, grant: Grant): boolean {
   return bindingsOf(policy).some((binding) => fits(binding, grant) && holds(binding, grant.member));
 }
 
-/** Whether the member has the grant's role under any condition, or none. */
-export function hasRole(policy: JsonObject, { role, member }: Grant): boolean {
+/** The bindings that give the member the grant's role, under any condition or none. */
+export function bindingsOfRole(policy: JsonObject, { role, member }: Grant): readonly JsonObject[] {
   return bindingsOf(policy)
     .map(objectOf)
-    .some((binding) => binding['role'] === role && holds(binding, member));
+    .filter((binding) => binding['role'] === role && holds(binding, member));
 }
 
 /** Whether the member has the role already wherever the grant's condition holds. */
-export function coversGrant(policy: JsonObject, { role, member, condition }: Grant): boolean {
+export function coversGrant(policy: JsonObject, grant: Grant): boolean {
   const expressionOf = (value: Json | undefined) => textAt(objectOf(value), 'expression');
-  return bindingsOf(policy)
-    .map(objectOf)
-    .filter((binding) => binding['role'] === role && holds(binding, member))
-    .some((binding) => implies(expressionOf(condition), expressionOf(binding['condition'])));
+  return bindingsOfRole(policy, grant).some((binding) =>
+    implies(expressionOf(grant.condition), expressionOf(binding['condition'])),
+  );
 }
 
 /** Adds the grant. Returns the same policy if it has the grant already. */

@@ -44,11 +44,11 @@ import { lockoutDoubt, lockoutHint, locksCallerOut, locksEverybodyOut, setsPolic
 import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../../iam/members.ts';
 import {
   addGrant,
+  bindingsOfRole,
   coversGrant,
   type Grant,
   grantKey,
   hasGrant,
-  hasRole,
   isDowngraded,
   type PlacedGrant,
   type PolicyEdit,
@@ -264,7 +264,7 @@ async function observe(policy: JsonObject, target: Target, reads: Reads): Promis
 }
 
 function missing(policy: JsonObject, grant: Grant, { forDelete }: Target): Observation {
-  if (forDelete && hasRole(policy, grant)) {
+  if (forDelete && bindingsOfRole(policy, grant).length > 0) {
     const detail = `This grant does not exist, but ${grant.member} has ${grant.role} under another condition, or without one.`;
     return { kind: 'absent', warnings: [diagnostic('ROLE_REMAINS', detail)] };
   }
