@@ -587,6 +587,7 @@ export interface Fact {
   ephemeral?: boolean;
   remade?: boolean;
   creation_mark?: string;
+  authoritative?: 'roles' | 'policy';
   renamed_to?: string;
   renamed_from?: string;
   depends_on?: Array<string>;

@@ -7,6 +7,9 @@ export type FactVerb = 'ensure' | 'delete' | 'adopt';
 export type FactOutcome = 'planned' | 'changed' | 'noop' | 'deleted' | 'absent' | 'adopted';
 export type Origin = 'created' | 'adopted' | 'found';
 
+/** What an authoritative grant step covers: the roles that it names, or the whole IAM policy. */
+export type Authority = 'roles' | 'policy';
+
 /** The id of a run, a 64-bit integer. It is a number up to 2^53, and a decimal string above that. */
 export type ExecutionId = number | string;
 
@@ -59,6 +62,8 @@ export interface ProviderFact {
    * to 0.4.0 did not write this key.
    */
   readonly creation_mark?: CreationMark;
+  /** For a grant: its step's input `authoritative`. No digest covers it. Releases up to 0.5.0 did not write this key. */
+  readonly authoritative?: Authority;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
   /**

@@ -1,7 +1,14 @@
 import { compareText } from '../graph.ts';
 import type { CreationMark } from '../steps/creation-mark.ts';
 import { type Json, jsonEquals } from '../values/value.ts';
-import { type ExecutionId, type FieldMemory, type Origin, type ProviderFact, UNSCOPED } from './facts.ts';
+import {
+  type Authority,
+  type ExecutionId,
+  type FieldMemory,
+  type Origin,
+  type ProviderFact,
+  UNSCOPED,
+} from './facts.ts';
 
 /**
  * A stack's claim on a resource, as folded from its facts. The model's entry for a URN is the newest claim, and has the
@@ -39,6 +46,8 @@ export interface Owned {
   readonly isEphemeral?: true | undefined;
   /** The creation mark in the resource's newest fact. All claims on the resource have the same mark. */
   readonly creationMark?: CreationMark | undefined;
+  /** For a grant: the input `authoritative` of its step, as this claim's newest fact has it. */
+  readonly authoritative?: Authority | undefined;
   readonly sharing?: Sharing | undefined;
   /**
    * The `protect` that this claim's stack applied. Set only for a shared resource; otherwise see
@@ -315,6 +324,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     isAdoption: fact.verb === 'adopt' || undefined,
     isEphemeral: fact.ephemeral || undefined,
     creationMark: fact.creation_mark,
+    authoritative: fact.authoritative,
   };
 }
 

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 13;
+export const CHECKPOINT_FORMAT = 14;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -72,6 +72,7 @@ function packOwned(owned: Owned) {
     owned.isAdoption ?? null,
     owned.isEphemeral ?? null,
     owned.creationMark ?? null,
+    owned.authoritative ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -97,6 +98,7 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     isAdoption: fields[15] ?? undefined,
     isEphemeral: fields[16] ?? undefined,
     creationMark: fields[17] ?? undefined,
+    authoritative: fields[18] ?? undefined,
   };
 }
 

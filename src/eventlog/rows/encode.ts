@@ -23,6 +23,7 @@ const FACT_KEYS = [
   'shared',
   'ephemeral',
   'remade',
+  'authoritative',
   'renamed_to',
   'renamed_from',
   'desired',

@@ -1,4 +1,4 @@
-import type { FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
+import type { Authority, FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
 import { type IntentBody, OPERATIONS, type OutcomeBody, STATUSES } from '../event-log.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
@@ -120,6 +120,7 @@ const OUTCOMES = new Set<unknown>([
   'adopted',
 ] satisfies FactOutcome[]);
 const ORIGINS = new Set<unknown>(['created', 'adopted', 'found'] satisfies Origin[]);
+const AUTHORITIES = new Set<unknown>(['roles', 'policy'] satisfies Authority[]);
 
 /** The first required field of a fact that is missing or invalid; null if all are right. */
 export function invalidField(fields: LosslessObject): string | null {
@@ -144,6 +145,7 @@ export function acceptFact(value: LosslessJson | undefined): ProviderFact | null
   for (const key of OPTIONAL_TEXTS) if (typeof value[key] === 'string') fields[key] = value[key];
   for (const key of OPTIONAL_FLAGS) if (typeof value[key] === 'boolean') fields[key] = value[key];
   if (ORIGINS.has(value['origin'])) fields['origin'] = value['origin'];
+  if (AUTHORITIES.has(value['authoritative'])) fields['authoritative'] = value['authoritative'];
   if (isListOfTexts(value['depends_on'])) fields['depends_on'] = value['depends_on'];
   if (isFieldMemory(value['memory'])) fields['memory'] = toJson(value['memory']);
   return fact as ProviderFact;

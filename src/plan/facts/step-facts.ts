@@ -62,7 +62,12 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
 function claimKeys(run: DecidedStep): Partial<ProviderFact> {
   const entries = entriesOfStep(run);
   const shared = isShared(run, entries);
-  return { ...(shared && { shared }), ...creationOf(run, entries, shared) };
+  const { authority } = run.item.declaration;
+  return {
+    ...(shared && { shared }),
+    ...creationOf(run, entries, shared),
+    ...(authority && { authoritative: authority.role === null ? 'policy' : 'roles' }),
+  };
 }
 
 /**
@@ -190,9 +195,17 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
   });
-  const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
-  if (!addsToLog(run, fact) && !endsDisposability) return [];
+  if (!addsToLog(run, fact) && !refreshesClaim(run, fact)) return [];
   return [...takeOverFacts(run), ...withRename(run, withKeptBaseline(run, fact))];
+}
+
+/**
+ * Whether the fact changes a key of the claim that no digest covers: the resource stops being disposable, or its step
+ * has gained or lost `authoritative`. A confirmed run records such a fact, but the plan does not show it.
+ */
+function refreshesClaim(run: DecidedStep, fact: ProviderFact): boolean {
+  const endsDisposability = !isInEphemeralStack(run) && wasMadeWhileEphemeral(run, entriesOfStep(run));
+  return endsDisposability || fact.authoritative !== run.owned?.authoritative;
 }
 
 function addsToLog(run: DecidedStep, fact: ProviderFact): boolean {
@@ -204,8 +217,7 @@ export function recordKind(run: DecidedStep & Pick<PlannedStep, 'facts'>): Recor
   if (fact === null) return null;
   if (fact.verb === 'delete') return fact.shared === true ? 'release' : 'tombstone';
   if (formerEntries(run, fact).length > 0) return 'rename';
-  // A fact that only records that the resource is no longer disposable is not shown as a record, and so does not enter
-  // the digest.
+  // A fact that only refreshes the claim is not shown as a record, and so does not enter the digest.
   if (run.change === 'none' && !addsToLog(run, fact)) return null;
   const { protect: _protect, ...rest } = fact;
   const isTaking = run.change === 'adopt' || run.takenClaims.length > 0;

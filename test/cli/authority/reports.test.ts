@@ -102,3 +102,23 @@ test('why says that only an infra.yaml lets it follow a renamed step', async () 
   expect((await cloud.run(['why', 'renamed'])).stdout).toMatch(/renamed\s+step.*infra\.yaml/s);
   expect((await cloud.run(['why', urnOf(BROWSER, BO)])).stdout).not.toContain('infra.yaml');
 });
+
+test("the log follows a step's authoritative, and no plan shows that", async () => {
+  const cloud = await emptyProject();
+  const recorded = () => cloud.rows.findLast(({ type }) => type === 'provider.fact')?.['provider_fact'];
+  declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
+  expectExit(await cloud.converge(), 0);
+  expect(recorded()).not.toHaveProperty('authoritative');
+
+  declare(cloud, [access({ [BROWSER]: [ANN] }, 'roles')]);
+  expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none', record: null }]);
+  expectExit(await cloud.converge(), 0);
+  expect(recorded()).toMatchObject({ authoritative: 'roles', urn: urnOf(BROWSER, ANN) });
+  const rows = cloud.rows.length;
+  expectExit(await cloud.converge(), 0);
+  expect(cloud.rows).toHaveLength(rows);
+
+  declare(cloud, [access({ [BROWSER]: [ANN] }, null)]);
+  expectExit(await cloud.converge(), 0);
+  expect(recorded()).not.toHaveProperty('authoritative');
+});

@@ -36,6 +36,7 @@ export const facts: fc.Arbitrary<ProviderFact> = fc
       origin: fc.constantFrom('created' as const, 'adopted' as const, 'found' as const),
       protect: fc.boolean(),
       creation_mark: fc.constantFrom('uid=1', 'uid=2'),
+      authoritative: fc.constantFrom('roles' as const, 'policy' as const),
       credential: fc.constantFrom('admin', 'other'),
       forgotten: fc.constant(true),
       renamed_from: fc.constantFrom(factOf('a').urn, factOf('b').urn),

@@ -61,6 +61,7 @@ export const FACT_KEYS = {
   ephemeral: z.optional(z.boolean()),
   remade: z.optional(z.boolean()),
   creation_mark: z.optional(text),
+  authoritative: z.optional(z.enum(['roles', 'policy'])),
   renamed_to: z.optional(text),
   renamed_from: z.optional(text),
   depends_on: z.optional(texts),
