@@ -14,6 +14,21 @@ export interface Clock {
   now(): number;
 }
 
+/** The playbooks that infra.yaml lists for the run's stacks, except those of the run. Each is read at most once. */
+export interface OtherPlaybooks {
+  /** Loads them. `errors` are those of the playbooks that do not load. */
+  load(): Promise<{ readonly playbooks: readonly OtherPlaybook[]; readonly errors: readonly Diagnostic[] }>;
+}
+
+export interface OtherPlaybook {
+  /** One playbook, or several as one if they refer to each other. It may then include the run's own. */
+  readonly playbook: Playbook;
+  /** The parts of `playbook` that are not the run's. */
+  readonly others: readonly Playbook[];
+  /** The stack of the steps that name none. */
+  readonly stack: string | null;
+}
+
 /**
  * Everything that the engine needs from outside: providers, the log, time and randomness. The library supplies the
  * implementations.
@@ -26,11 +41,8 @@ export interface EnginePorts {
   /** Fresh random bytes as lower-case hex, for nonces. */
   randomHex(bytes: number): string;
   emit(event: EngineEvent): void;
-  /**
-   * Loads the playbooks that infra.yaml lists under `playbooks:`, except those of this run. Undefined if infra.yaml
-   * lists none.
-   */
-  otherPlaybooks?(): Promise<readonly Playbook[]>;
+  /** Undefined if infra.yaml lists no playbook for the run's stacks. */
+  readonly otherPlaybooks?: OtherPlaybooks;
   /** The policies that each write must satisfy. Undefined if the run has no policies. */
   readonly policies?: Policies | undefined;
   /**

@@ -1,37 +1,86 @@
+// The playbooks that infra.yaml lists for a run's stacks, and that the run was not given.
+import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { type Diagnostic, diagnosticsOf, throwErrors } from '../../core/diagnostics.ts';
-import type { Playbook } from '../../core/steps/step.ts';
+import { type Diagnostic, DiagnosticError, isError, throwErrors } from '../../core/diagnostics.ts';
+import { playbooksIn } from '../../core/steps/step.ts';
+import type { OtherPlaybook, OtherPlaybooks } from '../../plan/ports.ts';
 import { linkSteps } from '../../plan/prepare/link.ts';
 import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
-import { configuredPaths, refuseMissedPlaybooks } from '../workspace/configuration.ts';
+import { type Configuration, configuredPaths, refuseMissedPlaybooks } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { knownTokens } from './credentials.ts';
 import { loadPlaybook } from './load-playbook.ts';
+import { readWorkloads } from './open.ts';
 
-/** Loads the playbooks of infra.yaml that are not part of this run. Throws DiagnosticError. */
+type Loaded = Awaited<ReturnType<OtherPlaybooks['load']>>;
+
+/** Loads the other playbooks of each configuration. One that does not load gives errors, and does not stop the rest. */
 export async function loadOtherPlaybooks(
   call: Call,
-  { config, fullSource: source, options }: LoadedPlaybook,
-): Promise<readonly Playbook[]> {
+  run: LoadedPlaybook,
+  configs: readonly Configuration[],
+): Promise<Loaded> {
+  const loaded = await Promise.all(configs.map((config) => orErrors(() => loadListed(call, run, config))));
+  return joined(loaded);
+}
+
+async function loadListed(call: Call, run: LoadedPlaybook, config: Configuration): Promise<Loaded> {
   const { cwd } = call.host;
-  await refuseMissedPlaybooks(config);
-  const own = new Set(source.files.map(({ fullPath }) => fullPath));
-  const paths = (await configuredPaths(cwd, config)).filter((path) => !own.has(resolve(cwd, path)));
-  const files = await readPlaybookFiles(cwd, paths);
-  const tokenOf = await knownTokens(call, config.credentials);
+  const isOfRun = config === run.config;
+  const options = isOfRun ? run.options : { ...run.options, stack: config.selected?.name ?? null };
   // `--set` and `--workload` go to every playbook.
-  const loadTogether = async (together: readonly PlaybookFile[]) =>
-    (await loadPlaybook(call, { config, source: { ...source, files: together }, options, isBystander: true }, tokenOf))
-      .playbook;
-  try {
-    const playbooks = await Promise.all(files.map((file) => loadTogether([file])));
-    for (const playbook of playbooks) requireComplete(call, { playbook, options });
-    return playbooks;
-  } catch (error) {
-    if (!diagnosticsOf(error).some(mayNeedOtherPlaybook)) throw error;
-    return [await loadTogether([...source.files, ...files])];
-  }
+  const source = isOfRun ? run.fullSource : { ...run.fullSource, workloads: await readWorkloads(call, config) };
+  const tokenOf = await knownTokens(call, config.credentials);
+  const load = async (own: readonly PlaybookFile[], paths: readonly string[]): Promise<Loaded> => {
+    const files = [...own, ...(await readPlaybookFiles(cwd, paths))];
+    const { playbook } = await loadPlaybook(
+      call,
+      { config, source: { ...source, files }, options, isBystander: true },
+      tokenOf,
+    );
+    if (own.length === 0) requireComplete(call, { playbook, options });
+    const other: OtherPlaybook = { playbook, others: playbooksIn(playbook).slice(own.length), stack: options.stack };
+    return { playbooks: [other], errors: [] };
+  };
+  const missed = await orErrors(() => refuseMissedPlaybooks(config).then(() => joined([])));
+  const paths = await otherPaths(cwd, run, config);
+  const each = await Promise.all(paths.map((path) => orErrors(() => load([], [path]))));
+  const needsOthers = (one: Loaded | undefined) => one?.errors.some(mayNeedOtherPlaybook) === true;
+  if (!each.some(needsOthers)) return joined([missed, ...each]);
+  const isBroken = (one: Loaded | undefined) => one?.playbooks.length === 0 && !needsOthers(one);
+  const together = await orErrors(() =>
+    load(
+      source.files,
+      paths.filter((_, index) => !isBroken(each[index])),
+    ),
+  );
+  const rest = each.filter((one) => isBroken(one) || (together.errors.length > 0 && !needsOthers(one)));
+  return joined([missed, ...rest, together]);
+}
+
+/** The listed files that are not the run's, under whatever path it has them. */
+async function otherPaths(
+  cwd: string,
+  { fullSource }: LoadedPlaybook,
+  config: Configuration,
+): Promise<readonly string[]> {
+  const real = (path: string) => realpath(resolve(cwd, path)).catch(() => resolve(cwd, path));
+  const own = new Set(await Promise.all(fullSource.files.map(({ fullPath }) => real(fullPath))));
+  const paths = await configuredPaths(cwd, config);
+  const reals = await Promise.all(paths.map(real));
+  return paths.filter((_, index) => !own.has(reals[index] ?? ''));
+}
+
+function joined(all: readonly Loaded[]): Loaded {
+  return { playbooks: all.flatMap(({ playbooks }) => playbooks), errors: all.flatMap(({ errors }) => errors) };
+}
+
+function orErrors(load: () => Promise<Loaded>): Promise<Loaded> {
+  return load().catch((error: unknown) => {
+    if (!(error instanceof DiagnosticError)) throw error;
+    return { playbooks: [], errors: error.diagnostics.filter(isError) };
+  });
 }
 
 /** Throws DiagnosticError if an input names a step that the playbook does not have. */

@@ -2,8 +2,10 @@ import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { stackName } from '../../core/log/fold.ts';
+import { lazily } from '../../core/values/value.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
+import { stacksOfPlaybooks } from '../../plan/declarations.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { MethodFailure } from '../caller.ts';
@@ -11,6 +13,7 @@ import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
 import { keepPlan, keepSharedPlan } from '../playbooks/stored-plan.ts';
 import { withPorts } from '../wiring/providers.ts';
+import { type Configuration, selectStack } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { type Call, keepingResult, runSettings } from './call.ts';
 import { openPolicies } from './policies.ts';
@@ -74,10 +77,17 @@ export async function withPlaybookRun<T>(
 }
 
 export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): Pick<EnginePorts, 'otherPlaybooks'> {
-  if (loaded === null || loaded.config.playbooks.length === 0) return {};
-  return {
-    otherPlaybooks: async () => (await import('../playbooks/other-playbooks.ts')).loadOtherPlaybooks(call, loaded),
-  };
+  const configs = loaded === null ? [] : listingsOf(loaded);
+  if (loaded === null || configs.length === 0) return {};
+  const reader = () => import('../playbooks/other-playbooks.ts');
+  return { otherPlaybooks: { load: lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs)) } };
+}
+
+/** The configurations that list playbooks for the run: its own, and that of each other stack that its steps name. */
+function listingsOf({ config, playbook, options }: LoadedPlaybook): readonly Configuration[] {
+  const stacks = [...stacksOfPlaybooks([playbook], options)].filter((stack) => stack !== config.selected?.name);
+  const named = stacks.map((stack) => selectStack(config, stack)).filter(({ selected }) => selected?.playbooks != null);
+  return [config, ...named].filter(({ playbooks }) => playbooks.length > 0);
 }
 
 export async function makePlan({ ports, request, loaded }: PlaybookRun): Promise<PlanResult> {

@@ -1,12 +1,11 @@
 // Works out which live grants an authoritative step must not remove: the grants that a playbook declares, and the
 // grants that the log gives to another stack or playbook.
 
-import { type Diagnostic, diagnosticsOf, isError } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
-import { isWithin } from '../../core/steps/address.ts';
 import type { LiveGrant, PolicyQuery } from '../../core/steps/authority.ts';
-import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import { localAddress } from '../../core/steps/step.ts';
 import {
   display,
   displayObject,
@@ -19,11 +18,12 @@ import {
 } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
-import { type LinkedStep, StepResources } from '../../ownership/step-resources.ts';
-import { linkedSteps, recordedBy, skippedSteps } from '../deletion/undeclared.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import { recordedBy } from '../deletion/undeclared.ts';
 import type { EnginePorts } from '../ports.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
+import { stackOf } from '../stack-declarations.ts';
 
 interface GrantsRequest {
   readonly ports: Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
@@ -62,9 +62,11 @@ export interface DeclaredGrants {
 }
 
 export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGrants> {
-  const { ports, prepared, ownership } = request;
+  const { prepared, ownership } = request;
   const { playbook, declared, options } = prepared;
-  const { playbooks: others, linked, unloaded } = await otherSteps(request);
+  const stack = stackOf(request);
+  const { declarations: others, errors } = await stack.others();
+  const all = [stack.given(), others];
   const keys = { ensure: new Set<ResourceKey>(), delete: new Set<ResourceKey>(), read: new Set<ResourceKey>() };
   const owned = [...ownership.model.owned.values()];
   const ownedGrants = owned.filter((one) => ownership.hasTrait(one, 'isGrant'));
@@ -76,43 +78,36 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
    */
   const byLog = new Set<string>();
   const late: LateGrant[] = [];
-  const all = [
-    { name: playbook.name, steps: linkedSteps(ports, ownership, { playbooks: [playbook], declared, options }) },
-    ...linked,
-  ];
-  for (const { name, steps } of all) {
-    const resources = new StepResources(ownership, steps);
-    const grants = [...steps.values()].filter(({ spec }) => spec.isGrant && spec.kind !== 'read');
-    const resolved = grants.map(async (item) => {
+  const declarers = all.flatMap((one) => one.declarers);
+  const resolved = declarers
+    .filter(({ item }) => item.spec.isGrant)
+    .map(async (declarer) => {
+      const { item } = declarer;
       const own = declared.get(item.step.address);
       const isResolvable = item === own && item.declaration.urn === null;
-      return { item, ...(isResolvable ? await request.resolve(own) : { ...item.declaration, isComing: false }) };
+      return { declarer, ...(isResolvable ? await request.resolve(own) : { ...item.declaration, isComing: false }) };
     });
-    for (const { item, desired, isComing } of await Promise.all(resolved)) {
-      const urn = item.catalogue.urnOf(item.declaration, desired) ?? (isComing ? null : resources.urnOf(item));
-      const author = `${item.step.playbook ?? name}/${localAddress(item.step)}`;
-      granted.push(textAt(desired, 'resource'));
-      if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));
-      else if (item.spec.kind !== 'ensure') continue;
-      else if (!isComing && recorded.has(author)) byLog.add(author);
-      // If this run writes a grant on a resource whose name is not known yet, that resource is new. So no live grant
-      // can match it.
-      else if (!isComing || !isUnknown(desired['resource'])) late.push({ ...item, desired, isComing });
-    }
+  for (const { declarer, desired, isComing } of await Promise.all(resolved)) {
+    const { item } = declarer;
+    const urn = item.catalogue.urnOf(item.declaration, desired) ?? (isComing ? null : declarer.urn);
+    const author = `${declarer.playbook.name}/${localAddress(item.step)}`;
+    granted.push(textAt(desired, 'resource'));
+    if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));
+    else if (item.spec.kind !== 'ensure') continue;
+    else if (!isComing && recorded.has(author)) byLog.add(author);
+    // If this run writes a grant on a resource whose name is not known yet, that resource is new. So no live grant can
+    // match it.
+    else if (!isComing || !isUnknown(desired['resource'])) late.push({ ...item, desired, isComing });
   }
-  const skipped = skippedSteps([playbook, ...others]);
   const isOfStep = (claim: Owned) =>
-    byLog.has(`${claim.playbook}/${claim.step}`) ||
-    skipped.some((one) => isWithin(claim.step, one.address) && one.playbook === (claim.playbook ?? one.playbook));
+    byLog.has(`${claim.playbook}/${claim.step}`) || all.some((one) => one.skippedAuthorsOf(claim).length > 0);
   const creating = groupBy(
     request.openIntents.filter(({ intent }) => intent.operation === 'create'),
     ({ intent }) => ownership.keyOf(intent.urn),
   );
   const keysOf = ({ urn, aliases }: Named) => [urn, ...aliases].map((one) => ownership.keyOf(one));
   const isOurs = recordedBy([playbook], options);
-  const ensured = all
-    .flatMap(({ steps }) => [...steps.values()])
-    .filter(({ spec }) => spec.kind === 'ensure' && !spec.isGrant);
+  const ensured = declarers.map(({ item }) => item).filter(({ spec }) => spec.kind === 'ensure' && !spec.isGrant);
   const resources = [
     ...ensured.map(({ spec, declaration: { urn, desired } }) => ({
       ...spec,
@@ -124,7 +119,7 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const lateByRole = groupBy(late, ({ desired: { role } }) => (isUnknown(role) ? null : role));
   return {
     query: { now: request.now, resources, granted },
-    unloaded,
+    unloaded: errors[0] ?? null,
     isAllowed: (grant, { stack, playbook: name }) => {
       const isOthers = (claim: { readonly stack: string; readonly playbook?: string | null }) =>
         claim.stack !== stackName(stack) || (claim.playbook ?? name) !== name;
@@ -141,26 +136,6 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
         .flatMap((role) => lateByRole.get(role) ?? [])
         .filter((one) => mayDeclare(one, grant)),
   };
-}
-
-/**
- * Loads and links the steps of the other playbooks that infra.yaml lists. If that fails, `unloaded` has the first
- * error.
- */
-async function otherSteps({ ports, ownership, prepared: { playbook, options } }: GrantsRequest) {
-  // A playbook that refers to one of this run's playbooks is loaded together with it. Those repeated steps are dropped
-  // below.
-  const own = new Set<string | undefined>(playbooksIn(playbook).map(({ name }) => name));
-  try {
-    const playbooks: readonly Playbook[] = (await ports.otherPlaybooks?.()) ?? [];
-    const linked = playbooks.map((one) => {
-      const steps = [...linkedSteps(ports, ownership, { playbooks: [one], options })];
-      return { name: one.name, steps: new Map(steps.filter(([, { step }]) => !own.has(step.playbook))) };
-    });
-    return { playbooks, linked, unloaded: null };
-  } catch (error) {
-    return { playbooks: [], linked: [], unloaded: diagnosticsOf(error).find(isError) ?? null };
-  }
 }
 
 function mayDeclare({ catalogue, declaration, desired, awaitedReads }: LateGrant, grant: LiveGrant): boolean {

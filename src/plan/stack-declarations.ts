@@ -1,0 +1,174 @@
+// A run knows its whole stack: the playbooks that it was given, and the others that infra.yaml lists. Those others are
+// loaded only when a question can't be answered without them. They declare, and send nothing.
+
+import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
+import { UNSCOPED } from '../core/log/facts.ts';
+import { claimsOn, type Owned } from '../core/log/fold.ts';
+import { localAddress, type Playbook, playbooksIn } from '../core/steps/step.ts';
+import { displayObject, lazily } from '../core/values/value.ts';
+import type { Ownership, Placed } from '../ownership/identity.ts';
+import {
+  Declarations,
+  type Declarer,
+  type Linking,
+  linkedSteps,
+  type Resolved,
+  stacksOfPlaybooks,
+} from './declarations.ts';
+import type { EnginePorts } from './ports.ts';
+import type { Prepared } from './prepare/prepare.ts';
+
+export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
+
+export interface GivenPlaybooks extends Linking {
+  /** The resource that each step's read found, by step address. A step that was not read has no entry. */
+  readonly resolved?: ReadonlyMap<string, Resolved>;
+}
+
+/** The declarations of the listed playbooks that the run was not given. */
+export interface DeclaredElsewhere {
+  /** The step that ensures the resource, under any of its URNs, in a stack of this run that claims it. */
+  declarerOf(
+    urn: string,
+  ): { readonly playbook: string; readonly address: string; readonly isProtected: boolean } | undefined;
+  /** The resources that those playbooks ensure. Their containers, and the resources that they use, must stay. */
+  readonly resources: readonly Placed[];
+  /** The errors of the playbooks that do not load. Such a playbook may declare anything. */
+  readonly errors: readonly Diagnostic[];
+}
+
+/** Some claims, split by whether a playbook of the stack still declares their resources. */
+interface Partition {
+  /** The claims that a given playbook declares. Those that only another playbook declares are in neither list. */
+  readonly declared: readonly Owned[];
+  readonly undeclared: readonly Owned[];
+  /** The URNs of all declarations that were looked at. */
+  readonly urns: readonly string[];
+  /** The errors of the playbooks that were needed, and do not load. */
+  readonly errors: readonly Diagnostic[];
+}
+
+/** All that the playbooks of a run's stacks declare. */
+export class StackDeclarations {
+  readonly #ports: StackPorts;
+  readonly #ownership: Ownership;
+  readonly #run: GivenPlaybooks;
+
+  constructor(ports: StackPorts, ownership: Ownership, run: GivenPlaybooks) {
+    this.#ports = ports;
+    this.#ownership = ownership;
+    this.#run = run;
+  }
+
+  /** The declarations of the playbooks that the run was given. */
+  readonly given = lazily(() => {
+    const { playbooks, resolved } = this.#run;
+    const linked = linkedSteps(this.#ports, this.#ownership, this.#run);
+    return new Declarations(this.#ownership).add(playbooks.flatMap(playbooksIn), linked, resolved);
+  });
+
+  /** The declarations of the other playbooks, and the errors of those that do not load. */
+  readonly others = lazily(async () => {
+    const loaded = (await this.#ports.otherPlaybooks?.load()) ?? { playbooks: [], errors: [] };
+    const errors = [...loaded.errors];
+    const declarations = new Declarations(this.#ownership);
+    for (const { playbook, stack, others } of loaded.playbooks) {
+      try {
+        const linking = { playbooks: [playbook], options: { ...this.#run.options, stack } };
+        declarations.add(others, linkedSteps(this.#ports, this.#ownership, linking));
+      } catch (error) {
+        if (!(error instanceof DiagnosticError)) throw error;
+        errors.push(...error.diagnostics.filter(isError));
+      }
+    }
+    return { declarations, errors };
+  });
+
+  /** Loads the other playbooks only if the given ones leave a claim undeclared. */
+  async partition(claims: readonly Owned[]): Promise<Partition> {
+    if (claims.length === 0) return { declared: [], undeclared: [], urns: [], errors: [] };
+    const given = this.given();
+    const declared = new Set(claims.filter((claim) => given.has(claim)));
+    const left = claims.filter((claim) => !declared.has(claim));
+    const { declarations, errors = [] } = left.length === 0 ? {} : await this.others();
+    return {
+      declared: [...declared],
+      undeclared: left.filter((claim) => !declarations?.has(claim)),
+      urns: [...given.urns, ...(declarations?.urns ?? [])],
+      errors,
+    };
+  }
+
+  /**
+   * The steps of the other playbooks that ensure the resource in a stack of this run. If some of those stacks claim the
+   * resource, only they count. A step without a stack may be applied in any stack.
+   */
+  async ensurers(): Promise<(urn: string) => readonly Declarer[]> {
+    const { declarations } = await this.others();
+    const ofRun = stacksOfPlaybooks(this.#run.playbooks, this.#run.options);
+    return (urn) => {
+      const claiming = new Set(this.#ownership.ownedAs(urn).flatMap((one) => claimsOn(one).map(({ stack }) => stack)));
+      const claimed = [...ofRun].filter((stack) => claiming.has(stack));
+      const stacks = claimed.length > 0 ? claimed : [...ofRun];
+      const isOfStack = (stack: string | null) =>
+        stacks.includes(stack ?? UNSCOPED) || (stack === null && !claiming.has(UNSCOPED));
+      return declarations
+        .declarersOf(urn)
+        .filter(
+          ({ item, step, isDoubtful }) =>
+            item?.spec.kind !== 'delete' && !isDoubtful && isOfStack(item?.stack ?? step.stack),
+        );
+    };
+  }
+}
+
+/** The part of `Planning` that says which stack a run is in. */
+export interface StackRun {
+  readonly ports: StackPorts;
+  readonly ownership: Ownership;
+  readonly prepared: Pick<Prepared, 'playbook' | 'declared' | 'options'>;
+}
+
+const KNOWN = new WeakMap<Ownership, WeakMap<Playbook, StackDeclarations>>();
+
+/** The declarations of a run's stacks. All steps of the run share them. */
+export function stackOf({ ports, ownership, prepared: { playbook, declared, options } }: StackRun): StackDeclarations {
+  const known = KNOWN.get(ownership) ?? new WeakMap<Playbook, StackDeclarations>();
+  const stack =
+    known.get(playbook) ?? new StackDeclarations(ports, ownership, { playbooks: [playbook], declared, options });
+  KNOWN.set(ownership, known.set(playbook, stack));
+  return stack;
+}
+
+/** Loads the playbooks that infra.yaml lists for the run's stacks, and that the run was not given. */
+export async function declaredElsewhere(run: StackRun): Promise<DeclaredElsewhere> {
+  const stack = stackOf(run);
+  const [{ declarations, errors }, ensurersOf] = await Promise.all([stack.others(), stack.ensurers()]);
+  const ensuring = declarations.declarers.filter(({ item }) => item.spec.kind === 'ensure');
+  return {
+    declarerOf(urn) {
+      const all = ensurersOf(urn);
+      const found = all.find(({ step }) => step.protect === true) ?? all[0];
+      return (
+        found && {
+          playbook: found.playbook.path,
+          address: localAddress(found.step),
+          isProtected: found.step.protect === true,
+        }
+      );
+    },
+    resources: ensuring.map(({ item: { spec, declaration }, step, urn }) => ({
+      provider: spec.provider,
+      resourceType: spec.resourceType,
+      urn: urn ?? step.address,
+      lastDesired: displayObject(declaration.desired),
+    })),
+    errors,
+  };
+}
+
+export function invalidPlaybook(error: Diagnostic): Diagnostic {
+  const detail = `It may declare resources that are listed as no longer declared. Its first error: ${error.detail}`;
+  const hint = 'Fix that playbook, or remove it from playbooks: in infra.yaml.';
+  return diagnostic('OTHER_PLAYBOOK_INVALID', detail, { source: error.source, hint });
+}
