@@ -76,11 +76,12 @@ export class Declarations {
       if (spec.kind === 'read' || playbook === undefined) continue;
       const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), resolved?.get(address)];
       const declarer = { playbook, step, item, urn };
-      const named = [{ urn }, owned, live, resources.formerOf(item), ...ownership.withId(live?.id)];
-      const urns = named.flatMap((one) => one?.urn ?? []);
+      const named = [{ urn }, owned, live, ...ownership.withId(live?.id)].flatMap((one) => one?.urn ?? []);
+      const former = resources.formerOf(item);
       this.declarers.push(declarer);
-      for (const one of urns) this.urns.add(one);
-      for (const key of new Set(urns.map((one) => ownership.keyOf(one)))) append(this.#byKey, key, declarer);
+      this.#index(named, declarer);
+      // A `was:` may stay in a step long after its rename, while another resource has got the former name.
+      if (former !== null && former !== owned) this.#index([former.urn], { ...declarer, isDoubtful: true });
       if (owned === null && live === undefined && (urn === null || isRenamable(declaration)))
         append(this.#unresolved, spec.resourceType, declarer);
     }
@@ -88,6 +89,11 @@ export class Declarations {
       for (const step of playbook.steps.filter(isSkipped))
         this.#skipped.push({ playbook, step, item: null, urn: null });
     return this;
+  }
+
+  #index(urns: readonly string[], declarer: Declarer): void {
+    for (const urn of urns) this.urns.add(urn);
+    for (const key of new Set(urns.map((urn) => this.#ownership.keyOf(urn)))) append(this.#byKey, key, declarer);
   }
 
   /** Whether a step names the claim's resource, or may do so. */

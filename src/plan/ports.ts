@@ -14,8 +14,10 @@ export interface Clock {
   now(): number;
 }
 
-/** The playbooks that infra.yaml lists for the run's stacks, except those of the run. Each is read at most once. */
+/** The playbooks that infra.yaml lists for the run's stacks, except those of the run. Each is loaded at most once. */
 export interface OtherPlaybooks {
+  /** Their paths and names, without loading them. A name is null if the file does not tell it. */
+  list(): Promise<readonly { readonly path: string; readonly name: string | null }[]>;
   /** Loads them. `errors` are those of the playbooks that do not load. */
   load(): Promise<{ readonly playbooks: readonly OtherPlaybook[]; readonly errors: readonly Diagnostic[] }>;
 }

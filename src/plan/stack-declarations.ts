@@ -67,7 +67,7 @@ export class StackDeclarations {
     return new Declarations(this.#ownership).add(playbooks.flatMap(playbooksIn), linked, resolved);
   });
 
-  /** The declarations of the other playbooks, and the errors of those that do not load. */
+  /** The declarations and names of the other playbooks, and the errors of those that do not load. */
   readonly others = lazily(async () => {
     const loaded = (await this.#ports.otherPlaybooks?.load()) ?? { playbooks: [], errors: [] };
     const errors = [...loaded.errors];
@@ -81,7 +81,8 @@ export class StackDeclarations {
         errors.push(...error.diagnostics.filter(isError));
       }
     }
-    return { declarations, errors };
+    const names = new Set(loaded.playbooks.flatMap(({ others }) => others.map(({ name }) => name)));
+    return { declarations, names, errors };
   });
 
   /** Loads the other playbooks only if the given ones leave a claim undeclared. */

@@ -34,6 +34,7 @@ import { droppedFields, unmanagedDangers } from '../plan/dangers/step-dangers.ts
 import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import type { Resolved } from '../plan/declarations.ts';
+import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
 import { findUndeclared } from '../plan/deletion/undeclared.ts';
 import type { EnginePorts } from '../plan/ports.ts';
 import { readTime } from '../playbook/syntax/scalars.ts';
@@ -145,6 +146,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   });
   const resources = (await Promise.all(checks)).flat();
   const undeclared = await findUndeclared(request, ownership, { playbooks, resolved, options });
+  const unanswered = await unansweredClaims(request, ownership, { playbooks, resolved, options });
   const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
   const notice = stackNotice(state.model, declared.length + owned.length > 0 ? null : stack);
   const contested = resources.flatMap(({ urn }) => contestedWarning(state, ownership, urn));
@@ -162,7 +164,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
     leftOut,
     diagnostics: [
       ...state.diagnostics,
-      ...undeclared.diagnostics,
+      ...withUnanswered(undeclared.diagnostics, unanswered),
       ...contested,
       ...notice,
       ...resources.flatMap(({ urn }) => remarks.get(urn) ?? []),

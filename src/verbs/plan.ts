@@ -8,6 +8,7 @@ import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
+import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
 import { earlierRequest } from '../plan/intents/messages.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
@@ -72,9 +73,24 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb);
   refuseUnknownRemovals(base, planned);
-  const plan = { ...planned.plan, gaps: gapsOfPlan(base, planned) };
+  const diagnostics = withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned));
+  const plan = { ...planned.plan, diagnostics, gaps: gapsOfPlan(base, planned) };
   emitSummary(planning.ports, plan);
   return { ...planned, plan };
+}
+
+/** An adoption, a clean-up and a destroy from the log are not about all that a playbook answers for. */
+async function unansweredIn(
+  { ports, ownership, prepared }: Planning,
+  { steps }: PlanRun,
+): Promise<readonly Diagnostic[]> {
+  const { verb, playbook, declared, options } = prepared;
+  const kinds = new Set([...declared.values()].map(({ spec }) => spec.kind));
+  const isCleanUp = kinds.has('delete') && !kinds.has('ensure');
+  if (verb === 'adopt' || playbook.isFromLog || isCleanUp) return [];
+  const read = [...steps.values()].filter(({ address, liveId }) => declared.has(address) && liveId !== null);
+  const resolved = new Map(read.map(({ address, urn, liveId }) => [address, { urn, id: liveId }]));
+  return await unansweredClaims(ports, ownership, { playbooks: [playbook], declared, resolved, options });
 }
 
 function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: Plan): void {

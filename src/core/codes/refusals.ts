@@ -41,6 +41,11 @@ export const REFUSALS = {
     'The resource is protected',
     "The resource is protected against deletion: by default, by `protect: true` in its step or in the log, or by the cloud's own setting.",
   ),
+  OTHER_PLAYBOOK: entry(
+    'refused',
+    'Another playbook of the stack has this resource',
+    'The step would rename, move or take over a resource that another playbook of its stack declares. On Yandex Cloud, steps of one name have one logical id, and so mean one resource.',
+  ),
   NOT_OURS: entry(
     'refused',
     'The resource is not owned by this stack',
@@ -124,6 +129,10 @@ export const REFUSALS = {
   OTHER_PLAYBOOK_INVALID: warn(
     'Another playbook of infra.yaml does not load',
     "infra reads every playbook that infra.yaml lists under `playbooks`, to learn which resources are still declared. One of those playbooks has an error, so infra can't tell which resources it declares.",
+  ),
+  NO_PLAYBOOK: warn(
+    'No playbook answers for these resources',
+    "A stack owns resources that no known playbook declares, and that no playbook's `--prune` reaches. Their playbook was renamed, removed or never listed in infra.yaml, or their step had a `stack` of its own.",
   ),
   NOT_PRUNED: warn(
     'An undeclared resource is not pruned',

@@ -146,6 +146,11 @@ export interface OwnershipCatalogue {
    * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
    */
   uniqueName?(resource: Placed): string | null;
+  /**
+   * Only for a provider whose URNs come from the steps' addresses: the values that tell one resource from another, such
+   * as its name, as one key.
+   */
+  identityOf?(resourceType: string, desired: JsonObject): string;
   traitsOf(resourceType: string): ResourceTraits;
   /** The protection that follows from a resource's `fields`, which may be its desired values or the cloud's JSON. */
   dataStateOf?(resourceType: string, fields: JsonObject): DataState;

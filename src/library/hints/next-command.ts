@@ -54,7 +54,8 @@ function withRunFlags(run: HintContext, hint: Hint): Hint {
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
   if (verb === 'recover') return { verb, words: recoverWords(run, given) };
-  const playbook = run.loaded && [...typedWords(run.loaded), ...flagWords(run.flags, 'stack')];
+  const stack = given.includes('--stack') ? [] : flagWords(run.flags, 'stack');
+  const playbook = run.loaded && [...typedWords(run.loaded), ...stack];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
   const [first] = words;

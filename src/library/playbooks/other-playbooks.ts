@@ -1,11 +1,13 @@
 // The playbooks that infra.yaml lists for a run's stacks, and that the run was not given.
+
 import { realpath } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Diagnostic, DiagnosticError, isError, throwErrors } from '../../core/diagnostics.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import type { OtherPlaybook, OtherPlaybooks } from '../../plan/ports.ts';
 import { linkSteps } from '../../plan/prepare/link.ts';
-import { type PlaybookFile, readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
+import { type PlaybookFile, readPlaybookFiles, readTextFile } from '../../playbook/files/playbook-files.ts';
+import { playbookNameIn } from '../../playbook/files/playbook-name.ts';
 import type { Call } from '../run/call.ts';
 import { type Configuration, configuredPaths, refuseMissedPlaybooks } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
@@ -14,6 +16,21 @@ import { loadPlaybook } from './load-playbook.ts';
 import { readWorkloads } from './open.ts';
 
 type Loaded = Awaited<ReturnType<OtherPlaybooks['load']>>;
+
+/** Reads only the name of each other playbook, so that the size of its workflow and data costs nothing. */
+export async function listOtherPlaybooks(
+  { host }: Call,
+  run: LoadedPlaybook,
+  configs: readonly Configuration[],
+): ReturnType<OtherPlaybooks['list']> {
+  const paths = new Set((await Promise.all(configs.map((config) => otherPaths(host.cwd, run, config)))).flat());
+  const nameAt = (path: string) =>
+    readTextFile(resolve(host.cwd, path)).then(
+      ({ text }) => playbookNameIn(text),
+      (error: unknown) => (error instanceof DiagnosticError ? null : Promise.reject(error)),
+    );
+  return Promise.all([...paths].map(async (path) => ({ path, name: await nameAt(path) })));
+}
 
 /** Loads the other playbooks of each configuration. One that does not load gives errors, and does not stop the rest. */
 export async function loadOtherPlaybooks(

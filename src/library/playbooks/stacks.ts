@@ -118,8 +118,10 @@ export function ownStackOf({ playbook, options, config }: Loaded): string | null
  * Where infra.yaml has `stacks`, `--stack` admits no step of another one. Without the flag, only steps that would run
  * with another stack's settings are refused. Throws DiagnosticError.
  */
-export function refuseOtherStacks({ flags }: Call, { playbook, options, config }: Loaded): void {
-  if (stackNames(config).length === 0) return;
+export function refuseOtherStacks({ flags, command }: Call, { playbook, options, config }: Loaded): void {
+  // A clean-up of named resources may be for a stack that the playbook has left.
+  const isCleanUp = command === 'orphans' && flags.planDestroy !== null && flags.targets.length > 0;
+  if (stackNames(config).length === 0 || isCleanUp) return;
   const { selected } = config;
   const isAlone = flags.stack !== null || selected?.isEphemeral === true;
   const isMisplaced = (stack: string) => isAlone || (selected !== null && settingsOfStack(config, stack) !== null);

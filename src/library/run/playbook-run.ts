@@ -80,7 +80,9 @@ export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): P
   const configs = loaded === null ? [] : listingsOf(loaded);
   if (loaded === null || configs.length === 0) return {};
   const reader = () => import('../playbooks/other-playbooks.ts');
-  return { otherPlaybooks: { load: lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs)) } };
+  const list = lazily(async () => (await reader()).listOtherPlaybooks(call, loaded, configs));
+  const load = lazily(async () => (await reader()).loadOtherPlaybooks(call, loaded, configs));
+  return { otherPlaybooks: { list, load } };
 }
 
 /** The configurations that list playbooks for the run: its own, and that of each other stack that its steps name. */

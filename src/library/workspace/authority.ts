@@ -36,11 +36,15 @@ export function authorityOf(
   const given = flags.endpoint === null ? null : endpointSpec(flags.endpoint);
   const chosen = flags.credential === null ? null : credentialSpec(flags.credential, workspace, given !== null);
   const recorded = given === null && logTarget !== null && URL.canParse(logTarget) ? endpointSpec(logTarget) : null;
-  const steps = playbooks.flatMap(({ playbook, options }) =>
-    playbook.steps
-      .filter((step) => step.skip === null && step.auth !== null)
-      .map((step) => ({ step, stack: step.stack ?? options.stack ?? UNSCOPED })),
-  );
+  const withAuth = (part: 'steps' | 'defaults') =>
+    playbooks.flatMap(({ playbook, options }) =>
+      (playbook[part] ?? [])
+        .filter((step) => step.skip === null && step.auth !== null)
+        .map((step) => ({ step, stack: step.stack ?? options.stack ?? UNSCOPED })),
+    );
+  // The last step may have left the playbooks, while the log still has its resource.
+  const lenders = withAuth('steps');
+  const steps = lenders.length > 0 ? lenders : withAuth('defaults');
   // Drift asks for each resource, so the steps are counted once for each provider and stack.
   const usualOf = once((provider: string | undefined) => {
     const ofProvider = steps.filter((item) => provider === undefined || item.step.provider === provider);

@@ -33,6 +33,7 @@ import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
 import { stableResults, unreadIdentity } from './late-results.ts';
 import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
 import { type Reading, type Unusable, wayToRead } from './observe.ts';
+import { judgeByOtherPlaybooks } from './other-playbooks.ts';
 import { requestsOf } from './requests.ts';
 import { secretNotes } from './secret-notes.ts';
 
@@ -274,6 +275,9 @@ async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
   if (run.held !== null) for (const found of occupied) run.note({ ...found, severity: 'warning' });
   else if (hasErrors(occupied)) block(run, ...occupied);
   blockIfAny(run, await whyStopped(context, run));
+  const foreign = await judgeByOtherPlaybooks(context, run);
+  if (run.item.held === null && hasErrors(foreign)) block(run, ...foreign);
+  else for (const found of foreign) run.note({ ...found, severity: 'warning' });
 }
 
 /**

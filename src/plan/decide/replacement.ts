@@ -51,6 +51,7 @@ export function wantsReplacement({ prepared, alreadyWritten }: PlanContext, run:
   const { item, live } = run;
   if (live === null || live.softDeleted || !isReplaceable(item)) return false;
   if (!isConverging(prepared) || alreadyWritten?.has(run.address)) return false;
+  if (run.diagnostics.some((found) => found.code === 'OTHER_PLAYBOOK' && found.severity === 'error')) return false;
   if (prepared.options.replaces?.some((word) => isNamed(item, word))) return true;
   return item.step.replace === true && live.change.fixed.some((path) => isEdited(run, path));
 }

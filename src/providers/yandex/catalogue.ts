@@ -92,6 +92,14 @@ export const yandexCatalogue: ProviderCatalogue = {
       ? null
       : [owner.folderId, resourceType, name].join('/');
   },
+  identityOf: (resourceType, desired) => {
+    const { child } = kindOf(resourceType);
+    if (child === undefined) return textAt(desired, 'name');
+    return JSON.stringify([
+      ...[...child.parents, child.cloudField ?? ''].map((field) => desired[field]),
+      child.keyOf?.(desired),
+    ]);
+  },
   traitsOf,
   // An address has never had this, and a destroy's digest says why a resource stays.
   dataStateOf: (resourceType, fields) => ({

@@ -1,0 +1,140 @@
+// Keeps a step from renaming or taking over a resource that another playbook of its stack declares.
+
+import { quoteArgument } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import { localAddress, playbooksIn } from '../../core/steps/step.ts';
+import { displayObject, type JsonObject, jsonEquals, objectOf } from '../../core/values/value.ts';
+import { isRenamable, placeOf } from '../../ownership/identity.ts';
+import type { LinkedStep } from '../../ownership/step-resources.ts';
+import type { Declarer } from '../declarations.ts';
+import { entriesOfStep } from '../facts/log-entries.ts';
+import { type StackRun, stackOf } from '../stack-declarations.ts';
+import type { DecidedStep } from '../step-run.ts';
+
+/** A resource that a step would give another name or another URN. */
+interface Renamed {
+  readonly urn: string;
+  /** Undefined if the log does not have the resource. */
+  readonly claim: Owned | undefined;
+  /** Only the step's address ties the step to it, so the two may have nothing to do with each other. */
+  readonly isByAddress: boolean;
+}
+
+/**
+ * The errors that forbid an ensure step's rename or take-over, or a warning. The other playbooks are loaded only for a
+ * step that does one of these.
+ */
+export async function judgeByOtherPlaybooks(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {
+  if (run.kind !== 'ensure' || run.urn === null) return [];
+  const renames = await Promise.all(renamedBy(run).map((renamed) => judgeRename(context, run, renamed)));
+  return [...renames.flat(), ...(run.takenClaims.length === 0 ? [] : await judgeTakeOver(context, run))];
+}
+
+function renamedBy(run: DecidedStep): readonly Renamed[] {
+  const { catalogue, declaration, spec } = run.item;
+  const formerClaims = () => entriesOfStep(run).filter(({ urn, stack }) => urn !== run.urn && stack === run.stack);
+  const byClaim = (claim: Owned): Renamed => ({ urn: claim.urn, claim, isByAddress: false });
+  if (catalogue.identityOf !== undefined) {
+    const identityOf = (values: JsonObject) => catalogue.identityOf?.(spec.resourceType, values);
+    const before = run.owned === undefined ? valuesBefore(run) : objectOf(run.owned.lastDesired);
+    const declared = identityOf(displayObject(run.desired));
+    const isOther = identityOf(before) !== declared;
+    const same = isOther ? [{ urn: run.urn ?? '', claim: run.owned, isByAddress: true }] : [];
+    return [...same, ...formerClaims().map(byClaim)];
+  }
+  if (!isRenamable(declaration) || (run.change !== 'update' && run.change !== 'move')) return [];
+  const former = formerClaims();
+  if (former.length > 0 || run.owned !== undefined) return former.map(byClaim);
+  const urn = placeOf(catalogue, declaration, valuesBefore(run));
+  return urn === null || urn === run.urn ? [] : [{ urn, claim: undefined, isByAddress: false }];
+}
+
+/** The step's values, with the live value of each field that it would change. */
+function valuesBefore({ desired, diff }: DecidedStep): JsonObject {
+  const live = Object.entries(diff).map(([field, { actual }]) => [field, actual]);
+  return { ...displayObject(desired), ...Object.fromEntries(live) };
+}
+
+async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed): Promise<readonly Diagnostic[]> {
+  const stack = stackOf(context);
+  const ensurers = (await stack.ensurers())(renamed.urn);
+  const other = ensurers.find(({ item }) => item === null || !agree(item, run.item));
+  if (other !== undefined)
+    return [renamed.isByAddress ? sameAddress(run, other, renamed) : declaredBy(other, renamed.urn)];
+
+  const author = renamed.claim?.playbook ?? null;
+  const { names, errors } = await stack.others();
+  const isKnown =
+    author === null || names.has(author) || playbooksIn(context.prepared.playbook).some(({ name }) => name === author);
+  if (isKnown || ensurers.length > 0) return [];
+  const applied = `The playbook ${JSON.stringify(author)} applied ${renamed.urn} last`;
+  const [error] = errors;
+  if (error !== undefined) {
+    const detail = `${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
+    return [refusal(detail, 'Fix that playbook, or remove it from playbooks: in infra.yaml.')];
+  }
+  if (!renamed.isByAddress) return [];
+  const detail = `${applied}, with a step of the same logical id. This step would make another resource of it.`;
+  if (context.ports.otherPlaybooks !== undefined) {
+    const hint = `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
+    return [{ ...refusal(detail, hint), severity: 'warning' }];
+  }
+  const moved =
+    "If the step has moved here, or its playbook was renamed, list the stack's playbooks under playbooks: in infra.yaml.";
+  return [refusal(detail, `For a resource of its own, ${OWN_ID}. ${moved}`)];
+}
+
+/** Whether two steps that share a resource ask for the same new name. */
+function agree(theirs: LinkedStep, ours: LinkedStep): boolean {
+  const nameOf = ({ catalogue, spec, declaration }: LinkedStep) => {
+    const lastDesired = displayObject(declaration.desired);
+    if (catalogue.identityOf === undefined) return lastDesired;
+    const name = catalogue.uniqueName?.({ ...spec, urn: declaration.urn ?? '', lastDesired }) ?? null;
+    return name && [declaration.urn, name];
+  };
+  return nameOf(ours) !== null && jsonEquals(nameOf(theirs), nameOf(ours));
+}
+
+async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {
+  const stack = stackOf(context);
+  const ensurersOf = await stack.ensurers();
+  const [other] = [run, ...run.takenClaims].flatMap(({ urn }) => ensurersOf(urn ?? ''));
+  if (other !== undefined) {
+    const hint = `Remove it from ${other.playbook.path} first. You can declare it there again afterwards.`;
+    return [refusal(`${stepWords(other)} declares it too, so this playbook does not take it over.`, hint)];
+  }
+  const { declarations } = await stack.others();
+  return run.takenClaims.flatMap((claim) => {
+    const owner = declarations
+      .declarersOf(claim.urn)
+      .find(({ item }) => item?.spec.kind === 'ensure' && item.stack === claim.stack);
+    if (owner === undefined) return [];
+    const detail = `${stepWords(owner)} still declares it in stack ${JSON.stringify(claim.stack)}, and claims it again at its next apply.`;
+    return diagnostic('OTHER_STACK', detail, { hint: `Remove it from ${owner.playbook.path}.` });
+  });
+}
+
+const OWN_ID = 'give this step a logical_id that no other step of the stack has';
+
+function sameAddress(run: DecidedStep, other: Declarer, { urn, claim }: Renamed): Diagnostic {
+  const detail = `${stepWords(other)} has the same logical id, so both steps mean ${urn}. They declare different resources.`;
+  const remedy =
+    claim?.playbook === run.item.playbook
+      ? `This playbook applied it last. Give the step in ${other.playbook.path} a logical_id that no other step of the stack has.`
+      : `For a resource of its own, ${OWN_ID}.`;
+  return refusal(detail, `${remedy} To share one resource, declare it alike in both.`);
+}
+
+function declaredBy(other: Declarer, urn: string): Diagnostic {
+  const hint = `Make the same change in ${other.playbook.path}, or remove the step there.`;
+  return refusal(`${stepWords(other)} declares ${urn}, so this playbook does not rename, move or take it.`, hint);
+}
+
+function stepWords({ playbook, step }: Declarer): string {
+  return `The step ${quoteArgument(localAddress(step))} of ${playbook.path}`;
+}
+
+function refusal(detail: string, hint: string): Diagnostic {
+  return diagnostic('OTHER_PLAYBOOK', detail, { hint });
+}

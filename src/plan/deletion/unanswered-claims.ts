@@ -1,0 +1,157 @@
+// Lists the claims that no playbook answers for. No `--prune` deletes them, because a playbook that infra.yaml does not
+// list may still declare them.
+
+import { advice, type Hint, infra, joinHints, PLAYBOOK } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
+import { claimsOn, isMade, type Owned, stackName } from '../../core/log/fold.ts';
+import { withoutKeys } from '../../core/steps/address.ts';
+import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import { byUrn } from '../../ownership/orphans.ts';
+import { isNameOf, isSelected } from '../../ownership/selection.ts';
+import { stacksOfPlaybooks } from '../declarations.ts';
+import type { VerbOptions } from '../ports.ts';
+import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
+
+/** The most URNs that one message spells out. */
+const MAX_NAMED = 20;
+
+/**
+ * A `NO_PLAYBOOK` diagnostic for each stack and playbook with such claims, and a warning of a playbook that might
+ * declare them but does not load. The other playbooks are loaded only if none of them has the name in a claim.
+ */
+export async function unansweredClaims(
+  ports: StackPorts,
+  ownership: Ownership,
+  run: GivenPlaybooks,
+): Promise<readonly Diagnostic[]> {
+  const { options } = run;
+  const playbooks = run.playbooks.flatMap(playbooksIn);
+  const stacks = stacksOfPlaybooks(playbooks, options);
+  const given = new Set(playbooks.map(({ name }) => name));
+  const claims = [...ownership.model.owned.values()].flatMap(claimsOn);
+  const ofOthers = claims.filter(
+    ({ stack, playbook }) => stacks.has(stack) && playbook !== null && !given.has(playbook),
+  );
+  const ofLeftStacks = playbooks.flatMap((playbook) => inLeftStacks(playbook, claims, stacks, options));
+  if (ofOthers.length + ofLeftStacks.length === 0) return [];
+
+  const listed = (await ports.otherPlaybooks?.list()) ?? [];
+  const names = new Set(listed.map(({ name }) => name));
+  const suspects = [...ofOthers.filter(({ playbook }) => !names.has(playbook)), ...ofLeftStacks].filter((claim) =>
+    isSelected(options, (word) => isNameOf(ownership, claim, word)),
+  );
+  const { undeclared, errors } = await new StackDeclarations(ports, ownership, run).partition(suspects);
+  const groups = groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
+  const found = [...groups.values()].map((group, index) => {
+    const [{ stack, playbook }] = group as [Owned];
+    const isOfGiven = given.has(playbook ?? '');
+    const why = isOfGiven ? 'which has no step in that stack any more' : 'which infra.yaml does not list';
+    const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : '';
+    const urns = group.slice(0, MAX_NAMED).map(({ urn }) => urn);
+    const detail = `Stack ${JSON.stringify(stack)} owns resources from the playbook ${JSON.stringify(playbook)}, ${why}: ${urns.join(', ')}${more}.`;
+    const file = index === 0 ? 'clean-up.yaml' : `clean-up-${index + 1}.yaml`;
+    const hint = joinHints(
+      [
+        ...(isOfGiven ? [] : ['If that playbook is still in use, list it under playbooks: in infra.yaml.']),
+        ...waysOut(ownership, group, { stack, file, paths: listed.map(({ path }) => path) }),
+      ],
+      ' ',
+    );
+    // Without a list, a stack of several playbooks is the likelier cause.
+    const severity = isOfGiven || ports.otherPlaybooks !== undefined ? 'warning' : 'note';
+    return diagnostic('NO_PLAYBOOK', detail, { severity, hint, ...(urns.length === 1 && { urn: urns[0] ?? null }) });
+  });
+  return found.length === 0 ? [] : [...errors.slice(0, 1).map(invalidPlaybook), ...found];
+}
+
+/** Appends `more`, without a second warning of a playbook that does not load. */
+export function withUnanswered(diagnostics: readonly Diagnostic[], more: readonly Diagnostic[]): readonly Diagnostic[] {
+  const isUnloaded = ({ code }: Diagnostic) => code === 'OTHER_PLAYBOOK_INVALID';
+  return [...diagnostics, ...(diagnostics.some(isUnloaded) ? more.filter((one) => !isUnloaded(one)) : more)];
+}
+
+/**
+ * The playbook's claims in stacks that it has left, because the step or loop element with that `stack` is gone. The same
+ * playbook may also be applied to other stacks, with `--stack` or other values. Those stacks answer for themselves, so
+ * a stack counts only if it has none of today's steps, and something shows that its step chose it.
+ */
+function inLeftStacks(
+  playbook: Playbook,
+  claims: readonly Owned[],
+  stacks: ReadonlySet<string>,
+  options: VerbOptions,
+): readonly Owned[] {
+  const own = claims.filter((claim) => claim.playbook === playbook.name);
+  const elsewhere = own.filter(({ stack }) => !stacks.has(stack));
+  if (elsewhere.length === 0) return [];
+  const addresses = new Set<string | null>(playbook.steps.map(localAddress));
+  const usual = stackName(playbook.defaults?.[0]?.stack ?? options.stack);
+  const withOwnStack = new Set(
+    playbook.steps.flatMap(({ name, stack }) => (stack === null || stack === usual ? [] : name)),
+  );
+  const runs = new Set(own.flatMap(({ stack, lastExecutionId }) => (stacks.has(stack) ? [lastExecutionId] : [])));
+  const choseItsStack = ({ step, stack, lastExecutionId }: Owned) =>
+    withOwnStack.has(withoutKeys(step ?? '')) || isNamedAfterKey(stack, step ?? '') || runs.has(lastExecutionId);
+  return [...groupBy(elsewhere, ({ stack }) => stack).values()]
+    .filter((group) => !group.some(({ step }) => addresses.has(step)) && group.some(choseItsStack))
+    .flat();
+}
+
+/** Whether a key of the address is among the words of the stack's name, as `teams[web]/access` is for `team-web`. */
+function isNamedAfterKey(stack: string, address: string): boolean {
+  const words = (text: string) => `-${text.replaceAll(/[_.]/g, '-')}-`;
+  return [...address.matchAll(/\[([^\]]*[^\]\d][^\]]*)\]/g)].some(([, key = '']) => words(stack).includes(words(key)));
+}
+
+interface CleanUp {
+  readonly stack: string;
+  readonly file: string;
+  /** The listed playbooks that the run was not given. */
+  readonly paths: readonly string[];
+}
+
+/** A sentence for the claims that a clean-up deletes, and one for each sort of claim that it would leave. */
+function waysOut(ownership: Ownership, claims: readonly Owned[], { stack, file, paths }: CleanUp): readonly Hint[] {
+  const sortOf = (claim: Owned) => {
+    if (
+      ownership
+        .ownedAs(claim.urn)
+        .flatMap(claimsOn)
+        .some((other) => other.stack !== stack)
+    )
+      return 'shared';
+    return ownership.isProtected(claim) ? 'protected' : 'deletable';
+  };
+  const sorts = groupBy(claims, sortOf);
+  const [deletable = [], shared = [], kept = []] = (['deletable', 'shared', 'protected'] as const).map((sort) =>
+    sorts.get(sort),
+  );
+  const cleanUp = (some: readonly Owned[]) => {
+    const names = some.map(({ urn, playbook, step }) =>
+      some.length > MAX_NAMED && step ? `${playbook}/${withoutKeys(step)}` : urn,
+    );
+    const targets = [...new Set(names)].flatMap((name) => ['--target', name]);
+    const found = some.every(isMade) ? [] : ['--include-found'];
+    return infra('orphans', PLAYBOOK, ...paths, '--stack', stack, ...targets, ...found, '--plan-destroy', file);
+  };
+  const hints: Hint[] = [];
+  if (deletable.length > 0) {
+    const found = deletable.every(isMade) ? '' : ', also those that the stack only found';
+    hints.push(advice`To delete them${found}, run \`${cleanUp(deletable)}\`, and apply that file.`);
+  }
+  if (kept[0] !== undefined)
+    hints.push(
+      `Protection keeps ${firstOf(kept)}. To delete such a resource, declare it in that stack with protect: false, apply that, and destroy it.`,
+    );
+  if (shared[0] !== undefined)
+    hints.push(
+      advice`Another stack claims ${firstOf(shared)} too. To give such a claim up: \`${infra('forget', shared[0].urn, '--stack', stack)}\``,
+    );
+  return hints;
+}
+
+function firstOf([first, ...others]: readonly Owned[]): string {
+  return others.length === 0 ? `${first?.urn}` : `${first?.urn} and ${others.length} more`;
+}

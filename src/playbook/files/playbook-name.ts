@@ -1,0 +1,20 @@
+import { objectOf } from '../../core/values/value.ts';
+import { Findings } from '../yaml/findings.ts';
+import { readYaml } from '../yaml/read.ts';
+import { literalValue } from '../yaml/shape.ts';
+import { child } from '../yaml/tree.ts';
+
+/** The top-level key `metadata`, with the indented, blank and comment lines after it. */
+const METADATA = /^metadata:.*(?:\r?\n(?:[ \t#].*|(?=\r?\n)))*/m;
+
+/** A playbook's `metadata.name`, or null. It parses the whole text only if that key does not stand by itself. */
+export function playbookNameIn(text: string): string | null {
+  return nameIn(METADATA.exec(text)?.[0] ?? '') ?? nameIn(text);
+}
+
+function nameIn(text: string): string | null {
+  const tree = readYaml(text, '', new Findings());
+  const metadata = tree?.kind === 'map' ? child(tree, 'metadata') : null;
+  const name = metadata && objectOf(literalValue(metadata))['name'];
+  return typeof name === 'string' ? name : null;
+}

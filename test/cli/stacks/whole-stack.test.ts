@@ -1,0 +1,294 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
+import { drift, owned } from '../../support/e2e/ownership.ts';
+import { folder, grant, type Step } from '../../support/e2e/playbooks.ts';
+import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
+import { openCloud } from '../yandex/services/support.ts';
+
+type AnyCloud = Cloud | YcCloud;
+type Found = { readonly code: string; readonly severity: string; readonly detail: string; readonly hint: string };
+
+const BOTH = 'playbooks: [shop.yaml, blog.yaml]';
+const viewer = (team: string, keys = {}) =>
+  grant(team, { organization: ORG, role: 'roles/viewer', member: `group:${team}@acme.example` }, keys);
+
+function write(cloud: Cloud, name: string, ...steps: readonly Step[]): void {
+  cloud.write({ name, defaults: { stack: 'prod' }, steps }, `${name}.yaml`);
+}
+
+async function review(cloud: AnyCloud, ...argv: readonly string[]) {
+  const { stdout } = await cloud.run([...argv, '--format', 'json']);
+  return JSON.parse(stdout) as {
+    digest: string;
+    diagnostics: Found[];
+    steps: { address: string; change: string; diagnostics: Found[] }[];
+  };
+}
+
+async function apply(cloud: AnyCloud, ...argv: readonly string[]): Promise<void> {
+  const { digest } = await review(cloud, 'plan', ...argv);
+  expectExit(await cloud.run(['apply', ...argv, '--confirm', digest]), 0);
+}
+
+async function unanswered(cloud: AnyCloud, ...argv: readonly string[]): Promise<readonly Found[]> {
+  return (await review(cloud, ...argv)).diagnostics.filter(({ code }) => code === 'NO_PLAYBOOK');
+}
+
+/** Runs the hint's command as printed, and applies the file that it writes. */
+async function cleanUp(cloud: AnyCloud, found: Found | undefined): Promise<void> {
+  const words = /`infra (orphans [^`]+)`/.exec(found?.hint ?? '')?.[1]?.split(' ') ?? [];
+  const { stdout, stderr } = await cloud.run(words.map((word) => word.replaceAll("'", '')));
+  expect(stdout + stderr).toContain('infra plan clean-up.yaml');
+  expect(readFileSync(join(cloud.folder, 'clean-up.yaml'), 'utf8')).toMatch(/127\.0\.0\.1|yc_profile/);
+  await apply(cloud, 'clean-up.yaml');
+}
+
+async function ownedUrns(cloud: Cloud): Promise<string> {
+  return JSON.stringify((await owned(cloud)).document);
+}
+
+describe('a folder that another playbook declares', () => {
+  const MEDIA = folder('media', { parent: ORG, display_name: 'media' });
+  const VIDEO = folder('video', { parent: ORG, display_name: 'video', was: { display_name: 'media' } });
+
+  async function withShopsFolder(): Promise<Cloud> {
+    const cloud = await openCloudInside();
+    cloud.writeText('infra.yaml', BOTH);
+    write(cloud, 'shop', MEDIA);
+    write(cloud, 'blog', VIDEO);
+    await apply(cloud, 'shop.yaml');
+    return cloud;
+  }
+  const video = async (cloud: Cloud) => stepAt(await review(cloud, 'plan', 'blog.yaml'), 'video');
+
+  it('is not renamed, until that playbook asks for the same name or gives the folder up', async () => {
+    const cloud = await withShopsFolder();
+    expect(await video(cloud)).toMatchObject({
+      change: 'blocked',
+      diagnostics: [{ code: 'OTHER_PLAYBOOK', detail: expect.stringContaining('media of shop.yaml') }],
+    });
+    write(cloud, 'shop', VIDEO);
+    expect((await video(cloud)).change).toBe('update');
+    write(cloud, 'shop', viewer('ops'));
+    expect((await video(cloud)).change).toBe('update');
+  });
+
+  it('is not renamed although no stack owns it', async () => {
+    const cloud = await withShopsFolder();
+    rmSync(join(cloud.folder, '.infra'), { recursive: true });
+    expect(codesOf((await video(cloud)).diagnostics)).toEqual(['OTHER_PLAYBOOK']);
+  });
+
+  it('is not renamed while its playbook does not load, and that stops no other rename', async () => {
+    const cloud = await withShopsFolder();
+    write(cloud, 'blog', folder('own', { parent: ORG, display_name: 'own' }));
+    await apply(cloud, 'blog.yaml');
+    write(cloud, 'blog', VIDEO, folder('own', { parent: ORG, display_name: 'mine', was: { display_name: 'own' } }));
+    cloud.writeText('shop.yaml', 'workflow: [');
+    const plan = await review(cloud, 'plan', 'blog.yaml');
+    expect([stepAt(plan, 'video').change, stepAt(plan, 'own').change]).toEqual(['blocked', 'update']);
+  });
+
+  it('may be shared', async () => {
+    const cloud = await withShopsFolder();
+    write(cloud, 'blog', MEDIA);
+    await apply(cloud, 'blog.yaml');
+    await apply(cloud, 'shop.yaml');
+  });
+});
+
+it('--take-over is refused while another playbook of the stack declares the resource', async () => {
+  const cloud = await openCloudInside();
+  cloud.write({ name: 'old', defaults: { stack: 'dev' }, steps: [viewer('ops')] }, 'old.yaml');
+  await apply(cloud, 'old.yaml');
+  cloud.writeText('infra.yaml', 'playbooks: [shop.yaml, blog.yaml, old.yaml]');
+  write(cloud, 'shop', viewer('ops'));
+  write(cloud, 'blog', viewer('ops'));
+  const step = async () => stepAt(await review(cloud, 'adopt', 'blog.yaml', '--take-over', 'dev'), 'ops');
+  expect(await step()).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'OTHER_PLAYBOOK' }] });
+  write(cloud, 'shop', viewer('web'));
+  expect(await step()).toMatchObject({
+    change: 'adopt',
+    diagnostics: [{ code: 'OTHER_STACK', hint: 'Remove it from old.yaml.' }],
+  });
+});
+
+describe('a claim that no playbook answers for', () => {
+  it('is listed after its playbook was renamed, outlives --prune, and goes by the printed command', async () => {
+    const cloud = await openCloudInside();
+    write(cloud, 'old', viewer('ops'), viewer('agency'), viewer('web'));
+    await apply(cloud, 'old.yaml');
+    cloud.writeText('infra.yaml', BOTH);
+    write(cloud, 'shop', viewer('ops'));
+    write(cloud, 'blog', viewer('web'));
+    for (const verb of ['plan', 'drift', 'destroy']) {
+      const found = await unanswered(cloud, verb, 'shop.yaml');
+      expect(found).toMatchObject([{ severity: 'warning', detail: expect.stringMatching(/"old".*agency@/) }]);
+      expect(found[0]?.detail).not.toMatch(/ops@|web@/);
+      expect((await cloud.run([verb, 'shop.yaml'])).stdout).toContain('agency@');
+    }
+    expect(await unanswered(cloud, 'plan', 'shop.yaml', '--target', 'ops')).toEqual([]);
+    await apply(cloud, 'shop.yaml', '--prune');
+    expect(await ownedUrns(cloud)).toContain('agency@');
+
+    await cleanUp(cloud, (await unanswered(cloud, 'plan', 'shop.yaml', '--stack', 'prod'))[0]);
+    expect(await ownedUrns(cloud)).toMatch(/^(?!.*agency@)(?=.*ops@)(?=.*web@)/);
+    expect(await unanswered(cloud, 'plan', 'shop.yaml')).toEqual([]);
+  });
+
+  it('is only a note without a list of playbooks, and a protected one gets no command that would fail', async () => {
+    const cloud = await openCloudInside();
+    write(cloud, 'shop', viewer('ops'));
+    write(cloud, 'blog', folder('media', { parent: ORG, display_name: 'media' }));
+    await apply(cloud, 'blog.yaml');
+    const [found] = await unanswered(cloud, 'plan', 'shop.yaml');
+    expect(found).toMatchObject({ severity: 'note', hint: expect.stringContaining('protect: false') });
+    expect(found?.hint).not.toContain('orphans');
+  });
+
+  const teams = (...names: readonly string[]): Step => ({
+    ...grant(
+      'teams',
+      { organization: ORG, role: 'roles/viewer', member: 'group:{{ iter.team }}@acme.example' },
+      { stack: 'team-{{ iter.team }}' },
+    ),
+    loop: { in: names, iterator: 'team' },
+  });
+
+  it.each([
+    ['an element has left', [teams('web')], 'playbooks: [shop.yaml]'],
+    ['the loop is empty', [teams()], 'playbooks: [shop.yaml]'],
+    ['infra.yaml has stacks', [teams('web', 'ops')], "playbooks: [shop.yaml]\nstacks: { 'team-*': {}, prod: {} }"],
+  ])('is listed in the stack of a loop element when %s', async (_, steps, config) => {
+    const cloud = await openCloudInside();
+    write(cloud, 'shop', teams('agency', 'web'));
+    await apply(cloud, 'shop.yaml');
+    cloud.writeText('infra.yaml', config);
+    write(cloud, 'shop', ...steps);
+    const found = (await unanswered(cloud, 'plan', 'shop.yaml')).find(({ detail }) => detail.includes('team-agency'));
+    await cleanUp(cloud, found);
+    expect(await ownedUrns(cloud)).toMatch(/^(?!.*agency@)(?=.*web@)/);
+  });
+
+  it('is not one of the same playbook in another stack', async () => {
+    const cloud = await openCloudInside();
+    cloud.write({ steps: [viewer('debug')] });
+    await apply(cloud, 'playbook.yaml', '--stack', 'dev');
+    cloud.write({ steps: [viewer('ops')] });
+    await apply(cloud, 'playbook.yaml', '--stack', 'prod');
+    expect(await unanswered(cloud, 'plan', 'playbook.yaml', '--stack', 'prod')).toEqual([]);
+  });
+});
+
+it("an everyday plan and drift load none of the stack's other playbooks", async () => {
+  const cloud = await openCloudInside();
+  cloud.writeText('infra.yaml', BOTH);
+  write(cloud, 'shop', viewer('ops'));
+  write(cloud, 'blog', viewer('web'));
+  await apply(cloud, 'blog.yaml');
+  await apply(cloud, 'shop.yaml');
+  // Whoever parses or loads this reports an error.
+  cloud.writeText('blog.yaml', `${cloud.readText('blog.yaml')}\ndata: [`);
+  write(cloud, 'shop', viewer('ops'), viewer('new'));
+  expect((await review(cloud, 'plan', 'shop.yaml')).diagnostics).toEqual([]);
+  expect(JSON.stringify((await drift(cloud, 'shop.yaml')).document)).not.toMatch(/_PLAYBOOK/);
+  write(cloud, 'shop', viewer('new'));
+  expect(codesOf((await review(cloud, 'plan', 'shop.yaml')).diagnostics)).toEqual(['OTHER_PLAYBOOK_INVALID']);
+});
+
+describe("two playbooks' steps of one name on Yandex", () => {
+  const disk = (name: string, keys = {}) => ({
+    step: 'data',
+    action: 'yandex.compute.disk.ensure',
+    input: { name, zone_id: 'ru-central1-a', size_gib: 20, blank: true },
+    ...keys,
+  });
+  const NETWORK = { step: 'net', action: 'yandex.vpc.network.ensure', input: { name: 'net' } };
+
+  function declare(cloud: YcCloud, name: string, ...workflow: readonly object[]): void {
+    const defaults = {
+      provider: 'yandex',
+      stack: 'prod',
+      reconcile: 'enforce',
+      auth: { type: 'yc_profile' },
+      settings: { folder_id: FOLDER },
+      identity: { project: 'acme', owner: 'platform' },
+    };
+    cloud.writeText(`${name}.yaml`, JSON.stringify({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow }));
+  }
+
+  async function withShopsDisk(config: string | null = BOTH): Promise<YcCloud> {
+    const cloud = await openCloud();
+    if (config !== null) cloud.writeText('infra.yaml', config);
+    declare(cloud, 'shop', disk('shop-data'));
+    declare(cloud, 'blog', disk('blog-data'));
+    await apply(cloud, 'shop.yaml');
+    return cloud;
+  }
+  const data = async (cloud: YcCloud, ...argv: readonly string[]) => stepAt(await review(cloud, ...argv), 'data');
+  const REFUSED = {
+    change: 'blocked',
+    diagnostics: [{ code: 'OTHER_PLAYBOOK', hint: expect.stringContaining('logical_id') }],
+  };
+
+  it.each([BOTH, null])('are refused, and are two disks with a logical_id (infra.yaml: %s)', async (config) => {
+    const cloud = await withShopsDisk(config);
+    for (const argv of [['plan'], ['adopt'], ['plan', '--replace', 'data']])
+      expect(await data(cloud, ...argv, 'blog.yaml')).toMatchObject(REFUSED);
+    expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('none');
+    declare(cloud, 'blog', disk('blog-data', { logical_id: 'blog-data' }));
+    expect((await data(cloud, 'plan', 'blog.yaml')).change).toBe('create');
+  });
+
+  it('are refused without a log too, if one names the other disk by its id', async () => {
+    const cloud = await withShopsDisk();
+    rmSync(join(cloud.folder, '.infra'), { recursive: true });
+    const [id] = Object.keys(cloud.fake.state().resources.disk);
+    declare(cloud, 'blog', disk('blog-data', { resource_id: id }));
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
+  });
+
+  it('share a disk that they declare alike, and rename it together', async () => {
+    const cloud = await withShopsDisk();
+    declare(cloud, 'blog', disk('shop-data'));
+    await apply(cloud, 'blog.yaml');
+    for (const name of ['shop', 'blog']) declare(cloud, name, disk('our-data'));
+    expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('update');
+  });
+
+  it('are one step if it has moved, or if its playbook was renamed', async () => {
+    const cloud = await withShopsDisk();
+    declare(cloud, 'shop', NETWORK);
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject({ change: 'update', diagnostics: [] });
+    cloud.writeText('infra.yaml', 'playbooks: [blog.yaml]');
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject({
+      change: 'update',
+      diagnostics: [{ code: 'OTHER_PLAYBOOK', severity: 'warning' }],
+    });
+  });
+
+  it('are refused if they give a grant to different roles', async () => {
+    const cloud = await withShopsDisk();
+    const access = (role: string) => ({
+      step: 'data',
+      action: 'yandex.iam.grant.ensure',
+      input: { role, service_account_dependency: 'robot', folder_id: FOLDER },
+    });
+    const robot = { step: 'robot', action: 'yandex.iam.service_account.ensure', input: { name: 'robot' } };
+    declare(cloud, 'shop', robot, access('viewer'));
+    declare(cloud, 'blog', robot, access('storage.viewer'));
+    await apply(cloud, 'shop.yaml');
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
+  });
+
+  it("leave a removed playbook's resource to the printed command", async () => {
+    const cloud = await withShopsDisk('playbooks: [blog.yaml]');
+    declare(cloud, 'gone', NETWORK);
+    await apply(cloud, 'gone.yaml');
+    cloud.writeText('infra.yaml', 'playbooks: [shop.yaml]');
+    await cleanUp(cloud, (await unanswered(cloud, 'plan', 'shop.yaml'))[0]);
+    expect(await unanswered(cloud, 'plan', 'shop.yaml')).toEqual([]);
+  });
+});
