@@ -85,15 +85,14 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
   return [refusal(detail, `For a resource of its own, ${OWN_ID}. ${moved}`)];
 }
 
-/** Whether two steps that share a resource ask for the same new name. */
+/** Whether two steps that share a resource ask for the same name and parent. */
 function agree(theirs: LinkedStep, ours: LinkedStep): boolean {
-  const nameOf = ({ catalogue, spec, declaration }: LinkedStep) => {
-    const lastDesired = displayObject(declaration.desired);
-    if (catalogue.identityOf === undefined) return lastDesired;
-    const name = catalogue.uniqueName?.({ ...spec, urn: declaration.urn ?? '', lastDesired }) ?? null;
-    return name && [declaration.urn, name];
+  const wish = ({ catalogue, spec, declaration: { urn, desired, options } }: LinkedStep) => {
+    const identity = catalogue.identityOf?.(spec.resourceType, displayObject(desired));
+    // Steps of one address may refer to parents with different logical ids.
+    return identity === undefined ? displayObject(desired) : [urn, identity, options['dependencies']];
   };
-  return nameOf(ours) !== null && jsonEquals(nameOf(theirs), nameOf(ours));
+  return jsonEquals(wish(theirs), wish(ours));
 }
 
 async function judgeTakeOver(context: StackRun, run: DecidedStep): Promise<readonly Diagnostic[]> {

@@ -207,6 +207,13 @@ describe("two playbooks' steps of one name on Yandex", () => {
   });
   const NETWORK = { step: 'net', action: 'yandex.vpc.network.ensure', input: { name: 'net' } };
 
+  const access = (role: string) => ({
+    step: 'data',
+    action: 'yandex.iam.grant.ensure',
+    input: { role, service_account_dependency: 'robot', folder_id: FOLDER },
+  });
+  const ROBOT = { step: 'robot', action: 'yandex.iam.service_account.ensure', input: { name: 'robot' } };
+
   function declare(cloud: YcCloud, name: string, ...workflow: readonly object[]): void {
     const defaults = {
       provider: 'yandex',
@@ -271,16 +278,21 @@ describe("two playbooks' steps of one name on Yandex", () => {
 
   it('are refused if they give a grant to different roles', async () => {
     const cloud = await withShopsDisk();
-    const access = (role: string) => ({
-      step: 'data',
-      action: 'yandex.iam.grant.ensure',
-      input: { role, service_account_dependency: 'robot', folder_id: FOLDER },
-    });
-    const robot = { step: 'robot', action: 'yandex.iam.service_account.ensure', input: { name: 'robot' } };
-    declare(cloud, 'shop', robot, access('viewer'));
-    declare(cloud, 'blog', robot, access('storage.viewer'));
+    declare(cloud, 'shop', ROBOT, access('viewer'));
+    declare(cloud, 'blog', ROBOT, access('storage.viewer'));
     await apply(cloud, 'shop.yaml');
     expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(REFUSED);
+  });
+
+  it('make a shared grant again after its account was deleted by hand', async () => {
+    const cloud = await withShopsDisk();
+    for (const name of ['shop', 'blog']) declare(cloud, name, ROBOT, access('viewer'));
+    await apply(cloud, 'shop.yaml');
+    await apply(cloud, 'blog.yaml');
+    cloud.fake.change(({ services }) => {
+      services['iam service-account'] = {};
+    });
+    expect(codesOf((await data(cloud, 'plan', 'shop.yaml')).diagnostics)).not.toContain('OTHER_PLAYBOOK');
   });
 
   it("leave a removed playbook's resource to the printed command", async () => {
