@@ -4,7 +4,7 @@ import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts'
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../core/steps/resource.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
-import { stacksOfPlaybooks } from '../../plan/deletion/undeclared.ts';
+import { stacksOfPlaybooks } from '../../plan/declarations.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { reconcileOf } from '../../plan/prepare/link.ts';
 import type { Flags } from '../flags.ts';

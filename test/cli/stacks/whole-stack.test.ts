@@ -129,6 +129,8 @@ describe('a claim that no playbook answers for', () => {
       expect(found[0]?.detail).not.toMatch(/ops@|web@/);
       expect((await cloud.run([verb, 'shop.yaml'])).stdout).toContain('agency@');
     }
+    await apply(cloud, 'shop.yaml');
+    expect((await cloud.run(['plan', 'shop.yaml'])).stdout).toContain('some resources have no playbook');
     expect(await unanswered(cloud, 'plan', 'shop.yaml', '--target', 'ops')).toEqual([]);
     await apply(cloud, 'shop.yaml', '--prune');
     expect(await ownedUrns(cloud)).toContain('agency@');

@@ -215,7 +215,9 @@ function idleVerdict(plan: Plan): Verdict | string {
 function leftoverLine({ diagnostics, undeclared }: Plan): string | null {
   const warned = (wanted: string) => diagnostics.filter(({ code }) => code === wanted).length;
   const [former, left] = [warned('FORMER_RESOURCE'), undeclared.length + warned('STILL_OWNED')];
-  if (left === 0 && former === 0) return null;
+  const isUnanswered = diagnostics.some(({ code, severity }) => code === 'NO_PLAYBOOK' && severity === 'warning');
+  if (left === 0 && former === 0)
+    return isUnanswered ? 'No step needs a change, but some resources have no playbook. See above.' : null;
   const owned = former >= left ? count(former, 'former resource') : count(left, 'resource');
   return `This deletes nothing, but the stack still owns ${owned}. See above.`;
 }
