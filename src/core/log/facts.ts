@@ -62,7 +62,7 @@ export interface ProviderFact {
    * to 0.4.0 did not write this key.
    */
   readonly creation_mark?: CreationMark;
-  /** For a grant: its step's input `authoritative`. No digest covers it. Releases up to 0.5.0 did not write this key. */
+  /** For a grant: its step's input `authoritative`. Releases up to 0.5.0 did not write this key. */
   readonly authoritative?: Authority;
   readonly renamed_to?: string;
   readonly renamed_from?: string;
