@@ -1,12 +1,14 @@
 // Plans an edit of each field in the provider's facts, replays recorded traffic of Google's APIs, checks yc's command
 // lines, and loads Google's policies; see CONTRIBUTING.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { startVitest } from 'vitest/node';
 
 const SUBFOLDERS = ['recorded', 'recorded-more', 'transcripts'];
+const WORKERS = availableParallelism();
 
 const { values, positionals } = commandLine();
 const [given, ...prefixes] = positionals;
@@ -24,20 +26,33 @@ const checksPolicies = checksAll ? isFolder(policies) : prefixes.includes('polic
 if (checksPolicies && !isFolder(policies)) refuse(`There is no ${policies}.`);
 const google = prefixes.filter((prefix) => !['yc', 'policies', 'facts'].includes(prefix));
 const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
+const facts = { recordings, services: values.service ?? [] };
 
 await startVitest('test', [], {
   root: fileURLToPath(new URL('..', import.meta.url)),
   config: 'test/conformance/vitest.config.ts',
   watch: false,
-  include: [
-    ...(chosen.length > 0 ? ['test/conformance/recordings.replay.ts'] : []),
-    ...(checksFacts ? ['test/conformance/provider-facts.replay.ts'] : []),
-    ...(checksYc ? ['test/conformance/yc-commands.replay.ts'] : []),
-    ...(checksPolicies ? ['test/conformance/policies.replay.ts'] : []),
+  maxWorkers: WORKERS,
+  // Projects start in the order of their names. The facts can't be split, so they come first.
+  projects: [
+    ...(checksFacts ? [project('facts', 'provider-facts', { facts })] : []),
+    ...sharesOf(chosen).map((share, at) => project(`recordings ${at + 1}`, 'recordings', { recordings: share })),
+    ...(checksPolicies ? [project('policies', 'policies', { policies })] : []),
+    ...(checksYc ? [project('yc', 'yc-commands', { ycReference })] : []),
   ],
-  provide: { recordings: chosen, ycReference, policies, facts: { recordings, services: values.service ?? [] } },
   reporters: values.report === undefined ? ['dot'] : ['dot', ['json', { outputFile: values.report }]],
 });
+
+/** A worker runs one file at a time. With a project for each share, several workers run the same file. */
+function project(name, file, provide) {
+  return { extends: true, test: { name, include: [`test/conformance/${file}.replay.ts`], provide } };
+}
+
+/** Deals the files out. Two shares a worker let the workers finish together, but each share loads the source anew. */
+function sharesOf(paths) {
+  const length = Math.min(2 * WORKERS, Math.ceil(paths.length / 10));
+  return Array.from({ length }, (_, share) => paths.filter((_path, at) => at % length === share));
+}
 
 function commandLine() {
   try {
