@@ -1,11 +1,21 @@
-import { causeOf, type Diagnostic, failure } from '../core/diagnostics.ts';
+import { causeOf, type Diagnostic, DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { WriteChange } from '../core/steps/resource.ts';
-import type { LogRow, OpenIntent, OutcomeBody, RowBody, RowContext } from '../eventlog/event-log.ts';
+import type {
+  IntentBody,
+  LogRow,
+  LogState,
+  OpenIntent,
+  OutcomeBody,
+  RowBody,
+  RowContext,
+} from '../eventlog/event-log.ts';
+import type { Ownership } from '../ownership/identity.ts';
 import { isCertain } from '../plan/intents/settlement.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
+import { Races } from './races.ts';
 
 export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;
 
@@ -24,6 +34,8 @@ export interface Intent {
   /** The fact to record if the write succeeds. */
   readonly fact: ProviderFact;
   readonly restarts?: boolean;
+  /** The URNs or cloud ids of other resources that the write deletes. */
+  readonly alsoDeletes?: readonly string[];
   /**
    * An earlier run's open intent for the same write. The append that logs this intent also closes that earlier intent.
    */
@@ -37,6 +49,16 @@ export interface Conclusion {
   readonly facts: readonly ProviderFact[];
   /** The write repeated a create that never got an answer. That first create may still make the resource. */
   readonly isRepeat?: boolean;
+}
+
+/** Another run's row came first, so nothing was logged. `refusals` has the `STALE` error of each step that lost. */
+export class LostRace extends DiagnosticError {
+  readonly refusals: ReadonlyMap<string, Diagnostic>;
+
+  constructor(refusals: ReadonlyMap<string, Diagnostic>) {
+    super([...refusals.values()]);
+    this.refusals = refusals;
+  }
 }
 
 export function requireWritable({ log }: JournalPorts, verb: string): void {
@@ -55,7 +77,7 @@ const STATUS = {
 
 /**
  * The only writer of intents, outcomes and facts to the event log. Each method that writes makes one durable append, or
- * throws DiagnosticError.
+ * throws DiagnosticError. After `watch`, each append is conditional on the rows that other runs have added since `read`.
  */
 export class Journal {
   /** The facts that this run has written. */
@@ -65,6 +87,7 @@ export class Journal {
   readonly executionId: number;
   readonly #ports: JournalPorts;
   readonly #request: JournalRequest;
+  #races: Races | null = null;
 
   constructor(ports: JournalPorts, request: JournalRequest) {
     this.#ports = ports;
@@ -92,16 +115,48 @@ export class Journal {
     }
   }
 
+  /** Reads the log that the run plans from. Call `watch` before the first append. */
+  read(): Promise<LogState> {
+    const { target } = this.#request;
+    return this.#ports.log.read(target, (row) => {
+      if ((row.target ?? target) === target) this.#races?.add(row);
+    });
+  }
+
+  /** `log` is the result of `read`, and `ownership` tells which of its URNs are one resource. */
+  watch(log: LogState, ownership: Ownership): void {
+    this.#races = new Races(ownership, log.openIntents);
+  }
+
+  /** Why the run may not report the resource as present, as far as it has seen the rows of other runs. */
+  whyGoing(fact: () => ProviderFact): Diagnostic | null {
+    return this.#races?.hasDeletes ? this.#races.whyNotClaimed(fact()) : null;
+  }
+
   /** Returns the fact with this run's execution id and confirmed digest. */
   stamp(fact: ProviderFact): ProviderFact {
     const { digest } = this.#request;
     return { ...fact, execution_id: this.executionId, ...(digest === null ? {} : { digest }) };
   }
 
-  /** Logs the intents, which must happen before their requests are sent. Returns each with its sequence number. */
+  /**
+   * Logs the intents, which must happen before their requests are sent. Returns each with its sequence number. Throws
+   * LostRace, and logs none of them, if another run has claimed what one deletes, or deletes what one claims.
+   */
   async intend<T extends Intent>(intents: readonly T[]): Promise<readonly (T & LoggedIntent)[]> {
+    if (intents.length === 0) return [];
     const replaced = intents.flatMap(({ replaces }) => (replaces === undefined ? [] : [closing(replaces, 'failed')]));
-    const rows = await this.#append([...intents.map(intentRow), ...replaced]);
+    const wanted = intents.map(intentRow);
+    const refusals = new Map<string, Diagnostic>();
+    const rows = await this.#append(() => {
+      refusals.clear();
+      for (const row of wanted) {
+        const why = this.#races?.whyNotIntended(row);
+        if (why) refusals.set(row.address, why);
+      }
+      return refusals.size > 0 ? [] : [...wanted, ...replaced];
+    });
+    if (refusals.size > 0) throw new LostRace(refusals);
     return intents.map((intent, index) => {
       const row = rows[index];
       if (row === undefined) throw new TypeError(`the log returned no row for the intent of ${intent.address}`);
@@ -110,34 +165,51 @@ export class Journal {
   }
 
   async conclude(conclusions: readonly Conclusion[]): Promise<void> {
-    await this.#append(conclusions.flatMap((conclusion) => endingRows(outcomeRow(conclusion), conclusion.facts)));
+    if (conclusions.length === 0) return;
+    await this.#append(() => conclusions.flatMap((conclusion) => endingRows(outcomeRow(conclusion), conclusion.facts)));
   }
 
   /** Logs the name of the cloud's long-running operation before a write waits for it. The write's intent stays open. */
   async markPending({ sequence }: LoggedIntent, operation: string): Promise<void> {
-    await this.#append([
+    await this.#append(() => [
       { type: 'provider.outcome', intent_sequence: sequence, status: 'pending', code: null, operation_name: operation },
     ]);
   }
 
-  /** Records facts that needed no cloud write. */
-  async record(facts: readonly ProviderFact[]): Promise<void> {
-    await this.#append(facts.map(factRow));
+  /**
+   * Records facts that needed no cloud write, given as one list for each step. Returns for each step null, or the
+   * `STALE` error if another run's row came first. None of that step's facts is recorded then.
+   */
+  async record(steps: readonly (readonly ProviderFact[])[]): Promise<readonly (Diagnostic | null)[]> {
+    const whyNot = (facts: readonly ProviderFact[]) =>
+      facts.flatMap((fact) => this.#races?.whyNotRecorded(fact) ?? [])[0] ?? null;
+    let refusals: readonly (Diagnostic | null)[] = steps.map(() => null);
+    if (steps.every(({ length }) => length === 0)) return refusals;
+    await this.#append(() => {
+      refusals = steps.map(whyNot);
+      return steps.flatMap((facts, index) => (refusals[index] === null ? facts.map(factRow) : []));
+    });
+    return refusals;
   }
 
   /**
    * Closes the open intents of earlier runs whose outcome a read has made certain. The facts that this records keep the
-   * earlier run's execution id and digest.
+   * earlier run's execution id and digest. It leaves an intent alone whose stack is running, or that another run has
+   * dealt with since the read.
    */
   async resolveIntents(settlements: readonly Settlement[]): Promise<void> {
     const rowsOf = ({ open, verdict, facts }: Settlement) =>
       endingRows(closing(open, verdict === 'done' ? 'done' : 'failed'), facts);
-    await this.#append(settlements.filter(isCertain).flatMap(rowsOf));
+    const certain = settlements.filter(isCertain);
+    if (certain.length === 0) return;
+    await this.#append(() =>
+      certain.filter(({ open, facts }) => !this.#races?.isOvertaken(open, facts)).flatMap(rowsOf),
+    );
   }
 
   /** Closes an earlier run's open intent as `abandoned`, at the user's request. It records no fact. */
   async abandon(open: OpenIntent): Promise<void> {
-    await this.#append([closing(open, 'abandoned')]);
+    await this.#append(() => [closing(open, 'abandoned')]);
   }
 
   #context(): RowContext {
@@ -145,9 +217,16 @@ export class Journal {
     return { execution_id: this.executionId, actor: settings.actor, infra: settings.version, target };
   }
 
-  async #append(rows: readonly RowBody[]): Promise<readonly LogRow[]> {
-    if (rows.length === 0) return [];
-    const written = await this.#ports.log.append(this.#context(), rows).catch((error: unknown) => {
+  async #append(choose: () => readonly RowBody[]): Promise<readonly LogRow[]> {
+    let rows: readonly RowBody[] = [];
+    const chooseNow = () => {
+      const races = this.#races;
+      rows = choose().map((row) =>
+        row.type === 'provider.fact' && races !== null ? factRow(races.besideLaterClaims(row.provider_fact)) : row,
+      );
+      return rows;
+    };
+    const written = await this.#ports.log.append(this.#context(), chooseNow).catch((error: unknown) => {
       this.failure ??= causeOf(error);
       throw error;
     });
@@ -166,10 +245,15 @@ export function openOperation(result: WriteResult): string | null {
   return result.kind === 'uncertain' ? result.why.operation : null;
 }
 
-function intentRow({ address, operation, nonce, fact, restarts }: Intent): RowBody {
+function intentRow({ address, operation, nonce, fact, restarts, alsoDeletes = [] }: Intent): IntentBody {
   const { urn, stack, digest = null } = fact;
   const request = { address, urn, stack, operation, operation_id: nonce, digest, ...(restarts && { restarts }) };
-  return { type: 'provider.intent', ...request, provider_fact: fact };
+  return {
+    type: 'provider.intent',
+    ...request,
+    ...(alsoDeletes.length > 0 && { also_deletes: alsoDeletes }),
+    provider_fact: fact,
+  };
 }
 
 /**

@@ -143,7 +143,7 @@ async function deleteKeys(
   factAfter: (result: WriteResult) => ProviderFact | null,
 ): Promise<{ readonly result: WriteResult; readonly fact: ProviderFact | null }> {
   const { journal, nonce, hooks } = execution;
-  const intent = { address: run.address, operation: 'update', nonce, fact: intended } as const;
+  const intent = { address: run.address, operation: 'update', nonce, fact: intended, alsoDeletes: deletes } as const;
   const intents = await journal.intend([intent]).catch(causeOf);
   if ('code' in intents) return { result: { kind: 'failed', why: intents }, fact: null };
   const operation = { ...writer.operationOf(execution, run), afterIssue: { id: made.resource_id ?? '', deletes } };

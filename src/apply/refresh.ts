@@ -146,8 +146,10 @@ function differenceFromPlan({ deletedUrns }: Execution, run: StepRun, now: StepR
 async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: StepRun): Promise<StepEnd> {
   const { settlement } = run;
   let facts: readonly ProviderFact[] = factsWithoutWrite(now).map((fact) => journal.stamp(fact));
-  if (settlement === null || isCertain(settlement) || now.observation === null) await journal.record(facts);
-  else {
+  if (settlement === null || isCertain(settlement) || now.observation === null) {
+    const [lost] = await journal.record([facts]);
+    if (lost) return ended('refused', run.locate(lost));
+  } else {
     const { open } = settlement;
     const settled = settleIntent(run, open, { seen: now.observation, finding: null });
     if (settled.verdict === 'done') facts = settled.facts;

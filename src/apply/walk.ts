@@ -1,7 +1,7 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { closureOf, type Edges, reversed } from '../core/graph.ts';
-import { ownFact } from '../plan/facts/step-facts.ts';
+import { ownFact, stepFact } from '../plan/facts/step-facts.ts';
 import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { Lane } from '../providers/lifecycle-provider.ts';
@@ -197,14 +197,18 @@ const OUTCOMES: Partial<Record<ChangeKind, Outcome>> = { adopt: 'adopted', block
 async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   const { journal } = execution;
   const facts = runs.map((run) => run.facts.map((fact) => journal.stamp(fact)));
-  const failure = await journal.record(facts.flat()).then(() => null, causeOf);
+  const recorded = await journal.record(facts).catch(causeOf);
   for (const [index, run] of runs.entries()) {
     const fact = ownFact(facts[index] ?? []);
     const hasNothingToAdopt = run.item.reconcile === 'adopt' && run.present === false;
     const isGone = run.kind === 'delete' && run.item.verdict?.kind !== 'shared';
     const unchanged = isGone || hasNothingToAdopt ? 'absent' : 'noop';
     const outcome = OUTCOMES[run.change] ?? unchanged;
-    if (failure !== null && fact !== null) finish(execution, run, ended('failed', failure));
+    const isUnchanged = fact === null && run.kind === 'ensure' && outcome === 'noop' && run.live !== null;
+    const going = isUnchanged ? journal.whyGoing(() => stepFact(run, 'noop')) : null;
+    const lost = going ?? ('code' in recorded ? null : recorded[index]);
+    if ('code' in recorded && fact !== null) finish(execution, run, ended('failed', recorded));
+    else if (lost) finish(execution, run, ended('refused', run.locate(lost)));
     else finish(execution, run, { outcome, diagnostics: [], fact, resource: run.live?.resource ?? null });
   }
 }

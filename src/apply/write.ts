@@ -1,6 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { lazily } from '../core/values/value.ts';
+import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
 import { awaitsRepeat, repeatsUnansweredCreate } from '../plan/intents/unanswered-creates.ts';
@@ -19,7 +19,7 @@ import {
   waitingStep,
   whyStopped,
 } from './execution.ts';
-import { openOperation } from './journal.ts';
+import { LostRace, openOperation } from './journal.ts';
 import { issueKey, whyNotIssued } from './keys.ts';
 import { refresh } from './refresh.ts';
 import { containerToGo, leaveToContainer } from './refused-deletes.ts';
@@ -97,11 +97,8 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
 
   const provider = providerOf(first);
   const logged = lazily(() => logIntents(execution, runs));
-  const failUnlogged = (why: Diagnostic) => {
-    for (const run of runs) finishWrite(execution, run, ended('failed', why));
-  };
-  const unlogged = provider.callsBeforeSend ? null : await logged().then(() => null, causeOf);
-  if (unlogged !== null) return failUnlogged(unlogged);
+  const loggedOrEnded = () => logged().catch((error: unknown) => endUnlogged(execution, runs, error));
+  if (!provider.callsBeforeSend && (await loggedOrEnded()) === null) return;
 
   for (const { address, item, change, urn } of runs)
     ports.emit({ type: 'step_start', address, action: item.step.action, change, urn, words: item.spec.words });
@@ -111,8 +108,8 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
     beforeSend: () => logged().then(() => undefined),
   });
   // If the provider sent nothing, no intent is logged yet. Log it now, because each outcome row refers to an intent.
-  const intents = await logged().catch(causeOf);
-  if ('code' in intents) return failUnlogged(intents);
+  const intents = await loggedOrEnded();
+  if (intents === null) return;
 
   const conclusions = intents.map(({ run, sequence }) => {
     const result = results[runs.indexOf(run)] ?? NO_ANSWER;
@@ -134,6 +131,25 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
       failure === null || isFenced ? endOf(run, result, facts, durationMs) : unrecorded(failure),
     );
   }
+}
+
+/**
+ * Ends a batch whose intents were not logged, and of which nothing was sent. If some of its steps lost a race, only
+ * those are refused, and the other steps are sent without them.
+ */
+async function endUnlogged(execution: Execution, runs: readonly StepRun[], error: unknown): Promise<null> {
+  if (!(error instanceof LostRace)) {
+    for (const run of runs) finishWrite(execution, run, ended('failed', causeOf(error)));
+    return null;
+  }
+  for (const run of runs) {
+    const why = error.refusals.get(run.address);
+    if (why !== undefined) finish(execution, run, ended('refused', run.locate(why)));
+  }
+  const remaining = () => runs.filter(({ end }) => end === null);
+  keepUnreplaced(execution, remaining());
+  await send(execution, remaining());
+  return null;
 }
 
 const NO_ANSWER: WriteResult = {
@@ -208,12 +224,22 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
       nonce,
       fact: journal.stamp(intendedFact(run)),
       restarts: run.write === 'update' && run.live?.restart !== undefined,
+      alsoDeletes: run.write === 'delete' ? takenAlong(run) : [],
       replaces: awaitsRepeat(run) ? run.settlement?.open : undefined,
     })),
   );
   const intents = [...earlier, ...logged];
   for (const one of intents) one.run.intent = { sequence: one.sequence, nonce: one.nonce };
   return intents;
+}
+
+/** The other URNs of a deleted grant, and the ids of resources that go with the step's without being inside it. */
+function takenAlong({ item: { catalogue, spec, declaration }, urn, owned, live }: StepRun): readonly string[] {
+  const states = [owned?.lastDesired, live?.actual]
+    .filter(isJsonObject)
+    .flatMap((fields) => catalogue.dataStateOf?.(spec.resourceType, fields) ?? []);
+  const names = [...(declaration.sameAs ?? []), ...states.flatMap(({ takesAlong }) => takesAlong)];
+  return [...new Set(names)].filter((name) => name !== urn);
 }
 
 function resumed({ settlement }: StepRun): OpenIntent | null {

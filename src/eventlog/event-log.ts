@@ -23,6 +23,8 @@ export interface IntentBody {
   readonly digest: string | null;
   /** The update stops a running resource, so whoever resumes it has to start the resource. */
   readonly restarts?: true | undefined;
+  /** The URNs or cloud ids of other resources that the request deletes, such as a machine's disks or old keys. */
+  readonly also_deletes?: readonly string[] | undefined;
   /** Enough to re-read the resource and record it after a crash. */
   readonly provider_fact: ProviderFact;
 }
@@ -62,6 +64,31 @@ export interface LeaseBody {
 
 export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody | LeaseBody;
 
+/**
+ * The rows of an append, or a function that chooses them. The log calls the function once its `Follower` has had all
+ * earlier rows, and lets no row in between. After a lost race it calls the function again, and the last answer counts.
+ */
+export type Rows = readonly RowBody[] | (() => readonly RowBody[]);
+
+export type RowItem =
+  /** `dropped`: fields of another tool's `desired` that infra does not know. */
+  | { readonly kind: 'fact'; readonly fact: ProviderFact; readonly dropped?: readonly string[] }
+  | { readonly kind: 'intent'; readonly intent: IntentBody }
+  | { readonly kind: 'outcome'; readonly outcome: OutcomeBody }
+  /** A note, or an event without a fact. */
+  | { readonly kind: 'nothing' };
+
+/** A row that another writer appended after a read. */
+export interface LaterRow {
+  readonly sequence: number | null;
+  /** Null: the row counts for every target. */
+  readonly target: string | null;
+  readonly item: RowItem;
+}
+
+/** Gets each row that other writers append after a read, once and in order, before the reader's own next append. */
+export type Follower = (row: LaterRow) => void;
+
 /** The fields that all rows of a run share. */
 export interface RowContext {
   readonly execution_id: number;
@@ -95,6 +122,8 @@ export interface OpenIntent {
   readonly namedOperation: string | null;
   /** The `answer` of an uncertain outcome. */
   readonly answer?: string | undefined;
+  /** Another run holds the lock or lease of the intent's stack, so only that run may settle the intent. */
+  readonly isRunning?: true;
 }
 
 /** Times and claims of a URN in one log. Merging several logs needs them. */
@@ -160,13 +189,13 @@ export interface EventLog {
   readonly url: string;
   readonly writable: boolean;
   /** Folds the log; `target` narrows it to rows of this target. Throws DiagnosticError (LOG_INVALID) on a broken line. */
-  read(target: string): Promise<LogState>;
+  read(target: string, follower?: Follower): Promise<LogState>;
   /** Checks the chain; throws DiagnosticError (CHAIN_BROKEN) naming the first row that does not fit. */
   verify(): Promise<void>;
   /** Takes the locks of the stacks in sorted order; throws DiagnosticError (LOCK_HELD, LOCK_STALE) when one is held. */
   lock(stacks: readonly string[], timeoutMs: number, run?: LockingRun): Promise<HeldLocks>;
   /** Appends rows in one go, fsynced; returns them with sequence and hash. Throws DiagnosticError (LOG_WRITE). */
-  append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]>;
+  append(context: RowContext, rows: Rows): Promise<readonly LogRow[]>;
   head(): Promise<string | null>;
   /** Whether deleting this resource would delete rows of the log. */
   isStoredIn?(resource: DeletionTarget): Promise<boolean>;

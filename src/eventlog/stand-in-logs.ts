@@ -11,7 +11,7 @@ export function standInLog(url: string, name: string, read: EventLog['read']): I
     url,
     writable: false,
     read,
-    readAt: read,
+    readAt: (target) => read(target),
     history: async () => undefined,
     verify: async () => undefined,
     head: async () => null,

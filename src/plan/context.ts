@@ -1,6 +1,7 @@
 import { advice, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
+import { stackName } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
 import type { Reference } from '../core/values/value.ts';
 import type { LogState, OpenIntent } from '../eventlog/event-log.ts';
@@ -26,6 +27,8 @@ export interface Planning extends Aliases {
   readonly prepared: Prepared;
   /** The requests that earlier runs sent without recording an outcome, by the URN of their resource. */
   readonly openIntents: Map<string, OpenIntent>;
+  /** The open requests of other stacks that are running. They are not in `openIntents`, so no step settles them. */
+  readonly runningIntents?: readonly OpenIntent[];
   /** The open intents that `destroy` has already settled while choosing its steps, by step address. */
   readonly settledBefore?: ReadonlyMap<string, Settlement>;
   /**
@@ -82,7 +85,11 @@ export async function startPlanning(
     return urn === null ? [] : [{ urn, isDeleted, open: () => open(item) }];
   });
   const { ownership, unresolved } = await resolveAliases(logged, questions);
-  const openIntents = new Map(log.openIntents.map((one) => [one.intent.urn, one]));
+  // An apply waits for the locks of its own stacks, so their intents are planned as that apply will find them.
+  const stacks = new Set([...prepared.steps.values()].map(({ stack }) => stackName(stack)));
+  const isOfOtherRun = ({ isRunning, intent }: OpenIntent) =>
+    isRunning === true && !stacks.has(intent.stack) && intent.stack !== playbook.ephemeralStack;
+  const openIntents = new Map(log.openIntents.filter((one) => !isOfOtherRun(one)).map((one) => [one.intent.urn, one]));
   const logGap = logGapIn(log.diagnostics);
   return {
     ports,
@@ -92,6 +99,7 @@ export async function startPlanning(
     ownership,
     unresolved,
     openIntents,
+    runningIntents: log.openIntents.filter(isOfOtherRun),
     open,
     sessionOf: readSessions(),
   };

@@ -51,8 +51,9 @@ function stacksToLock(prepared: Prepared): readonly string[] {
 
 async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: Prepared, journal: Journal) {
   const { confirm, settings } = request;
-  const log = await ports.log.read(prepared.target);
+  const log = await journal.read();
   const planning = await startPlanning(ports, prepared, log);
+  journal.watch(log, planning.ownership);
   const earlierFacts = await log.factsOf(confirm);
   // An earlier apply of this digest may have pruned the resource that `--target` names.
   if (earlierFacts.length === 0) refuseUnknownTargets(planning);

@@ -53,8 +53,9 @@ export async function execPlaybook(ports: EnginePorts, request: PlanRequest, onL
   await checkLocally(ports, base);
   const journal = new Journal(ports, { target: base.target, settings, digest: null });
   const work = async () => {
-    const log = await ports.log.read(base.target);
+    const log = await journal.read();
     const planning = await startPlanning(ports, base, log);
+    journal.watch(log, planning.ownership);
     const prepared = blockUnresolved(planning.prepared, planning);
     const steps = new Map<string, StepRun>();
     const execution = startExecution({ ports, prepared, settings, journal, steps, newPlaces: new Map() });

@@ -7,6 +7,7 @@ import { digestOf } from '../core/values/value.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { claimantsOf } from '../ownership/claims.ts';
 import { Ownership } from '../ownership/identity.ts';
+import { runningRequest, WAIT_FOR_RUN } from '../plan/intents/messages.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 
 export interface ForgetRequest {
@@ -46,7 +47,7 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
     if (forgetDigest(target, owned) !== confirm) throw stale(owned);
     const hasRivals = claimsOn(state.model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
     const fact = { ...forgottenFact(owned, journal.executionId, confirm), ...(hasRivals && { shared: true }) };
-    await journal.record([fact]);
+    await journal.record([[fact]]);
     return { digest: confirm, owned, fact, head: await log.head(), already: false };
   });
 }
@@ -76,6 +77,11 @@ async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<Fo
 function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: ForgetRequest): Owned {
   const { urn, stack } = request;
   const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
+  const running = state.openIntents.find(({ intent, isRunning }) => isRunning && intent.urn === (owned?.urn ?? urn));
+  if (running !== undefined) {
+    const detail = `${runningRequest(running, running.intent.urn)}.`;
+    throw cannotForget(owned === null ? 'NOT_OURS' : 'BLOCKED', running.intent, detail, WAIT_FOR_RUN);
+  }
   if (owned === null) {
     const hint = state.openIntents.some(({ intent }) => intent.urn === urn)
       ? advice`Its create was interrupted. Settle that with ${infra('recover')}, then forget it.`

@@ -9,7 +9,7 @@ import { blockUnresolved, type Planning, startPlanning } from '../plan/context.t
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
-import { earlierRequest } from '../plan/intents/messages.ts';
+import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import { type PlanRun, runPlan } from '../plan/planner.ts';
 import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
 import { checkLocally, isConverging, type Prepared } from '../plan/prepare/prepare.ts';
@@ -52,18 +52,19 @@ async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<Pl
   return { plan, digestInput: run.digestInput };
 }
 
-/** Open intents for other resources block nothing here, but somebody should settle them. */
+/** Open intents for other resources block nothing here, but somebody should settle them, unless their stack is running. */
 function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepared): readonly Diagnostic[] {
   const planned = new Set(plan.steps.map(({ urn }) => urn));
   const declared = new Set([...prepared.declared.values()].map(({ declaration }) => declaration.urn));
-  return open
-    .filter(({ intent }) => !planned.has(intent.urn))
+  const interrupted = open
+    .filter(({ intent, isRunning }) => !isRunning && !planned.has(intent.urn))
     .map((one) => {
       const { intent } = one;
       const why = declared.has(intent.urn) ? 'this run does not select' : 'this playbook does not declare';
       const detail = `${earlierRequest(one, intent.urn)}, which ${why}.`;
       return diagnostic('OPEN_INTENT', detail, { urn: intent.urn, hint: infra('recover', '--stack', intent.stack) });
     });
+  return [...interrupted, ...runningNotes(open, (urn) => planned.has(urn))];
 }
 
 /** Turns a playbook's steps into those of the verb, and plans them. All verbs share the planner and the walker. */

@@ -68,11 +68,13 @@ function openIntents(log: LogState, { stack }: RecoverRequest): readonly OpenInt
 }
 
 async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journal: Journal): Promise<RecoverReport> {
-  const log = await ports.log.read(request.target);
-  const open = openIntents(log, request);
+  const log = await journal.read();
+  // A stack that had no open intent at the first read is not locked here, and may have started a run since.
+  const open = openIntents(log, request).filter(({ isRunning }) => !isRunning);
   // A broken policy must stop the run before it closes an intent: a later rollback starts from the open ones.
   const policies = request.rollback ? await request.policiesOf(open.map(({ intent }) => intent.stack)) : undefined;
   const ownership = new Ownership(ports.catalogues, { ...log.model, isEphemeral: request.isEphemeral });
+  journal.watch(log, ownership);
   const recovering: Recovering = { ports, request, journal, ownership, policies };
   const abandoned: RecoverEntry[] = [];
   const inspected: Inspection[] = [];

@@ -9,6 +9,7 @@ import { storeLocation } from '../../src/eventlog/stores/location.ts';
 import { openSharedLog } from '../../src/library/wiring/shared-log.ts';
 import { fakeHost } from '../support/cli-host.ts';
 import { ensureBuilt, environment } from '../support/cli-process.ts';
+import { startRace } from '../support/race.ts';
 import { machine, startCloud, topicWrites, type Variables } from '../support/team.ts';
 import { topic } from '../support/team-project.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -91,6 +92,20 @@ describe.each([
     });
     expect(await Promise.all(codes)).toEqual(EIGHT.map(() => 0));
     expect((await machine(cloud, log).run('log', 'owned')).json.owned).toHaveLength(8);
+  });
+
+  test('a claim and a delete of one topic by two stacks never both succeed', async () => {
+    const log = await server.newLog('race');
+    const { gate, stack } = await startRace(log);
+    const dev = stack('dev', [topic('shared')]);
+    await dev.apply();
+    const held = gate.hold('DELETE', '/topics/shared');
+    const destroying = dev.destroy();
+    await held.reached;
+    const claim = await stack('prod', [topic('shared')]).apply();
+    held.open();
+    expect(claim).toMatchObject({ code: 5, text: expect.stringContaining('is deleting this resource') });
+    expect((await destroying).code).toBe(0);
   });
 
   test('killing a writer or the server loses no confirmed fact', async () => {

@@ -31,6 +31,10 @@ export const OUTCOMES = {
     'An interrupted request is open',
     'An earlier run ended before it recorded the outcome of a request. The next apply reads the resource, and records whether the request took effect.',
   ),
+  RUN_IN_PROGRESS: note(
+    'Another run is at work',
+    "A run holds a stack's lock or lease, and a request of that stack has no outcome yet. No other run settles that request. If it is a delete, no other run can claim its resource.",
+  ),
   INTERRUPTED: entry(
     'uncertain',
     'Interrupted',

@@ -24,7 +24,7 @@ export const REFUSALS = {
   STALE: entry(
     'refused',
     'The resource changed since the plan',
-    '`apply` read the resource again just before writing, and found that it has changed since the plan. `apply` did not touch the resource.',
+    '`apply` read the resource again just before writing, and found that it has changed since the plan. Or the log shows that another run has claimed a resource that this step deletes, or deletes a resource that this step claims. `apply` did not touch the resource.',
   ),
   BLOCKED: entry(
     'refused',

@@ -192,6 +192,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   OUTCOME_UNKNOWN: 'Run `infra recover`, or run the same apply again.',
   NOT_APPLIED: 'Apply again to send the request.',
   OPEN_INTENT: 'Run `infra apply` or `infra recover`; either records the request\'s outcome.',
+  RUN_IN_PROGRESS: 'Wait until that run has ended. `infra doctor` shows who holds the lock.',
   INTERRUPTED: 'Confirm the same digest again to go on, or run `infra recover` to settle open requests.',
 
   // The log

@@ -1,35 +1,45 @@
 import { basename, dirname } from 'node:path';
 import { DiagnosticError, failure } from '../../core/diagnostics.ts';
-import type { LogRow, NoteBody, RowBody, RowContext } from '../event-log.ts';
+import type { LogRow, NoteBody, RowBody, RowContext, Rows } from '../event-log.ts';
 import type { OpenFile } from '../open-file.ts';
 import { hasOtherRows, reason } from '../problems.ts';
 import { readTail } from '../rows/chain.ts';
 import { encodeRow } from '../rows/encode.ts';
-import { bytesOf, type Line } from '../rows/lines.ts';
+import { bytesOf, type Line, type LogFile } from '../rows/lines.ts';
 import { openForAppending, syncFolder, writeNewFile } from './safe-file.ts';
 
 /** Rows that one caller wants written. */
 export interface AppendRequest {
   readonly context: RowContext;
-  readonly rows: readonly RowBody[];
+  readonly rows: Rows;
+}
+
+interface Appender {
+  now(): Date;
+  /** The sequence number of the appender's own last row. */
+  readonly lastWritten: number;
+  /** Gets the log's whole rows before any request chooses its own. */
+  catchUp(file: LogFile): Promise<void>;
 }
 
 /**
- * Appends the rows of all requests, all or none, and syncs them. The caller holds the append lock. `lastWritten` is the
- * sequence number of its own last row. Throws DiagnosticError: LOG_WRITE, LOG_INVALID, UNSAFE_PATH.
+ * Appends the rows of all requests, all or none, and syncs them. The caller holds the append lock. Returns the rows
+ * and the log's new size. Throws DiagnosticError: LOG_WRITE, LOG_INVALID, UNSAFE_PATH.
  */
 export async function appendRows(
   path: string,
   requests: readonly AppendRequest[],
-  now: () => Date,
-  lastWritten: number,
-): Promise<readonly (readonly LogRow[])[]> {
+  { now, lastWritten, catchUp }: Appender,
+): Promise<{ readonly written: readonly (readonly LogRow[])[]; readonly size: number }> {
   const { handle, created } = openForAppending(path);
   try {
     if (created) await syncFolder(dirname(path));
     const { size } = handle.stat();
     let { sequence, prev, lastRow, torn } = readTail({ handle, size, path }, true);
     if (sequence < lastWritten) throw lostRows(path);
+    const end = torn?.offset ?? size;
+    await catchUp({ handle, size: end, path });
+    const chosen = requests.map(({ context, rows }) => ({ context, rows: typeof rows === 'function' ? rows() : rows }));
     const note = torn === null ? null : await setTornAside(handle, torn, `${path}.torn-${sequence + 1}`);
     const recordedAt = now().toISOString();
     let text = lastRow?.terminated === false ? '\n' : '';
@@ -41,9 +51,10 @@ export async function appendRows(
       return row;
     };
     if (note !== null && requests[0] !== undefined) add(requests[0].context, note);
-    const written = requests.map(({ context, rows }) => rows.map((body) => add(context, body)));
-    await writeWhole(handle, torn?.offset ?? size, Buffer.from(text));
-    return written;
+    const written = chosen.map(({ context, rows }) => rows.map((body) => add(context, body)));
+    const bytes = Buffer.from(text);
+    if (bytes.length > 0) await writeWhole(handle, end, bytes);
+    return { written, size: end + bytes.length };
   } catch (error) {
     if (error instanceof DiagnosticError) throw error;
     throw failure('LOG_WRITE', `${path} can't be written: ${reason(error)}.`);

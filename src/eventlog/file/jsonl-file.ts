@@ -1,12 +1,13 @@
 import { basename, dirname, resolve } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import type { Actor, HeldLocks, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
-import type { FoldOptions } from '../fold/fold-log.ts';
+import type { Actor, Follower, HeldLocks, LogRow, LogState, OpenIntent, RowContext, Rows } from '../event-log.ts';
+import { type FoldOptions, LogFold } from '../fold/fold-log.ts';
 import type { InspectableLog } from '../history.ts';
-import { lockAppend, lockStacks } from '../leases/lock.ts';
+import { isStackRunning, lockAppend, lockStacks } from '../leases/lock.ts';
 import { refuseWriting } from '../problems.ts';
-import { bytesOf, eachLine, type LogFile } from '../rows/lines.ts';
+import { readTail } from '../rows/chain.ts';
+import { bytesOf, eachLine, type LogFile, type OnLine } from '../rows/lines.ts';
 import { isDocument, RowReader } from '../rows/read-log.ts';
 import { type AppendRequest, appendBytes, appendRows } from './append.ts';
 import { FileLog, type FileLogOptions } from './file-log.ts';
@@ -39,15 +40,64 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
   #lastWrite: Promise<readonly (readonly LogRow[])[]> = Promise.resolve([]);
   #isPrepared = false;
   #lastWritten = 0;
+  /** The stacks that this run has locked. The process id can't tell: one process may have several runs. */
+  readonly #locked = new Set<string>();
+  /** The follower has had the rows before `offset`. */
+  #following: { readonly follower: Follower; offset: number } | null = null;
+
+  override async read(target: string, follower?: Follower): Promise<LogState> {
+    const options = { ...this.options, target };
+    const { state, offset } = await this.withFile(
+      { state: new LogFold(options).finish(''), offset: 0 },
+      async (file) => ({
+        state: await this.fold(file, options),
+        offset: isDocument(file) ? file.size : (readTail(file, false).torn?.offset ?? file.size),
+      }),
+    );
+    if (follower !== undefined) this.#following = { follower, offset };
+    return { ...state, openIntents: await this.#markRunning(state.openIntents, offset) };
+  }
+
+  /** `offset` is the end of the rows that left these intents open. */
+  async #markRunning(intents: readonly OpenIntent[], offset: number): Promise<readonly OpenIntent[]> {
+    const others = new Set(intents.map(({ intent }) => intent.stack).filter((stack) => !this.#locked.has(stack)));
+    if (others.size === 0) return intents;
+    const running = new Set([...others].filter((stack) => isStackRunning(this.folder, stack, this.options.actor.host)));
+    // A run may have ended, and dropped its lock, while the log was being folded. Its outcomes are then in the log.
+    const answered = new Set<number>();
+    await this.withFile(undefined, (file) =>
+      this.#eachRowFrom(file, offset, ({ item }) => {
+        if (item.kind === 'outcome') answered.add(item.outcome.intent_sequence);
+      }),
+    );
+    const isRunning = ({ intent, sequence }: OpenIntent) => running.has(intent.stack) || answered.has(sequence);
+    return intents.map((open) => (isRunning(open) ? { ...open, isRunning: true } : open));
+  }
+
+  async #eachRowFrom(file: LogFile, offset: number, follower: Follower): Promise<void> {
+    if (offset >= file.size) return;
+    const reader = new RowReader(file, this.options);
+    const onLine: OnLine = (line) => {
+      for (const { entry } of reader.parse(line)) follower(entry);
+    };
+    await eachLine(file, onLine, { offset, lines: 0 });
+  }
 
   async lock(stacks: readonly string[], timeoutMs: number): Promise<HeldLocks> {
     await this.#prepare();
-    return lockStacks(this.folder, stacks, this.options.actor, timeoutMs);
+    const held = await lockStacks(this.folder, stacks, this.options.actor, timeoutMs);
+    for (const stack of stacks) this.#locked.add(stack);
+    return {
+      release: () => {
+        for (const stack of stacks) this.#locked.delete(stack);
+        return held.release();
+      },
+    };
   }
 
   /** Appends that arrive during a write share the next lock, write and fsync. */
-  async append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]> {
-    if (rows.length === 0) return [];
+  async append(context: RowContext, rows: Rows): Promise<readonly LogRow[]> {
+    if (typeof rows !== 'function' && rows.length === 0) return [];
     const index = this.#waiting.push({ context, rows }) - 1;
     const write = () => this.#write(this.#waiting.splice(0));
     // The first request of a batch queues its write, which runs even if the previous one failed.
@@ -66,8 +116,16 @@ export class JsonlLog extends FileLog<JsonlLogOptions> implements InspectableLog
     const { actor, now = () => new Date() } = this.options;
     await this.#prepare();
     const lock = await lockAppend(this.folder, basename(this.#path), actor);
-    const written = await appendRows(this.#path, batch, now, this.#lastWritten).finally(() => lock.release());
-    this.#lastWritten = written.at(-1)?.at(-1)?.global_sequence ?? this.#lastWritten;
+    const following = this.#following;
+    const catchUp = async (file: LogFile) => {
+      if (following === null) return;
+      await this.#eachRowFrom(file, following.offset, following.follower);
+      following.offset = file.size;
+    };
+    const appender = { now, lastWritten: this.#lastWritten, catchUp };
+    const { written, size } = await appendRows(this.#path, batch, appender).finally(() => lock.release());
+    if (following !== null) following.offset = size;
+    this.#lastWritten = written.flat().at(-1)?.global_sequence ?? this.#lastWritten;
     return written;
   }
 

@@ -29,7 +29,7 @@ export function combineLogs(writable: InspectableLog, others: readonly Inspectab
   return {
     url: writable.url,
     writable: writable.writable,
-    read: (target) => readAll((log) => log.read(target)),
+    read: (target, follower) => readAll((log) => log.read(target, log === writable ? follower : undefined)),
     readAt: (target, at) => readAll((log) => log.readAt(target, at)),
     history: async (onRow, wants, warn) => {
       for (const log of [...others, writable]) await log.history(onRow, wants, warn);

@@ -29,7 +29,7 @@ export function openEhdbLog(options: EhdbLogOptions): InspectableLog {
   return {
     url,
     writable: false,
-    read,
+    read: (target) => read(target),
     readAt: read,
     async history(onRow, _wants, warn) {
       const warnings = await eachRow(server, (row, number) => onRow(historyRow(number, row)));

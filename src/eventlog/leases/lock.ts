@@ -53,6 +53,16 @@ export function lockAppend(folder: string, name: string, actor: Actor, waitMs = 
   return takeLock({ folder, kind: 'append', name }, actor, performance.now() + waitMs);
 }
 
+/** Whether a run holds the stack's lock. A holder on another host counts, because nothing proves that it is dead. */
+export function isStackRunning(folder: string, stack: string, host: string): boolean {
+  const holder = readLockFile(lockPath(folder, 'stack', stack));
+  return holder !== null && livenessOf(holder, host) !== 'dead';
+}
+
+function lockPath(folder: string, kind: 'stack' | 'append', name: string): string {
+  return join(locksFolder(folder), `${kind}-${sha256Hex(name).slice(0, 32)}.lock`);
+}
+
 async function takeLock(
   { folder, kind, name }: { readonly folder: string; readonly kind: 'stack' | 'append'; readonly name: string },
   actor: Actor,
@@ -62,7 +72,7 @@ async function takeLock(
   makeFolder(locks);
   if (lstatSync(locks).isSymbolicLink())
     throw failure('UNSAFE_PATH', `${locks} is a symbolic link; infra doesn't follow it.`);
-  const path = join(locks, `${kind}-${sha256Hex(name).slice(0, 32)}.lock`);
+  const path = lockPath(folder, kind, name);
   const me = thisProcess(`${kind} ${name}`, actor);
   for (let holder = takeLockFile(path, me); holder !== null; holder = takeLockFile(path, me)) {
     const isDead = livenessOf(holder, me.host) === 'dead';

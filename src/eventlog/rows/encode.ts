@@ -32,6 +32,17 @@ const FACT_KEYS = [
   'memory',
 ] as const satisfies readonly (keyof ProviderFact)[];
 
+const INTENT_KEYS = [
+  'address',
+  'urn',
+  'stack',
+  'operation',
+  'operation_id',
+  'digest',
+  'restarts',
+  'also_deletes',
+] as const;
+
 /** One JSON line with its line end, chained to `prev` and sealed with its own hash. */
 export function encodeRow(
   { execution_id, actor: { user, host }, infra, target }: RowContext,
@@ -50,7 +61,7 @@ function payload(body: RowBody): string {
     case 'provider.fact':
       return `"provider_fact":{${members(body.provider_fact, FACT_KEYS)}}`;
     case 'provider.intent': {
-      const request = members(body, ['address', 'urn', 'stack', 'operation', 'operation_id', 'digest', 'restarts']);
+      const request = members(body, INTENT_KEYS);
       // Marked as planned, so that other tools do not mistake an intent for ownership.
       return `${request},"provider_fact":{${members({ ...body.provider_fact, outcome: 'planned' }, FACT_KEYS)}}`;
     }

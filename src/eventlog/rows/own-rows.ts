@@ -1,6 +1,6 @@
 import type { Authority, FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
-import { type IntentBody, OPERATIONS, type OutcomeBody, STATUSES } from '../event-log.ts';
+import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
 import type { Line } from './lines.ts';
 import {
@@ -26,14 +26,6 @@ export interface Entry extends RowId {
   /** Why the row's fact is ignored, or what was assumed about it. */
   readonly warning?: string | undefined;
 }
-
-type RowItem =
-  /** `dropped`: fields of another tool's `desired` that infra does not know. */
-  | { readonly kind: 'fact'; readonly fact: ProviderFact; readonly dropped?: readonly string[] }
-  | { readonly kind: 'intent'; readonly intent: IntentBody }
-  | { readonly kind: 'outcome'; readonly outcome: OutcomeBody }
-  /** A note, or an event without a fact. */
-  | { readonly kind: 'nothing' };
 
 const ROW_TEXTS = ['type', 'recorded_at', 'target', 'infra', 'prev', 'hash'] as const;
 type OwnRow = LosslessObject & Readonly<Record<(typeof ROW_TEXTS)[number], string>>;
@@ -67,6 +59,7 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
       operation_id: requiredText(row, 'operation_id'),
       digest: textOrNull('digest'),
       ...(row['restarts'] === true && { restarts: true }),
+      ...(isListOfTexts(row['also_deletes']) && { also_deletes: row['also_deletes'] as string[] }),
       provider_fact: fact(),
     };
     return { kind: 'intent', intent };

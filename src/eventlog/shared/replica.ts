@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { objectOf, sha256Hex } from '../../core/values/value.ts';
-import type { LogState } from '../event-log.ts';
+import type { Follower, LogState } from '../event-log.ts';
 import type { FoldContents } from '../fold/fold-log.ts';
 import { foldLeaseRow, type Lease } from '../leases/lease.ts';
 import { UnreadableLog } from '../problems.ts';
@@ -60,6 +60,8 @@ export class Replica {
   readonly #warnings: RowWarnings;
   #unfolded: Line[] = [];
   #keptBytes = 0;
+  /** `unseen` has the lines of other writers that the follower has yet to get. */
+  #following: { readonly follower: Follower; readonly unseen: Line[] } | null = null;
 
   constructor(url: string, options: ReadOptions, from?: Snapshot) {
     this.#url = url;
@@ -72,7 +74,7 @@ export class Replica {
   }
 
   /** Takes the next segment. Throws BrokenLog, and changes nothing, if it does not continue the chain. */
-  add(bytes: Buffer, ageMs = 0): void {
+  add(bytes: Buffer, ageMs = 0, isOwn = false): void {
     const lines = linesIn(bytes, this.head.lines);
     this.head = this.#headAfter(bytes, lines);
     const place = { segment: this.head.segment, renewedAt: performance.now() - ageMs };
@@ -81,10 +83,24 @@ export class Replica {
       const mayBeLease = hasLeases && bytesOf(line).includes(LEASE_TYPE);
       const row = mayBeLease ? objectOf(tryParse(bytesOf(line).toString())) : null;
       if (row?.['type'] === 'log.lease') foldLeaseRow(this.leases, row, place);
-      else this.#unfolded.push(line);
+      else {
+        this.#unfolded.push(line);
+        if (!isOwn) this.#following?.unseen.push(line);
+      }
     }
     this.tail = { segments: this.tail.segments + 1, bytes: this.tail.bytes + bytes.length };
     this.#keep(bytes);
+  }
+
+  follow(follower: Follower): void {
+    this.#following = { follower, unseen: [] };
+  }
+
+  /** Gives the follower the rows that other writers have added since the last call. */
+  tellFollower(): void {
+    if (this.#following === null) return;
+    const { follower, unseen } = this.#following;
+    for (const line of unseen.splice(0)) for (const { entry } of this.parse(line)) follower(entry);
   }
 
   stateOf(target: string): LogState {

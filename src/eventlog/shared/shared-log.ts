@@ -3,7 +3,17 @@ import { tmpdir } from 'node:os';
 import { setTimeout as pause } from 'node:timers/promises';
 import { causeOf, type Diagnostic, failure } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
-import type { DeletionTarget, HeldLocks, LockingRun, LogRow, LogState, RowBody, RowContext } from '../event-log.ts';
+import type {
+  DeletionTarget,
+  Follower,
+  HeldLocks,
+  LockingRun,
+  LogRow,
+  LogState,
+  OpenIntent,
+  RowContext,
+  Rows,
+} from '../event-log.ts';
 import { type CheckedLog, FileLog } from '../file/file-log.ts';
 import { spool } from '../file/spool.ts';
 import { type HistoryRow, historyRow, type InspectableLog } from '../history.ts';
@@ -67,10 +77,19 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   }
 
   /** The log as of the first read, or of this run's last append. */
-  override async read(target: string): Promise<LogState> {
-    const state = (await this.#reader.load()).stateOf(target);
+  override async read(target: string, follower?: Follower): Promise<LogState> {
+    const replica = await this.#reader.load();
+    const state = replica.stateOf(target);
+    if (follower !== undefined) replica.follow(follower);
+    const openIntents = await this.#markRunning(state.openIntents);
     const diagnostics = [...state.diagnostics, ...this.#storeWarnings(), ...this.#broken.map(leaseBroken)];
-    return { ...state, diagnostics, head: await this.head(), factsOf: (digest) => this.#factsOf(digest, target) };
+    return {
+      ...state,
+      openIntents,
+      diagnostics,
+      head: await this.head(),
+      factsOf: (digest) => this.#factsOf(digest, target),
+    };
   }
 
   override async head(): Promise<string | null> {
@@ -112,8 +131,12 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     return body(this.#copy ?? (await this.#download()));
   }
 
-  async append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]> {
-    return (await this.#writer.append(context, () => rows)).rows;
+  async append(context: RowContext, rows: Rows): Promise<readonly LogRow[]> {
+    const choose = () => {
+      this.#reader.replica.tellFollower();
+      return typeof rows === 'function' ? rows() : rows;
+    };
+    return (await this.#writer.append(context, choose)).rows;
   }
 
   /** Adds the rows of `log copy` after those that `withFile` showed. */
@@ -174,6 +197,33 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     return this.options.store.warnings?.() ?? [];
   }
 
+  async #markRunning(intents: readonly OpenIntent[]): Promise<readonly OpenIntent[]> {
+    const running = new Set<string>();
+    for (const lease of this.#leasesOver(intents))
+      if (!(await this.#reader.hasExpired(lease))) for (const stack of lease.stacks) running.add(stack);
+    return intents.map((open) => (running.has(open.intent.stack) ? { ...open, isRunning: true } : open));
+  }
+
+  /** The leases of other runs on the stacks of these intents. */
+  #leasesOver(intents: readonly OpenIntent[]): readonly Lease[] {
+    const open = new Set(intents.map(({ intent }) => intent.stack));
+    const leases = [...this.#reader.replica.leases.values()];
+    return leases.filter(({ id, stacks }) => id !== this.#writer.leaseId && stacks.some((stack) => open.has(stack)));
+  }
+
+  /**
+   * The expired leases of stacks with an open delete. This run takes such a delete for interrupted, and may claim its
+   * resource. So it breaks the lease, or a holder that only slept could renew it and then send the delete.
+   */
+  async #expiredDeleters(target: string): Promise<readonly Lease[]> {
+    const { replica } = this.#reader;
+    if (replica.leases.size === 0) return [];
+    const deletes = replica.stateOf(target).openIntents.filter(({ intent }) => intent.operation === 'delete');
+    const expired: Lease[] = [];
+    for (const lease of this.#leasesOver(deletes)) if (await this.#reader.hasExpired(lease)) expired.push(lease);
+    return expired;
+  }
+
   async #take(stacks: readonly string[], context: RowContext, digest: string | null): Promise<HeldLocks> {
     const { ttlMs } = this.options;
     const replica = await this.#reader.load();
@@ -185,6 +235,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     const { sentAt: takenAt } = await this.#writer.append(context, async () => {
       expired = overlapping();
       for (const lease of expired) await this.#requireExpired(lease);
+      expired = [...new Set([...expired, ...(await this.#expiredDeleters(context.target))])];
       const breaks = expired.map((lease) => leaseRow('break', lease.id));
       return [...breaks, { ...leaseRow('take', id), stacks, ttl_ms: ttlMs, digest }];
     });

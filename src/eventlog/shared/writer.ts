@@ -58,8 +58,9 @@ export class SegmentWriter {
     this.#isProbed = true;
     const { replica } = this.#reader;
     const stored = await this.#store.claim(segmentName(replica.head.segment + 1), bytes);
-    replica.add(stored);
-    return stored.equals(bytes);
+    const isOwn = stored.equals(bytes);
+    replica.add(stored, 0, isOwn);
+    return isOwn;
   }
 
   requireLease(): void {

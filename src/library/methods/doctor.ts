@@ -65,8 +65,9 @@ function logName({ eventlog }: Workspace): string {
 
 async function checkReadable(call: Call, log: OpenedLogs['log']): Promise<Finding> {
   const { model, openIntents } = (await readTargetState(call, log)).state;
-  if (openIntents.length === 0) return ok('log readable', `${model.owned.size} owned, nothing open.`);
-  const { length } = openIntents;
+  const { length } = openIntents.filter(({ isRunning }) => !isRunning);
+  const running = openIntents.length === 0 ? 'nothing' : `${count(openIntents.length, 'request')} of running commands`;
+  if (length === 0) return ok('log readable', `${model.owned.size} owned, ${running} open.`);
   const detail = `${count(length, 'request')} of interrupted runs ${length === 1 ? 'is' : 'are'} open.`;
   return warned('log readable', diagnostic('OUTCOME_UNKNOWN', detail, { hint: infra('recover') }));
 }

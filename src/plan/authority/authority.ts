@@ -45,7 +45,12 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
     return { desired: (await readAsDeclared(context, address)).desired, isComing: false };
   };
   const now = context.ports.clock.now();
-  const declared = await declaredGrants({ ...context, openIntents: [...context.openIntents.values()], now, resolve });
+  const declared = await declaredGrants({
+    ...context,
+    openIntents: [...context.openIntents.values(), ...(context.runningIntents ?? [])],
+    now,
+    resolve,
+  });
   const authoritative = own.filter(({ item }) => item.declaration.authority !== undefined);
   const unread = await noteUnread(context, authoritative.filter(isUnread));
   const readable = authoritative.flatMap((run) => {

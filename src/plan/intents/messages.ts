@@ -1,5 +1,6 @@
 import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { groupBy } from '../../core/graph.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
@@ -15,12 +16,16 @@ export function unsettledIntent({ settlement, kind, item }: StepRun): Diagnostic
   const { open, verdict, doubt } = settlement;
   const hint = advice`\`${infra('recover')}\` shows what is known about the request, and how to check it.`;
   if (verdict === 'unresolved' || (verdict === 'hidden' && kind === 'delete')) {
+    if (open.isRunning) return diagnostic('OUTCOME_UNKNOWN', `${runningRequest(open)}.`, { hint: WAIT_FOR_RUN });
     const detail = `${earlierRequest(open)}, and a read does not show whether the request succeeded.`;
     return diagnostic('OUTCOME_UNKNOWN', detail, { hint: (doubt && hintOf(doubt)) ?? abandonHint(item, open) ?? hint });
   }
   if (verdict !== 'pending' || kind !== 'delete' || open.intent.operation === 'delete') return null;
   const detail = `${stillRunning(open)}. The resource can't be deleted until it ends.`;
-  return diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation: open.operationName });
+  return diagnostic('OUTCOME_UNKNOWN', detail, {
+    hint: open.isRunning ? WAIT_FOR_RUN : hint,
+    operation: open.operationName,
+  });
 }
 
 /**
@@ -53,7 +58,9 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   if (operation === null) return [];
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
   if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return [];
-  const hint = advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
+  const hint = settlement.open.isRunning
+    ? WAIT_FOR_RUN
+    : advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
   const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
   return [diagnostic('BLOCKED', detail, { hint, operation })];
 }
@@ -61,6 +68,8 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
 export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
   const { open, verdict } = run.settlement;
+  // `runningNotes` tells of it.
+  if (open.isRunning) return;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
   // An update or a delete may take several requests, and some of them may have taken effect. So only a create is said
   // to have had no effect.
@@ -92,8 +101,36 @@ export function earlierRequest({ intent, answer }: OpenIntent, resource = 'this 
   return `an earlier run got the error ${answer} while trying to ${attempt}`;
 }
 
+export const WAIT_FOR_RUN = 'Wait until that run has ended, and try again.';
+
+/** Like `earlierRequest`, for an intent whose stack is locked by a live run. */
+export function runningRequest({ intent }: OpenIntent, resource = 'this resource'): string {
+  return `stack ${intent.stack} has a running command, and its request to ${intent.operation} ${resource} has no outcome yet`;
+}
+
+/**
+ * Tells of the open requests of running stacks: a warning for each request about a resource in `planned`, and for the
+ * other requests one note a stack.
+ */
+export function runningNotes(open: readonly OpenIntent[], planned: (urn: string) => boolean): readonly Diagnostic[] {
+  const running = open.filter(({ isRunning }) => isRunning);
+  const warnings = running
+    .filter(({ intent }) => planned(intent.urn))
+    .map((one) => {
+      const { urn } = one.intent;
+      const detail = `${runningRequest(one, urn)}. This plan may be out of date soon.`;
+      return diagnostic('RUN_IN_PROGRESS', detail, { urn, severity: 'warning', hint: WAIT_FOR_RUN });
+    });
+  const others = running.map(({ intent }) => intent).filter(({ urn }) => !planned(urn));
+  const notes = [...groupBy(others, ({ stack }) => stack)].map(([stack, intents]) => {
+    const requests = shortList(intents.map(({ operation, urn }) => `${operation} ${urn}`));
+    return diagnostic('RUN_IN_PROGRESS', `Stack ${stack} has a running command. Its open requests: ${requests}.`);
+  });
+  return [...warnings, ...notes];
+}
+
 function stillRunning(open: OpenIntent): string {
-  return `the ${operationText(open)} of an earlier run (${open.intent.operation}) may still be under way`;
+  return `the ${operationText(open)} of ${open.isRunning ? 'a running command' : 'an earlier run'} (${open.intent.operation}) may still be under way`;
 }
 
 function operationText({ operationName }: OpenIntent): string {

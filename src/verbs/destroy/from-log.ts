@@ -12,7 +12,7 @@ import type { Planning } from '../../plan/context.ts';
 import { pruneSteps } from '../../plan/deletion/prune.ts';
 import { findUndeclared } from '../../plan/deletion/undeclared.ts';
 import { searchWrite } from '../../plan/intents/evidence.ts';
-import { earlierRequest } from '../../plan/intents/messages.ts';
+import { earlierRequest, runningRequest, WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
 import { fulfilledFact, settleIntent } from '../../plan/intents/settlement.ts';
 import { linkRemovals } from '../../plan/prepare/delete-steps.ts';
 import type { PreparedStep } from '../../plan/prepare/link.ts';
@@ -89,6 +89,8 @@ async function settleByReading(planning: Planning, open: OpenIntent): Promise<Se
 }
 
 function unsettled(open: OpenIntent) {
+  if (open.isRunning)
+    return failure('BLOCKED', `${runningRequest(open, open.intent.urn)}. Nothing was sent.`, WAIT_FOR_RUN);
   const detail = `${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
   return failure('BLOCKED', detail, advice`Run ${infra('recover')}, then destroy again.`);
 }

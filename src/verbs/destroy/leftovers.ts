@@ -17,6 +17,7 @@ import { isTargeted } from '../../ownership/selection.ts';
 import type { Planning } from '../../plan/context.ts';
 import { carrierOf, removalsOf } from '../../plan/deletion/removals.ts';
 import { findUndeclared, recordedBy, stacksOfPlaybooks, type Undeclared } from '../../plan/deletion/undeclared.ts';
+import { WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
 import { fulfilledFact } from '../../plan/intents/settlement.ts';
 import type { PreparedStep } from '../../plan/prepare/link.ts';
 import { type Prepared, prunesUndeclared } from '../../plan/prepare/prepare.ts';
@@ -45,7 +46,9 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   const inactive = undeclared.declared.filter(hasNoStep).filter(isSelectedBy(planning.prepared));
   const interrupted = interruptedCreates(planning);
   // A targeted destroy is meant to leave things.
-  const warnings = isTargeted(options) ? [] : [...inactive.map(skippedWarning), ...interrupted.map(interruptedWarning)];
+  const warnings = isTargeted(options)
+    ? []
+    : [...inactive.map(skippedWarning), ...interrupted.map((one) => interruptedWarning(planning, one))];
   const unpruned = undeclared.all.filter(({ urn }) => !pruned.has(urn));
   return {
     ownership,
@@ -120,7 +123,11 @@ function skippedWarning({ urn }: Owned): Diagnostic {
   return diagnostic('STILL_OWNED', detail, { urn, hint });
 }
 
-function interruptedWarning({ urn }: Owned): Diagnostic {
+function interruptedWarning({ openIntents }: Planning, { urn }: Owned): Diagnostic {
+  if (openIntents.get(urn)?.isRunning) {
+    const detail = `A running command is creating ${urn}, and no step of this destroy declares it.`;
+    return diagnostic('STILL_OWNED', detail, { urn, hint: WAIT_FOR_RUN });
+  }
   const detail = `An interrupted run may have created ${urn}, and no step of this destroy declares it.`;
   const hint = advice`Settle that with \`${infra('recover')}\`, then destroy with --prune.`;
   return diagnostic('STILL_OWNED', detail, { urn, hint });

@@ -6,7 +6,7 @@ import type { RowBody } from '../../../src/eventlog/event-log.ts';
 
 test('the fact of a half-made resource is logged before the failure that closes its intent', async () => {
   const rows: RowBody[] = [];
-  const append = async (_context: unknown, more: readonly RowBody[]) => void rows.push(...more);
+  const append = async (_context: unknown, choose: () => readonly RowBody[]) => void rows.push(...choose());
   const ports = { log: { append }, clock: { now: () => 1 }, randomHex: () => '00', emit: () => {} };
   const journal = new Journal(ports as unknown as JournalPorts, { settings: {} } as JournalRequest);
   const result = { kind: 'failed', why: diagnostic('FAILED_STATE', 'It does not start.') } as const;

@@ -11,6 +11,7 @@ import type {
   OutcomeBody,
   RowBody,
   RowContext,
+  Rows,
 } from '../../../src/eventlog/event-log.ts';
 import { startOpenIntents } from '../../../src/eventlog/fold/open-intents.ts';
 
@@ -94,11 +95,11 @@ export class MemoryLog implements EventLog {
     };
   }
 
-  async append(context: RowContext, rows: readonly RowBody[]): Promise<readonly LogRow[]> {
+  async append(context: RowContext, rows: Rows): Promise<readonly LogRow[]> {
     this.appends += 1;
     if (this.#failing.has(this.appends))
       throw new DiagnosticError([diagnostic('LOG_WRITE', 'no space left on the device.')]);
-    return this.#store(context, rows);
+    return this.#store(context, typeof rows === 'function' ? rows() : rows);
   }
 
   #store(context: RowContext, rows: readonly RowBody[]): readonly LogRow[] {

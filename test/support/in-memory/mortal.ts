@@ -35,7 +35,7 @@ export class MortalProcess {
     return {
       url: log.url,
       writable: log.writable,
-      read: (target) => this.#alive(() => log.read(target)),
+      read: (target, follower) => this.#alive(() => log.read(target, follower)),
       verify: () => this.#alive(() => log.verify()),
       lock: (stacks, timeoutMs) => this.#alive(() => log.lock(stacks, timeoutMs)),
       append: (context, rows) => this.#deadly('append', () => log.append(context, rows)),

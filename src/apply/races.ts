@@ -1,0 +1,226 @@
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { append } from '../core/graph.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
+import { assertsOwnership, endsOwnership } from '../core/log/fold.ts';
+import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
+import type { Ownership, Placed } from '../ownership/identity.ts';
+
+// Locks are by stack, so two runs can reach for one resource. The log orders their rows, and the earlier row wins.
+
+/** A write or a fact of another run, which this run's plan has not seen. */
+interface Rival {
+  readonly stack: string;
+  readonly urn: string;
+  state: 'open' | 'done' | 'failed';
+}
+
+/** Judges the rows that a run is about to append by the rows that other runs have appended since it read the log. */
+export class Races {
+  readonly #ownership: Ownership;
+  readonly #intents = new Map<number, Rival>();
+  /** The intents that were open when this run read the log, and have got an outcome since. */
+  readonly #answered = new Set<number>();
+  readonly #claims: RivalIndex;
+  /** The claims again, under the names of the resources that contain them or that they depend on. */
+  readonly #claimsInside: RivalIndex;
+  readonly #protections: RivalIndex;
+  readonly #deletes: RivalIndex;
+  readonly #releases: RivalIndex;
+
+  /** `open` has the intents that were open when the run read the log. Only those of running stacks are rivals. */
+  constructor(ownership: Ownership, open: readonly OpenIntent[]) {
+    this.#ownership = ownership;
+    this.#claims = new RivalIndex(ownership);
+    this.#claimsInside = new RivalIndex(ownership);
+    this.#protections = new RivalIndex(ownership);
+    this.#deletes = new RivalIndex(ownership);
+    this.#releases = new RivalIndex(ownership);
+    for (const { sequence, intent, isRunning } of open) if (isRunning) this.#addIntent(sequence, intent);
+  }
+
+  get hasDeletes(): boolean {
+    return !this.#deletes.isEmpty;
+  }
+
+  add({ sequence, item }: LaterRow): void {
+    if (item.kind === 'fact') this.#addFact(item.fact);
+    if (item.kind === 'intent' && sequence !== null) this.#addIntent(sequence, item.intent);
+    if (item.kind !== 'outcome') return;
+    const { intent_sequence, status } = item.outcome;
+    const rival = this.#intents.get(intent_sequence);
+    if (rival === undefined) this.#answered.add(intent_sequence);
+    else if (status === 'done') rival.state = 'done';
+    else if (status === 'failed' || status === 'abandoned') rival.state = 'failed';
+  }
+
+  /** Why the intent may not be logged, and so its request not be sent. Null if it may. */
+  whyNotIntended({ operation, provider_fact: fact, also_deletes: others = [] }: IntentBody): Diagnostic | null {
+    if (operation === 'delete') return this.#whyNotDeleted(fact) ?? this.#whyNotTakenAlong(others);
+    // A create was planned for an absent resource, so a delete that has ended changes nothing for it.
+    return this.whyNotClaimed(fact, operation === 'create' ? ['open'] : undefined) ?? this.#whyNotTakenAlong(others);
+  }
+
+  /** Why a fact that needed no request may not be logged. Null if it may. */
+  whyNotRecorded(fact: ProviderFact): Diagnostic | null {
+    if (assertsOwnership(fact)) return this.whyNotClaimed(fact);
+    const names = () => this.#namesOf(fact);
+    if (saysGone(fact)) return stale(this.#claims.find(names), () => 'has claimed this resource since the plan');
+    // If two stacks left a resource to each other, nobody would own it.
+    const left = fact.shared === true && fact.forgotten === true ? this.#releases.find(names) : undefined;
+    return stale(left, () => 'has given up its claim on this resource since the plan');
+  }
+
+  /** Why the run may not rely on the resource: another run deletes it, its container, or a resource that it needs. */
+  whyNotClaimed(fact: ProviderFact, states?: readonly Rival['state'][]): Diagnostic | null {
+    const deletes = ({ state }: Rival) => (state === 'open' ? 'is deleting' : 'has just deleted');
+    const same = this.#deletes.find(() => this.#namesOf(fact), states);
+    if (same !== undefined) return stale(same, (rival) => `${deletes(rival)} this resource`);
+    const outer = this.#deletes.find(() => [...this.#referencesTo(fact), ...this.#containersOf(fact)], states);
+    return stale(outer, (rival) => `${deletes(rival)} ${rival.urn}, which this resource can't exist without`);
+  }
+
+  /** Whether another run has dealt with the intent, or with its resource, since the read that was to settle it. */
+  isOvertaken({ sequence, intent }: OpenIntent, facts: readonly ProviderFact[]): boolean {
+    if (this.#intents.has(sequence) || this.#answered.has(sequence)) return true;
+    return intent.operation === 'delete' && facts.some((fact) => this.whyNotRecorded(fact) !== null);
+  }
+
+  /** The fact, changed so that it leaves alone a claim that another stack has recorded since the plan. */
+  besideLaterClaims(fact: ProviderFact): ProviderFact {
+    if (fact.shared === true || this.#claims.find(() => this.#namesOf(fact), ['done']) === undefined) return fact;
+    const { ephemeral: _ephemeral, ...lasting } = fact;
+    return { ...lasting, shared: true };
+  }
+
+  #whyNotDeleted(fact: ProviderFact): Diagnostic | null {
+    const same = this.#claims.find(() => this.#namesOf(fact));
+    const inner = this.#claimsInside.find(() => this.#referencesTo(fact));
+    const outer = this.#protections.find(() => this.#containersOf(fact));
+    return (
+      stale(same, () => 'has claimed this resource since the plan') ??
+      stale(inner, ({ urn }) => `has claimed ${urn} since the plan, which is inside this resource or needs it`) ??
+      stale(outer, ({ urn }) => `has protected ${urn} since the plan, which contains this resource`)
+    );
+  }
+
+  #whyNotTakenAlong(others: readonly string[]): Diagnostic | null {
+    const claim = this.#claims.find(() => others);
+    return stale(claim, ({ urn }) => `has claimed ${urn} since the plan, which this step would delete`);
+  }
+
+  #addIntent(sequence: number, { operation, stack, urn, provider_fact: fact, also_deletes = [] }: IntentBody): void {
+    const rival: Rival = { stack, urn, state: 'open' };
+    this.#intents.set(sequence, rival);
+    this.#deletes.add(also_deletes, rival);
+    if (operation === 'delete') this.#addDelete(fact, rival);
+    else this.#addClaim(fact, rival);
+  }
+
+  #addFact(fact: ProviderFact): void {
+    const rival: Rival = { stack: fact.stack, urn: fact.urn, state: 'done' };
+    if (assertsOwnership(fact)) this.#addClaim(fact, rival);
+    else if (saysGone(fact)) this.#addDelete(fact, rival);
+    else if (endsOwnership(fact) && fact.forgotten === true) this.#releases.add(this.#namesOf(fact), rival);
+  }
+
+  #addDelete(fact: ProviderFact, rival: Rival): void {
+    this.#deletes.add(this.#namesOf(fact), rival);
+    this.#deletes.add(this.#referencesTo(fact), rival);
+  }
+
+  #addClaim(fact: ProviderFact, rival: Rival): void {
+    const references = this.#referencesTo(fact);
+    this.#claims.add([...this.#namesOf(fact), ...references], rival);
+    this.#claimsInside.add(this.#containersOf(fact), rival);
+    // Each fact repeats `protect`, and the plan has respected the protection that it saw.
+    const isNewlyProtected = fact.protect === true && this.#ownership.model.protection.get(fact.urn) !== true;
+    if (isNewlyProtected && this.#ownership.hasTrait(placed(fact), 'isContainer'))
+      this.#protections.add(references, rival);
+  }
+
+  /** Two facts are about one resource if they share any of these names. */
+  #namesOf({ urn, renamed_from, provider, service, resource_type, resource_id }: ProviderFact): readonly string[] {
+    const id = resource_id === undefined ? [] : [`${provider} ${service} ${resource_type} ${resource_id}`];
+    return [urn, this.#ownership.keyOf(urn), ...(renamed_from === undefined ? [] : [renamed_from]), ...id];
+  }
+
+  /** The names by which other resources refer to this one: its URN and its cloud id. */
+  #referencesTo({ urn, resource_id }: ProviderFact): readonly string[] {
+    return resource_id === undefined ? [urn] : [urn, resource_id];
+  }
+
+  /** References to the resource's containers and dependencies, at any depth that the log knows. */
+  #containersOf(fact: ProviderFact): readonly string[] {
+    const ownership = this.#ownership;
+    const found = new Set([...ownership.containersOf(placed(fact)), ...this.#settingsOf(fact)]);
+    for (const name of found)
+      for (const outer of [...ownership.withId(name), ...ownership.ownedAs(name)])
+        for (const next of [outer.urn, ...ownership.containersOf(outer)]) found.add(next);
+    return [...found];
+  }
+
+  /** A URN may name a container that no field does, such as the folder in which a provider sends its commands. */
+  #settingsOf({ provider, resource_type, urn, desired }: ProviderFact): readonly string[] {
+    const catalogue = this.#ownership.catalogues.get(provider);
+    const declaration = catalogue?.settingsOf && catalogue.declarationOf(resource_type, urn, desired);
+    return declaration ? Object.values(catalogue.settingsOf?.(declaration) ?? {}).map(String) : [];
+  }
+}
+
+/**
+ * Finds rivals by any spelling of a name. If the log does not link a project's number to its id, names that differ only
+ * in that part count as one: no read may decide that while an append is waiting, and the next plan does read it.
+ */
+class RivalIndex {
+  readonly #ownership: Ownership;
+  readonly #rivals = new Map<string, Rival[]>();
+
+  constructor(ownership: Ownership) {
+    this.#ownership = ownership;
+  }
+
+  get isEmpty(): boolean {
+    return this.#rivals.size === 0;
+  }
+
+  add(names: readonly string[], rival: Rival): void {
+    for (const key of this.#keysOf(names, false)) append(this.#rivals, key, rival);
+  }
+
+  /** `names` is called only if there is any rival, so a run that is alone pays nothing. */
+  find(names: () => readonly string[], states: readonly Rival['state'][] = ['open', 'done']): Rival | undefined {
+    if (this.isEmpty) return undefined;
+    for (const key of this.#keysOf(names(), true)) {
+      const found = this.#rivals.get(key)?.find(({ state }) => states.includes(state));
+      if (found !== undefined) return found;
+    }
+    return undefined;
+  }
+
+  #keysOf(names: readonly string[], isLookup: boolean): ReadonlySet<string> {
+    const ownership = this.#ownership;
+    const keysOf = (name: string) => {
+      const within = ownership.catalogueOf(name)?.namedWithin?.(name);
+      if (within == null) return [name];
+      const { before, after, isNumber, declaration } = within;
+      const isLinked = !isNumber && ownership.entryOf(declaration.address)?.resourceId != null;
+      return isLinked ? [name] : [name, `${before}<${isNumber === isLookup ? 'id' : 'number'}>${after}`];
+    };
+    return new Set(names.flatMap((name) => keysOf(ownership.canonicalUrn(name))));
+  }
+}
+
+function placed({ urn, provider, resource_type, desired }: ProviderFact): Placed {
+  return { urn, provider, resourceType: resource_type, lastDesired: desired };
+}
+
+/** Whether the fact says that the resource no longer exists, and not only that a claim or a URN has ended. */
+function saysGone(fact: ProviderFact): boolean {
+  return endsOwnership(fact) && fact.forgotten !== true && fact.renamed_to === undefined;
+}
+
+function stale(rival: Rival | undefined, deed: (rival: Rival) => string): Diagnostic | null {
+  if (rival === undefined) return null;
+  const detail = `a run of stack ${rival.stack} ${deed(rival)}. Nothing was sent or recorded for this step.`;
+  return diagnostic('STALE', detail, { hint: 'Plan again when that run has ended, and review what changed.' });
+}

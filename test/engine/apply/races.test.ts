@@ -1,0 +1,184 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { startRace } from '../../support/race.ts';
+import { BUCKET, PROJECT, topic } from '../../support/team-project.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const step = (name: string, action: string, input: object) => ({
+  step: name,
+  tool: { kind: 'provider', action: `google.${action}`, input },
+});
+const grant = (name: string) =>
+  step(name, 'cloudresourcemanager.projects.iam.ensure_binding', {
+    project_id: PROJECT,
+    role: 'roles/viewer',
+    member: `user:${name}@example.com`,
+  });
+const behind = (names: readonly string[], first: object) => ({ ...first, depends_on: names });
+const protecting = (one: ReturnType<typeof step>, protect: boolean) => ({ ...one, tool: { ...one.tool, protect } });
+const SHARED = topic('shared');
+const FILES = protecting(
+  step('files', 'storage.buckets.ensure', { project: PROJECT, name: 'acme-files', location: 'EU' }),
+  false,
+);
+const PAGE = step('page', 'storage.buckets.objects.ensure', {
+  bucket: 'acme-files',
+  name: 'index.html',
+  content: 'hi',
+});
+
+interface Result {
+  readonly json: { steps: { address: string; outcome: string; diagnostics: { code: string }[] }[] };
+}
+
+/** Each step's outcome, or `STALE`. */
+function outcomes({ json }: Result) {
+  const isStale = ({ code }: { code: string }) => code === 'STALE';
+  return Object.fromEntries(
+    json.steps.map((one) => [one.address, one.diagnostics.some(isStale) ? 'STALE' : one.outcome]),
+  );
+}
+
+describe.each([
+  ['a log file', () => ({ INFRA_EVENTLOG: join(temporaryFolder(), 'log.jsonl') })],
+  ['a shared log', (origin: string) => ({ INFRA_EVENTLOG: `gs://${BUCKET}/log`, STORAGE_EMULATOR_HOST: origin })],
+])('two runs on %s', (_name, log) => {
+  /** Dev has applied `steps`, and its destroy waits in the delete of the topic `slow`, which goes first. */
+  async function duringDestroy(steps: readonly { step: string }[]) {
+    const { cloud, gate, stack } = await startRace(log);
+    const names = steps.map((one) => one.step);
+    const dev = stack('dev', [...steps, behind(names, topic('slow'))]);
+    expect(await dev.apply()).toMatchObject({ code: 0 });
+    const held = gate.hold('DELETE', '/topics/slow');
+    const destroying = dev.destroy();
+    await held.reached;
+    const finish = () => {
+      held.open();
+      return destroying;
+    };
+    return { cloud, gate, stack, dev, finish };
+  }
+
+  test('a resource that another stack has claimed since the plan is not deleted', async () => {
+    const { stack, finish } = await duringDestroy([SHARED, topic('own')]);
+    const prod = stack('prod', [protecting(SHARED, true)]);
+    expect((await prod.apply()).code).toBe(0);
+    const destroyed = await finish();
+    expect(destroyed.code).toBe(5);
+    expect(outcomes(destroyed)).toEqual({ slow: 'deleted', own: 'deleted', shared: 'STALE' });
+    expect(outcomes(await prod.apply())).toEqual({ shared: 'noop' });
+  });
+
+  test('of a batch of grants only the claimed one stays', async () => {
+    const { cloud, stack, finish } = await duringDestroy([grant('ann'), grant('bob')]);
+    expect((await stack('prod', [grant('ann'), grant('eve')]).apply()).code).toBe(0);
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', ann: 'STALE', bob: 'deleted' });
+    expect(JSON.stringify(cloud.snapshot())).toContain('user:ann@');
+  });
+
+  test('a container stays if another stack has claimed its contents', async () => {
+    const { stack, finish } = await duringDestroy([FILES]);
+    expect(await stack('prod', [PAGE]).apply()).toMatchObject({ code: 0 });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', files: 'STALE' });
+  });
+
+  test('contents stay if another stack has protected their container', async () => {
+    const { stack, finish } = await duringDestroy([FILES, PAGE]);
+    expect(await stack('prod', [protecting(FILES, true)]).apply()).toMatchObject({ code: 0 });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', page: 'STALE', files: 'blocked' });
+  });
+
+  test('the record that a resource is gone does not end the claim on its successor', async () => {
+    const { cloud, gate, stack } = await startRace(log);
+    const dev = stack('dev', [SHARED, behind(['shared'], topic('slow'))]);
+    await dev.apply();
+    const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'pubsub.googleapis.com' };
+    await fetch(`${cloud.url}/v1/${SHARED.tool.input.name}`, { method: 'DELETE', headers });
+    const held = gate.hold('DELETE', '/topics/slow');
+    const destroying = dev.destroy();
+    await held.reached;
+    expect(outcomes(await stack('prod', [SHARED]).apply())).toEqual({ shared: 'changed' });
+    held.open();
+    expect(outcomes(await destroying)).toEqual({ slow: 'deleted', shared: 'STALE' });
+    expect((await dev.run('log', 'owned', '--stack', 'prod')).json.owned).toHaveLength(1);
+  });
+
+  test('a delete step is refused if another stack claims its resource after the review', async () => {
+    const { cloud, stack } = await startRace(log);
+    const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'pubsub.googleapis.com' };
+    await fetch(`${cloud.url}/v1/${SHARED.tool.input.name}`, { method: 'PUT', headers, body: '{}' });
+    const dev = stack('dev', [step('shared', 'pubsub.topics.delete', SHARED.tool.input)]);
+    const digest = await dev.plan();
+    expect(outcomes(await stack('prod', [SHARED]).apply())).toEqual({ shared: 'noop' });
+    expect((await dev.run('apply', '--confirm', digest)).code).toBe(5);
+  });
+
+  test("a claim under the project's number stops a delete under its id", async () => {
+    const { cloud, stack, finish } = await duringDestroy([SHARED]);
+    const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'cloudresourcemanager.googleapis.com' };
+    const { name } = (await (await fetch(`${cloud.url}/v3/projects/${PROJECT}`, { headers })).json()) as {
+      name: string;
+    };
+    const prod = stack('prod', [step('shared', 'pubsub.topics.ensure', { name: `${name}/topics/shared` })]);
+    expect(outcomes(await prod.apply())).toEqual({ shared: 'noop' });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', shared: 'STALE' });
+  });
+
+  test('no claim succeeds while a delete is open, and the delete is not settled', async () => {
+    const { stack, finish } = await duringDestroy([]);
+    const prod = stack('prod', [topic('slow'), topic('other')]);
+    const claimed = await prod.apply();
+    expect(claimed.code).toBe(5);
+    expect(outcomes(claimed)).toEqual({ slow: 'STALE', other: 'changed' });
+    expect((await prod.run('log', 'show')).text).not.toContain('NOT_APPLIED');
+    expect((await finish()).code).toBe(0);
+    expect(outcomes(await prod.apply())).toEqual({ slow: 'changed', other: 'noop' });
+  });
+
+  test('a claim that was planned before a delete is not recorded after it', async () => {
+    const { gate, stack, finish } = await duringDestroy([SHARED]);
+    const prod = stack('prod', [topic('first'), behind(['first'], SHARED)]);
+    const held = gate.hold('PUT', '/topics/first');
+    const claiming = prod.apply();
+    await held.reached;
+    expect((await finish()).code).toBe(0);
+    held.open();
+    expect(outcomes(await claiming)).toEqual({ first: 'changed', shared: 'STALE' });
+  });
+
+  test('two stacks that are destroyed at once do not leave a resource to each other', async () => {
+    const { gate, stack } = await startRace(log);
+    const [dev, prod] = [stack('dev', [SHARED, behind(['shared'], topic('slow'))]), stack('prod', [SHARED])];
+    await dev.apply();
+    await prod.apply();
+    const held = gate.hold('DELETE', '/topics/slow');
+    const destroying = dev.destroy();
+    await held.reached;
+    await prod.destroy();
+    held.open();
+    await destroying;
+    expect((await dev.run('log', 'owned')).json.owned).toHaveLength(1);
+  });
+
+  test('no verb calls a live run interrupted, or advises to recover it', async () => {
+    const { stack, dev, finish } = await duringDestroy([]);
+    const prod = stack('prod', [topic('other')]);
+    const urn = (await dev.run('log', 'owned')).json.owned[0].urn;
+    const plans = [
+      await prod.run('plan', 'p.yaml'),
+      await dev.run('plan', 'p.yaml'),
+      await dev.run('destroy', 'p.yaml'),
+    ];
+    const others = [
+      await dev.run('drift', 'p.yaml'),
+      await dev.run('orphans', 'p.yaml'),
+      await dev.run('why', urn),
+      await dev.run('forget', urn),
+      await dev.run('recover', 'p.yaml'),
+    ];
+    for (const { text } of plans) expect(text).toContain('RUN_IN_PROGRESS');
+    for (const { text } of [...plans, ...others]) expect(text).not.toMatch(/interrupted|infra recover/i);
+    expect(others.at(-1)?.text).toContain('LOCK_HELD');
+    expect((await finish()).code).toBe(0);
+  });
+});
