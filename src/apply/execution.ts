@@ -60,6 +60,8 @@ export interface Execution extends ExecutionRequest {
    * container, which takes them along.
    */
   readonly postponed: Map<StepRun, { readonly container: StepRun; readonly refusal: StepEnd }>;
+  /** The key steps whose users may go on, and whose old keys are deleted when all other steps have ended. */
+  readonly rotations: StepRun[];
   /**
    * The addresses of the creates that no other step waits for. Empty unless the run has at least `FEWEST_BULK_CREATES`.
    */
@@ -101,6 +103,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
     postponed: new Map(),
+    rotations: [],
     bulkCreates: bulkCreatesOf([...request.steps.values()]),
     namedLate: [...request.steps.values()].filter(({ kind, urn }) => kind === 'ensure' && urn === null),
     failed: [],
@@ -160,7 +163,7 @@ export function whyStopped({ journal, settings, abort, failed }: Execution): Dia
  */
 export function unfinishedInTime(runs: readonly StepRun[]): readonly Diagnostic[] {
   const isLate = ({ end }: StepRun) =>
-    end?.outcome === 'skipped' && end.diagnostics.some(({ code }) => code === 'TIMEOUT');
+    end?.diagnostics.some(({ code, severity }) => code === 'TIMEOUT' && severity === 'note');
   if (!runs.some(isLate)) return [];
   const hint = 'Run the same command again, with a longer --timeout.';
   return [diagnostic('TIMEOUT', 'The time given by --timeout was over before every step had started.', { hint })];

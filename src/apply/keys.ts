@@ -1,17 +1,27 @@
 // Making a key, such as a service account key, takes three writes, each with its own intent: create the key, store its
 // secret in secret versions, and delete the step's older keys. So at any moment the log knows each key, and whether the
-// key's secret is stored.
+// key's secret is stored. The older keys are deleted last in the run, and only if their users have the new key.
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { notUpdated, oldKeysStay } from '../plan/decide/key-users.ts';
 import { withFreshBaseline } from '../plan/facts/baselines.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
-import { dependenciesOf, type Execution, ended, finish, hasFailed, notStarted, providerOf } from './execution.ts';
+import {
+  dependenciesOf,
+  type Execution,
+  ended,
+  finish,
+  hasFailed,
+  notStarted,
+  providerOf,
+  whyStopped,
+} from './execution.ts';
 
 /** The functions of write.ts that send a key's writes. They are passed in, because write.ts imports this module. */
 interface Writer {
   send(execution: Execution, runs: readonly StepRun[]): Promise<void>;
-  writeBatch(execution: Execution, runs: readonly StepRun[]): Promise<void>;
+  writeNow(execution: Execution, runs: readonly StepRun[]): Promise<void>;
   operationOf(execution: Execution, run: StepRun): WriteOperation;
 }
 
@@ -38,9 +48,9 @@ export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null
 }
 
 /**
- * Creates the step's key, stores its secret through the secret-version steps, and then deletes the step's older keys.
+ * Creates the step's key, stores its secret through the secret-version steps, and leaves older keys to `deleteOldKeys`.
  * Unless every version step succeeds, the older keys stay and the step fails. If surely no version has the secret, the
- * new key is deleted again. It ends the key's step, and also the version steps that it ran.
+ * new key is deleted again. It ends the version steps that it ran, and the key's step unless older keys wait.
  */
 export async function issueKey(execution: Execution, run: StepRun, writer: Writer): Promise<void> {
   const { abort, settings, hooks, ports } = execution;
@@ -63,11 +73,11 @@ export async function issueKey(execution: Execution, run: StepRun, writer: Write
   run.issued = undefined;
   for (const version of versions) {
     version.issued = issued;
-    await writer.writeBatch(storing, [version]);
+    await writer.writeNow(storing, [version]);
     version.issued = undefined;
   }
   const end = await completeIssue({ execution: storing, run, writer, made }, versions);
-  finish(execution, run, { ...end, durationMs: ports.clock.now() - startedAt });
+  finishOrQueue(execution, run, { ...end, durationMs: ports.clock.now() - startedAt });
   for (const version of versions) if (version.end !== null) finish(execution, version, version.end);
 }
 
@@ -81,7 +91,7 @@ interface Issue {
 
 function completeIssue(issue: Issue, versions: readonly StepRun[]): Promise<StepEnd> | StepEnd {
   const missing = versions.filter((version) => !version.endedAs('changed')).map(({ address }) => address);
-  if (versions.length > 0 && missing.length === 0) return deleteOlder(issue);
+  if (versions.length > 0 && missing.length === 0) return recordStored(issue);
   const cause =
     versions.length === 0 ? "the cloud's answer lacks its secret" : `${shortList(missing)} did not store its secret`;
   const mayBeInUse = versions.some((version) => version.endedAs('changed', 'uncertain', 'pending'));
@@ -95,21 +105,101 @@ function unused({ run }: Issue, detail: string): Diagnostic {
   return run.locate(diagnostic('KEY_UNUSED', detail, { hint }));
 }
 
-async function deleteOlder(issue: Issue): Promise<StepEnd> {
+/** Waits until the new key can be read, and records that its secret is stored. */
+async function recordStored(issue: Issue): Promise<StepEnd> {
   const { run, made } = issue;
   const older = made.memory?.keys?.older ?? [];
   const stored = { ...made, memory: { keys: { is_stored: true, older } } };
-  const { result, fact } = await deleteKeys(issue, older, stored, (written) => {
-    if (written.kind === 'done') return withFreshBaseline({ ...made, memory: {} }, written.undeclared);
+  const { result, fact } = await deleteKeys(issue, [], stored, (written) => {
+    if (written.kind === 'done')
+      return withFreshBaseline(older.length > 0 ? stored : { ...made, memory: {} }, written.undeclared);
     return written.kind === 'uncertain' ? null : stored;
   });
-  if ('why' in result) {
-    const detail = `The new key is stored.${older.length === 0 ? '' : ` The step still has ${shortList(older)}.`}`;
-    const partly = diagnostic('PARTLY_DONE', detail, { hint: 'Run the same apply again.' });
-    return ended(result.kind === 'uncertain' ? 'uncertain' : 'failed', run.locate(result.why), run.locate(partly));
-  }
+  if ('why' in result) return partlyRotated(run, result, older);
   run.publish(result.resource);
   return { ...ended('changed'), resource: result.resource, fact };
+}
+
+function partlyRotated(run: StepRun, result: WriteResult & { why: Diagnostic }, older: readonly string[]): StepEnd {
+  const detail = `The new key is stored.${older.length === 0 ? '' : ` The step still has ${shortList(older)}.`}`;
+  const partly = diagnostic('PARTLY_DONE', detail, { hint: 'Run the same apply again.' });
+  return ended(result.kind === 'uncertain' ? 'uncertain' : 'failed', run.locate(result.why), run.locate(partly));
+}
+
+function hasUsers({ keyUsers }: StepRun): boolean {
+  return keyUsers !== null && keyUsers.awaited.length + keyUsers.lagging.length > 0;
+}
+
+/** Whether the step's write makes a new key, and must leave the old keys until their users have it. */
+export function keepsOldKeys(run: StepRun): boolean {
+  return run.change === 'update' && run.live?.rotation?.makesKey === true && hasUsers(run);
+}
+
+/** Makes a new key of a kind whose provider stores the secret itself, and leaves the older keys to `deleteOldKeys`. */
+export async function rotateKey(execution: Execution, run: StepRun, writer: Writer): Promise<void> {
+  await writer.send({ ...execution, onEnd: () => undefined }, [run]);
+  if (run.end === null) throw new TypeError(`the rotation of ${run.address} did not end`);
+  if (run.endedAs('changed')) finishOrQueue(execution, run, run.end);
+  else execution.onEnd?.(run, run.end);
+}
+
+/** A queued step has an end, so that its dependants go on. It is reported only when its old keys are dealt with. */
+function finishOrQueue(execution: Execution, run: StepRun, end: StepEnd): void {
+  run.end = end;
+  if (end.outcome === 'changed' && end.fact?.memory?.keys?.older.length) execution.rotations.push(run);
+  else finish(execution, run, end);
+}
+
+/** Queues a step that only deletes the old keys of an earlier rotation, if they have users. Returns whether it did. */
+export function postponeOldKeys(execution: Execution, run: StepRun): boolean {
+  if (run.change !== 'update' || run.live?.rotation?.makesKey !== false || !hasUsers(run)) return false;
+  run.publish(run.live.resource);
+  run.end = ended('noop');
+  execution.rotations.push(run);
+  return true;
+}
+
+/** For a step that deletes an old key: the age of the key's newest successor, if this run or the log tells it. */
+export function newKeyAge({ steps, recent, ports }: Execution, { keyUsers, stack }: StepRun): number | undefined {
+  if (keyUsers === null) return undefined;
+  const urns = keyUsers.successors.map((address) => steps.get(address)?.urn);
+  const ages = recent.of(stack).flatMap(({ urn, ageMs }) => (urns.includes(urn) ? ageMs : []));
+  if (keyUsers.recordedAt !== null) ages.push(Math.max(0, ports.clock.now() - keyUsers.recordedAt));
+  return ages.length === 0 ? undefined : Math.min(...ages);
+}
+
+/** Ends the queued rotations. Each deletes its old keys, unless a user may still need them or the run has stopped. */
+export async function deleteOldKeys(execution: Execution, writer: Writer): Promise<void> {
+  for (const run of execution.rotations.splice(0)) {
+    const { end } = run;
+    if (end === null) throw new TypeError(`${run.address} was queued without an end`);
+    const made = end.fact ?? null;
+    const older = made?.memory?.keys?.older ?? run.live?.rotation?.oldKeys ?? [];
+    const staying = whyOldKeysStay(execution, run, older)?.map((why) => run.locate(why));
+    if (staying !== undefined) {
+      const diagnostics = [...end.diagnostics, ...staying];
+      finish(execution, run, { ...end, outcome: made === null ? 'skipped' : 'changed', diagnostics });
+    } else if (made === null) {
+      run.end = null;
+      await writer.writeNow(execution, [run]);
+    } else {
+      const { keys: _keys, ...memory } = made.memory ?? {};
+      const factAfter = ({ kind }: WriteResult) => (kind === 'done' ? { ...made, memory } : null);
+      const { result, fact } = await deleteKeys({ execution, run, writer, made }, older, made, factAfter);
+      finish(execution, run, 'why' in result ? partlyRotated(run, result, older) : { ...end, fact });
+    }
+  }
+}
+
+/** Null if the old keys may go. Empty if they stay, and the plan has said why. */
+function whyOldKeysStay(execution: Execution, run: StepRun, older: readonly string[]): readonly Diagnostic[] | null {
+  const { awaited = [], lagging = [] } = run.keyUsers ?? {};
+  if (lagging.length > 0) return [];
+  const stopped = whyStopped(execution) ?? execution.stoppedStacks.get(run.stack);
+  const notes = stopped === undefined ? [] : notStarted(stopped).diagnostics;
+  const behind = awaited.filter((address) => !execution.steps.get(address)?.endedAs('changed', 'noop'));
+  if (behind.length > 0) return [oldKeysStay(older, notUpdated(behind)), ...notes];
+  return stopped === undefined ? null : [oldKeysStay(older, 'the run has stopped'), ...notes];
 }
 
 /**

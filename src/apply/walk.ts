@@ -18,7 +18,7 @@ import {
 } from './execution.ts';
 import { readLate } from './refresh.ts';
 import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
-import { writeBatch } from './write.ts';
+import { endRotations, writeBatch } from './write.ts';
 import { WriteQueue } from './write-queue.ts';
 
 /**
@@ -26,8 +26,9 @@ import { WriteQueue } from './write-queue.ts';
  * steps that depend on it, and the others go on. But no further write starts at all under `--fail-fast`, and none in
  * the failed step's stack if its provider can roll back.
  */
-export function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
-  return new Walker(execution, runs).run();
+export async function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
+  await new Walker(execution, runs).run();
+  await endRotations(execution);
 }
 
 /** Runs the graph of steps. A step enters each queue once, so the work is linear in steps and dependencies. */

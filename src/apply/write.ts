@@ -20,7 +20,7 @@ import {
   whyStopped,
 } from './execution.ts';
 import { LostRace, openOperation } from './journal.ts';
-import { issueKey, whyNotIssued } from './keys.ts';
+import { deleteOldKeys, issueKey, keepsOldKeys, newKeyAge, postponeOldKeys, rotateKey, whyNotIssued } from './keys.ts';
 import { refresh } from './refresh.ts';
 import { containerToGo, leaveToContainer } from './refused-deletes.ts';
 import { pollLimits } from './time-limit.ts';
@@ -30,19 +30,36 @@ import { pollLimits } from './time-limit.ts';
  * logs the outcomes and facts. Afterwards each step has ended or is postponed.
  */
 export async function writeBatch(execution: Execution, batch: readonly StepRun[]): Promise<void> {
+  await writeNow(
+    execution,
+    batch.filter((run) => !postponeOldKeys(execution, run)),
+  );
+  // `exec` reports each step before it starts the next.
+  if (execution.prepared.verb === 'exec') await endRotations(execution);
+}
+
+/** Deletes the old keys of the run's rotations, and ends their steps. */
+export function endRotations(execution: Execution): Promise<void> {
+  return deleteOldKeys(execution, { send, writeNow, operationOf });
+}
+
+async function writeNow(execution: Execution, batch: readonly StepRun[]): Promise<void> {
   const runs = await stillToWrite(execution, batch);
+  const makesKey = (run: StepRun) => run.issuesKey || keepsOldKeys(run);
   await send(
     execution,
-    runs.filter(({ deletion, issuesKey }) => deletion === null && !issuesKey),
+    runs.filter((run) => run.deletion === null && !makesKey(run)),
   );
-  for (const run of runs) if (run.deletion === null && run.issuesKey) await sendAlone(execution, run);
+  for (const run of runs) if (run.deletion === null && makesKey(run)) await sendAlone(execution, run);
   // Replacements run one at a time, so that each resource is missing for as short a time as possible.
   for (const run of runs) if (run.deletion !== null) await replace(execution, run, run.deletion);
 }
 
 /** Sends one step's write outside a batch. If the step makes a key, this also runs the steps that store its secret. */
 function sendAlone(execution: Execution, run: StepRun): Promise<void> {
-  return run.issuesKey ? issueKey(execution, run, { send, writeBatch, operationOf }) : send(execution, [run]);
+  const writer = { send, writeNow, operationOf };
+  if (run.issuesKey) return issueKey(execution, run, writer);
+  return keepsOldKeys(run) ? rotateKey(execution, run, writer) : send(execution, [run]);
 }
 
 /**
@@ -265,6 +282,8 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     isBulkCreate: execution.bulkCreates.has(run.address),
     deletedId: run.deletedId,
     issued: run.issued,
+    keepsOldKeys: keepsOldKeys(run),
+    newKeyAgeMs: newKeyAge(execution, run),
     allowSelfLockout: options.allowSelfLockout,
     allowUsedServices: options.allowUsedServices,
   };

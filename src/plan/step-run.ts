@@ -62,6 +62,18 @@ export interface LoggedIntent {
   readonly nonce: string;
 }
 
+/** The steps that an old key must outlast. */
+export interface KeyUsers {
+  /** The addresses of the steps whose keys take the old key's place. */
+  readonly successors: readonly string[];
+  /** The time of their newest fact before this run, if the log has one. */
+  readonly recordedAt: number | null;
+  /** The users that this run writes. The old key is deleted only if they succeed. */
+  readonly awaited: readonly string[];
+  /** The users that lack the new key, and that this run does not write. */
+  readonly lagging: readonly string[];
+}
+
 export interface StepEnd {
   readonly outcome: Outcome;
   readonly diagnostics: readonly Diagnostic[];
@@ -195,6 +207,9 @@ export class StepRun {
    */
   readonly facts: readonly ProviderFact[] = [];
   readonly record: RecordKind | null = null;
+
+  /** Set by decide/key-users.ts for a step that deletes an old key, by a rotation or a prune. */
+  keyUsers: KeyUsers | null = null;
 
   // Applied: set by src/apply. Only a step that changes nothing, or a read step, gets its complete `result` during the
   // plan.

@@ -177,6 +177,10 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly issued?: IssuedKey | undefined;
   /** The write that ends the making of a key: it waits until the key `id` can be read, and deletes the keys `deletes`. */
   readonly afterIssue?: { readonly id: string; readonly deletes: readonly string[] };
+  /** For a rotation: leave the older keys to a later write with `afterIssue`, and list them in the result's `memory`. */
+  readonly keepsOldKeys?: boolean;
+  /** For a write that deletes an old key: the age of its successor, which may need time before it works. */
+  readonly newKeyAgeMs?: number | undefined;
 }
 
 /** A new key, with the only copy of its secret. */

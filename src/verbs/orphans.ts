@@ -21,8 +21,9 @@ import { isNameOf, isSelected } from '../ownership/selection.ts';
 import { shiftedPosition } from '../ownership/step-resources.ts';
 import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
+import { isOutdated } from '../plan/decide/outdated.ts';
 import { logGapIn } from '../plan/deletion/deletion-guards.ts';
-import { isOutdated, type OutdatedUser } from '../plan/deletion/former-users.ts';
+import type { OutdatedUser } from '../plan/deletion/former-users.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
 

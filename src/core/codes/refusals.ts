@@ -63,7 +63,11 @@ export const REFUSALS = {
   ),
   KEY_GOES: warn(
     'A key is deleted',
-    'The step deletes its earlier keys as soon as the secret of its new key is stored. Any application that still uses an earlier key loses access.',
+    'The step deletes its earlier keys once the secret of its new key is stored, and the steps that use the key are updated. Any other application that still uses an earlier key loses access.',
+  ),
+  KEY_STAYS: warn(
+    'The old key is not deleted yet',
+    'A step that uses the key has not got the new one, or the run has stopped. So both keys work. The next apply deletes the old key, and makes no further key.',
   ),
   SELF_LOCKOUT: entry(
     'refused',

@@ -98,6 +98,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   NOT_PRUNED: 'To delete the resource, follow the hint. To keep the resource without owning it, run `infra forget <urn>`.',
   MAYBE_RENAMED: 'If it is a rename, add the `was:` from the hint to the input.',
   KEY_GOES: 'Make sure that the applications which use the key read the new secret version.',
+  KEY_STAYS: 'Apply the key\'s step together with the steps that use the key.',
   KEY_NOT_STORED: 'Apply the key\'s step together with the step that stores its secret. If the key exists already, change its `revision` to make a new key.',
   PREDECESSOR_STAYS: 'Plan with `--prune --target <urn>` of the old resource, apply that plan, and then plan the whole playbook again.',
   STILL_OWNED: 'To delete the resource, follow the hint and run `destroy` again. To keep it without owning it, run `infra forget <urn>`.',

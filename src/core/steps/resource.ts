@@ -270,6 +270,8 @@ export type Observation =
       readonly insteadOfReplacement?: string | undefined;
       /** Set if the update makes a new key: the step's existing keys, which the write's intent records. */
       readonly issuing?: KeyMemory;
+      /** Set if the update deletes older keys of the step. `makesKey`: it first makes a new key. */
+      readonly rotation?: { readonly makesKey: boolean; readonly oldKeys: readonly string[] } | undefined;
     }
   /**
    * The resource does not exist. `warnings` are about creating it, and `uncreatable` says why it can't be created.
@@ -395,6 +397,8 @@ export interface ResourceTraits {
   readonly isContainer: boolean;
   /** The cloud deletes the resource when its container is deleted. */
   readonly endsWithContainer: boolean;
+  /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
+  readonly isKey?: boolean;
   /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */
   readonly isGrant?: boolean;
   /**

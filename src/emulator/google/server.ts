@@ -74,6 +74,8 @@ export async function startGoogleEmulator(options: GoogleEmulatorOptions): Promi
   }
 
   async function serveApi(request: HttpRequest, response: ServerResponse): Promise<void> {
+    // No answer of Google's tells when a new key works, so a client would otherwise wait for that.
+    if (!world.knobs.realistic) response.setHeader('X-Emulator-Effects', 'instant');
     const record = recordOf(request);
     requests.push(record);
     const due = dueActions(faults, request);

@@ -29,6 +29,7 @@ import { NO_RESULT } from '../prepare/references.ts';
 import { isNamed } from '../prepare/selection.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
 import { blockingDependency, whyStopped } from './dependencies.ts';
+import { orderOldKeys } from './key-users.ts';
 import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
 import { stableResults, unreadIdentity } from './late-results.ts';
 import { namesakeOfGone, namesakeWarning } from './namesakes.ts';
@@ -269,6 +270,7 @@ async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
   trackSettledKey(run);
   publishKey(run);
   blockIfAny(run, whyKeyIsUnsafe(context.prepared, run));
+  blockIfAny(run, await orderOldKeys(context, run));
   blockIfAny(run, whyTouchesOtherStack(run));
   blockIfAny(run, await whyTakesLogAlong(run, context.ports.log));
   const occupied = await whyOccupied(context, run);

@@ -24,7 +24,11 @@ export function trackSettledKey(run: StepRun): void {
 }
 
 function writesKey(run: StepRun): boolean {
-  return run.kind === 'ensure' && hasPendingWrite(run) && run.item.spec.secrets?.issued !== undefined;
+  return (
+    run.kind === 'ensure' &&
+    hasPendingWrite(run) &&
+    (run.item.spec.secrets?.issued !== undefined || run.live?.rotation?.makesKey === false)
+  );
 }
 
 /**

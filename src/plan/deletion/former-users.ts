@@ -5,24 +5,14 @@ import type { Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Observation } from '../../core/steps/resource.ts';
-import {
-  display,
-  displayObject,
-  isJsonObject,
-  isKnown,
-  isMap,
-  isUnknown,
-  type Json,
-  jsonEquals,
-  type Value,
-  type ValueObject,
-} from '../../core/values/value.ts';
+import { display, displayObject, isKnown, type Json, jsonEquals } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { needsAmong, type User } from '../../ownership/needs.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import type { Revision } from '../decide/decide.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
+import { isOutdated, isUnfinished } from '../decide/outdated.ts';
 import { awaiting, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
@@ -116,35 +106,6 @@ function staysOutdated(run: StepRun, resources: StepResources): boolean {
   if (run.kind !== 'ensure' || hasPendingWrite(run) || observation?.kind === 'absent') return false;
   if (change === 'none' || change === 'adopt') return isUnfinished(item, observation);
   return !isKnown(desired) || isOutdated(item, desired, logEntryOf(run, resources), observation);
-}
-
-/**
- * Whether a resource lags behind its step: `desired` differs from the values last applied in `owned`, the live resource
- * in `seen` differs from the step, or that resource has failed or is still rolling out. Always false if the resource is
- * absent.
- */
-export function isOutdated(item: PreparedStep, desired: ValueObject, owned: Owned | null, seen: Observation | null) {
-  if (seen?.kind === 'absent') return false;
-  const differs = seen?.kind === 'present' && (seen.change?.leaves.length ?? 0) > 0;
-  return differs || !mayEqual(desired, owned?.lastDesired) || isUnfinished(item, seen);
-}
-
-/**
- * Whether the resource is in a failed state or still rolling out. Its fields may then equal the step's although the old
- * version is still the one that runs.
- */
-function isUnfinished({ catalogue }: PreparedStep, seen: Observation | null): boolean {
-  if (seen?.kind !== 'present') return false;
-  return seen.failure !== undefined || catalogue.isRollingOut?.(seen.resource) === true;
-}
-
-/** Whether a declared value may equal the recorded value. Any part of it that is not known yet is assumed to match. */
-function mayEqual(value: Value | undefined, recorded: Json | undefined): boolean {
-  if (isUnknown(value)) return true;
-  if (Array.isArray(value) && Array.isArray(recorded))
-    return value.length === recorded.length && value.every((item, index) => mayEqual(item, recorded[index]));
-  if (!isMap(value) || !isJsonObject(recorded)) return jsonEquals(value, recorded);
-  return Object.keys({ ...value, ...recorded }).every((key) => mayEqual(value[key], recorded[key]));
 }
 
 function logEntryOf({ ownership, urn, item }: StepRun, resources: StepResources): Owned | null {

@@ -126,6 +126,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     losesData = holdsData,
     isContainer = false,
     isGrant = false,
+    child,
   } = findKind(resourceType) ?? {};
   return {
     protectedByDefault: false,
@@ -135,6 +136,7 @@ function traitsOf(resourceType: string): ResourceTraits {
     losesData,
     isContainer,
     isGrant,
+    isKey: child?.keys !== undefined,
   };
 }
 

@@ -278,6 +278,8 @@ export interface ChildChange {
   readonly marker: string;
   /** From the read just before a delete. A plan lacks it, because the run's other steps may change it. */
   readonly removal?: Removal | undefined;
+  /** A rotation leaves the older keys to a later write. */
+  readonly keepsOldKeys?: boolean | undefined;
 }
 
 /** A command that gets a secret on stdin. It is made of the step's secret input, or of the previous command's answer. */
@@ -345,6 +347,12 @@ export interface ChildTraits {
   readonly isAdoptable?: true;
   /** The entries that a step writes into the secret `lockbox_id`. */
   readonly entryKeys?: (desired: ValueObject) => readonly string[];
+  /** Set for a key, whose older items are deleted by a write of their own if they have users. */
+  readonly keys?: {
+    /** Whether an update of these fields makes a new key. */
+    readonly needsNew: (changed: readonly string[]) => boolean;
+    readonly deleting: (id: string) => Words;
+  };
   /** What an update or a delete does beyond its diff. An error refuses an update. */
   readonly changeNotes?: (change: PlannedChildChange) => Promise<readonly Diagnostic[]>;
   /** `items` are all those of its parent. */

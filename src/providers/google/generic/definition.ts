@@ -90,6 +90,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       hasListedUsers: rules.deletion.refused?.users !== undefined,
       yieldsToContainer: rules.deletion.yieldsToContainer === true,
       takesContents: false,
+      isKey: rules.secrets.issued !== undefined,
       uniqueBy: rules.naming.uniqueBy,
       isContainer: true,
       endsWithContainer: rules.deletion.outlivesContainer !== true,

@@ -92,5 +92,7 @@ export interface GoogleClient {
   call(call: ApiCall): Promise<ApiResult>;
   /** The requests that an API may have in flight now, by the name that `apiAt` gives. A rate limit lowers the number. */
   shareOf?(api: string): number;
+  /** Whether an emulator has answered whose changes take effect at once. */
+  isInstant?(): boolean;
   close(): Promise<void>;
 }

@@ -58,6 +58,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const everyService = new ConcurrencyLimit(() => options.concurrency ?? Number.POSITIVE_INFINITY);
   const throttleOf = once((_quota: string) => new Throttle(concurrency, timing));
   const reportWait = waitReporter(options.onWait, timing);
+  let isInstant = false;
 
   async function sendOnce(call: ApiCall, url: URL): Promise<{ attempt: Attempt; token: string }> {
     const result = await credential.token();
@@ -65,6 +66,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
     const fenced = call.repeatability === 'read' ? undefined : await options.fence?.().catch(causeOf);
     if (fenced) return { attempt: { kind: 'withheld', why: fenced }, token: '' };
     const exchange = await transport.send(call, url, headersOf(options, call, result.token));
+    if (exchange.kind === 'answered') isInstant = exchange.headers['x-emulator-effects'] === 'instant';
     const context = { service: call.service, call, quotaProject, secrets: credential.issued() };
     return { attempt: exchange.kind === 'answered' ? readAnswer(exchange, context) : exchange, token: result.token };
   }
@@ -129,6 +131,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
       if (signal !== undefined) setMaxListeners(0, signal);
       return sendWithRetries({ ...call, signal }, url);
     },
+    isInstant: () => isInstant,
     shareOf: (api) => throttleOf(api).share,
     close: () => transport.close(),
   };

@@ -7,7 +7,10 @@ import type { ChildCommands } from '../model.ts';
 import type { ChildKind } from './child.ts';
 import { declaredParent, markerText, parseChildId, shortDigest } from './identity.ts';
 
-type ChildContext = Omit<ChangeContext, 'observation'> & { readonly observation: PresentObservation | null };
+type ChildContext = Omit<ChangeContext, 'observation'> & {
+  readonly observation: PresentObservation | null;
+  readonly keepsOldKeys?: boolean | undefined;
+};
 
 /** The commands of a change. A plan and its apply both get them here. */
 export function childCommands(
@@ -35,5 +38,6 @@ export function childCommands(
     resource: objectOf(observation?.resource),
     marker: markerText({ step: shortDigest(declaration.urn), spec, nonce }),
     removal,
+    keepsOldKeys: context.keepsOldKeys,
   });
 }

@@ -33,7 +33,7 @@ export type ChildTarget = Pick<
   Target,
   'declaration' | 'desired' | 'resourceId' | 'recorded' | 'interrupted' | 'operationState' | 'peers'
 > &
-  Partial<Pick<Target, 'pending'>> & {
+  Partial<Pick<Target, 'pending' | 'history'>> & {
     /** The values that were last sent, where the plan has worked them out already. */
     readonly applied?: JsonObject | undefined;
   };
@@ -66,13 +66,15 @@ function isBeingReplaced(
 
 async function inParent(
   definition: ChildKind,
-  { declaration }: ChildTarget,
+  { declaration, history, applied = {} }: ChildTarget,
   reads: Reads,
   { parent, key }: { readonly parent: Parent; readonly key: string },
 ): Promise<Child | null> {
   const items = await reads.items(definition, parent);
   const step = shortDigest(declaration.urn);
-  const adopted = definition.child.isAdoptable ? [key, textAt(declaration.options, 'resource_id')] : [];
+  // An adopted key has no marker, so after a rotation only the log knows that it is the step's.
+  const rotatedAway = [...(history?.memory?.keys?.older ?? []), ...listAt(applied, 'older')];
+  const adopted = definition.child.isAdoptable ? [key, textAt(declaration.options, 'resource_id'), ...rotatedAway] : [];
   const isIssuedToStep = (one: Item) => (markerOf(one) ? markerOf(one)?.step === step : adopted.includes(one.key));
   const [item, ...older] = items
     .filter((one) => (isIssued(definition) ? isIssuedToStep(one) : one.key === key))
@@ -106,7 +108,10 @@ async function withUpdate(definition: ChildKind, target: Target, reads: Reads, f
     ...(writesEntries ? seen.warnings.map(asMended) : seen.warnings),
     ...said.filter((one) => !isError(one)),
   ];
-  return { ...seen, warnings, blockers: said.filter(isError) };
+  const makesKey = definition.child.keys?.needsNew(changed);
+  const oldKeys = [...found.older, ...(makesKey ? [found.item] : [])].map(({ key }) => key);
+  const rotation = makesKey === undefined || oldKeys.length === 0 ? undefined : { makesKey, oldKeys };
+  return { ...seen, rotation, warnings, blockers: said.filter(isError) };
 }
 
 /** Adds the obstacles and the further effects of the delete. */
@@ -223,8 +228,8 @@ export async function describeChild(
   };
   const id = childId(parent, item.key);
   // An update gets a new id from the server, so other steps must not see the present one.
-  const isSuperseded =
-    keyOf === undefined && Object.keys(diffFields(target.desired, actual, definition.fieldRules)).length > 0;
+  const changed = keyOf === undefined ? Object.keys(diffFields(target.desired, actual, definition.fieldRules)) : [];
+  const isSuperseded = definition.child.keys?.needsNew(changed) ?? changed.length > 0;
   const resource = isSuperseded ? {} : { id, kind: definition.kind, ...own.outputs };
   // A grant, and an item that the server issues, have no fields that anybody can edit.
   const isSettable = keyOf !== undefined && definition.isGrant !== true;

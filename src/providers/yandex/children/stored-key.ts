@@ -66,6 +66,7 @@ export function storedKeyChild(key: StoredKey): KeyChild {
     isAdoptable: true,
     derived: Object.keys(AT_REST),
     entryKeys: (desired) => namesOf(key, desired),
+    keys: { needsNew, deleting },
     changeNotes: (change) => changeNotes(key, change),
     inspect: async ({ item, applied, desired, itemsOf }) => {
       // infra never had the private part of an adopted key, so a step that names a secret gets a new key.
@@ -87,7 +88,8 @@ export function storedKeyChild(key: StoredKey): KeyChild {
     create: (change) => issue(key, change),
     update: (change) => {
       const isNew = needsNew(Object.keys(change.changed));
-      return [...(isNew ? issue(key, change) : []), ...outdated(change.key, change.actual, isNew).map(deleting)];
+      const going = change.keepsOldKeys ? [] : outdated(change.key, change.actual, isNew);
+      return [...(isNew ? issue(key, change) : []), ...going.map(deleting)];
     },
     remove: ({ key: id, actual }) => outdated(id, actual, true).map(deleting),
   };
@@ -114,7 +116,7 @@ async function changeNotes(key: StoredKey, change: PlannedChildChange): Promise<
   const stored = newestGoes ? currentKeysOf(item.description ?? '', await itemsOf(key.versions, secretId)) : [];
   const rewritten = changed !== null && desired['lockbox_id'] === secretId ? namesOf(key, desired) : [];
   const staying = stored.filter((name) => !rewritten.includes(name));
-  const goes = `The update deletes ${ids.length === 1 ? 'the key' : 'the keys'} ${shortList(ids)}${newestGoes ? ', once a new one is stored' : ''}.`;
+  const goes = `The update deletes ${ids.length === 1 ? 'the key' : 'the keys'} ${shortList(ids)}${newestGoes ? ', once a new one is stored and its users are updated' : ''}.`;
   const stays = `The secret ${secretId} keeps ${shortList(staying)}, although the key in it no longer works.`;
   return [
     ...(changed === null || ids.length === 0 ? [] : [diagnostic('KEY_GOES', goes)]),

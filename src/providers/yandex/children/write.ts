@@ -2,7 +2,7 @@ import { failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../core/steps/resource.ts';
 import { displayObject, listAt } from '../../../core/values/value.ts';
 import { changeOfFields } from '../../kit/change.ts';
-import type { WriteResult } from '../../lifecycle-provider.ts';
+import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { without } from '../inputs/fields.ts';
 import type { Removal } from '../live.ts';
 import type { ChildCommands, KindDefinition } from '../model.ts';
@@ -21,11 +21,13 @@ type Seen = { readonly child: Child; readonly observation: ComparedResource; rea
 
 /** Waits for the parent to be idle, reads, sends the commands, and confirms the result by another read. */
 export async function writeChild(write: Write, definition: ChildKind): Promise<WriteResult> {
-  const { change, id, desired, observation: planned } = write.operation;
+  const { change, id, desired, observation: planned, afterIssue } = write.operation;
   if (change === 'create') await checkDependencies(write);
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   if (parent === null) return { kind: 'noop', id, resource: null };
   if (parent.kind.isSlow) await write.whenIdle(() => readOne(write.yc, parent.kind, parent.id).catch(nullIfGone));
+
+  if (afterIssue !== undefined) return await deleteOldKeys(write, definition, afterIssue);
 
   const reads = openReads(write.yc);
   // The plan has compared the values that no read shows.
@@ -41,6 +43,34 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   return await confirm(write, definition, before);
 }
 
+/** Ends a rotation that has left its old keys, if the new key `id` is still the step's and is stored. */
+async function deleteOldKeys(
+  write: Write,
+  definition: ChildKind,
+  { id, deletes }: NonNullable<WriteOperation['afterIssue']>,
+): Promise<WriteResult> {
+  const known = { applied: { ...displayObject(write.operation.desired), older: deletes } };
+  const remaining = (seen: Seen | null) =>
+    listAt(seen?.observation.actual ?? {}, 'older')
+      .map(String)
+      .filter((key) => deletes.includes(key));
+  const before = await read(write, definition, known);
+  if (before?.observation.id !== id || before.observation.actual['is_stored'] !== true)
+    throw failure(
+      'STALE',
+      `The new ${definition.noun} is gone, or is no longer stored. No key was deleted.`,
+      'Plan again.',
+    );
+  for (const words of remaining(before).map((key) => definition.child.keys?.deleting(key) ?? []))
+    await write.send(words);
+  const after = await write.confirm(
+    read(write, definition, known),
+    'yc reported success, but the keys cannot be read now.',
+  );
+  if (remaining(after).length > 0) throw write.uncertain('an old key can still be read.');
+  return { kind: 'done', id, resource: before.observation.resource, warnings: [] };
+}
+
 /** Throws if the fresh read departs from the plan, or shows an obstacle to a delete. */
 async function checkedCommands(
   write: Write,
@@ -48,14 +78,14 @@ async function checkedCommands(
   before: Seen | null,
   reads: Reads,
 ): Promise<ChildCommands> {
-  const { declaration, desired, change, nonce } = write.operation;
+  const { declaration, desired, change, nonce, keepsOldKeys } = write.operation;
   const observation = before?.observation ?? null;
   write.checkPlan(observation);
   if (change === 'delete' && before !== null) {
     throwErrors(before.removal?.blockers ?? []);
     throwErrors(await protectionOf(definition, before.child, reads));
   }
-  return childCommands(definition, { declaration, desired, change, observation }, nonce, before?.removal);
+  return childCommands(definition, { declaration, desired, change, observation, keepsOldKeys }, nonce, before?.removal);
 }
 
 /** The write is uncertain unless a new read shows it. */
@@ -68,13 +98,16 @@ async function confirm(write: Write, definition: ChildKind, before: Seen | null)
     return { kind: 'done', id, resource: null, warnings: before?.removal?.warnings ?? [] };
   }
   if (after === null) throw write.uncertain('a read does not show it yet.');
-  const wasSent = (field: string) => planned == null || field in planned.change.diff;
+  const older = write.operation.keepsOldKeys ? (planned?.rotation?.oldKeys ?? []) : [];
+  const wasSent = (field: string) =>
+    (planned == null || field in planned.change.diff) && !(field === 'older' && older.length > 0);
   const unchanged = Object.keys(after.observation.change.diff).filter(wasSent);
   const remedies = unchanged.flatMap((key) => definition.child.ifKept?.[key] ?? []);
   if (unchanged.length > 0)
     throw write.uncertain([`a read does not show the declared ${unchanged.join(', ')}.`, ...remedies].join(' '));
   const { resource, undeclared } = after.observation;
-  return { kind: 'done', id: after.observation.id, resource, warnings: [], undeclared };
+  const memory = older.length === 0 ? undefined : { keys: { is_stored: true, older } };
+  return { kind: 'done', id: after.observation.id, resource, warnings: [], memory, undeclared };
 }
 
 async function read(

@@ -24,7 +24,7 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   /** Null for a create. */
   readonly id: string | null;
   readonly isRollback?: true;
-} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation'>>;
+} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>>;
 
 type WritingYc = Yc & { readonly userData: UserDataPlace };
 

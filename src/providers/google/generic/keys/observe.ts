@@ -69,11 +69,13 @@ function withNextWrite(resource: Resource, target: Target, seen: PresentObservat
   // An older key goes only in favour of a key that is as declared.
   const isEditedMeanwhile = older.length > 0 && seen.change?.kind === 'update';
   const needsNewKey = !target.forDelete && (REVISION in diff || !keys.is_stored || isEditedMeanwhile);
-  if (!needsNewKey) return { ...shown, warnings: [...seen.warnings, ...keysThatGo(older, false, own)] };
+  const oldKeys = needsNewKey ? namesOf(live) : older;
+  const rotation = oldKeys.length === 0 ? undefined : { makesKey: needsNewKey, oldKeys };
+  if (!needsNewKey) return { ...shown, rotation, warnings: [...seen.warnings, ...keysThatGo(older, false, own)] };
   const uncreatable = whyNotCreatable(resource);
   if (uncreatable !== undefined) return { ...shown, blockers: [uncreatable] };
   const warnings = [...seen.warnings, ...keysThatGo(namesOf(live), true, own)];
-  return { ...shown, warnings, blockers: [], issuing: intentOf(namesOf(live), [...alike, ...live]) };
+  return { ...shown, rotation, warnings, blockers: [], issuing: intentOf(namesOf(live), [...alike, ...live]) };
 }
 
 function intentOf(older: readonly string[], existing: readonly Live[]): KeyMemory {
@@ -138,7 +140,7 @@ function withKeys(seen: PresentObservation, keys: KeyMemory, added: Diff): Prese
 function keysThatGo(names: readonly string[], makesNew: boolean, { id, memory }: OwnKeys): Diagnostic[] {
   if (names.length === 0) return [];
   const deletion = makesNew
-    ? `The step makes a new key. Once that is stored, it deletes ${names.join(', ')}.`
+    ? `The step makes a new key. Once that is stored and its users are updated, it deletes ${names.join(', ')}.`
     : `The step deletes its older keys: ${names.join(', ')}.`;
   const doubt = ` ${id} counts as the step's own, because it appeared just after a create that got no answer.`;
   return [diagnostic('KEY_GOES', memory?.before === undefined ? deletion : deletion + doubt)];

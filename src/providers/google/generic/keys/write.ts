@@ -2,6 +2,7 @@ import { staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { Secret } from '../../../../core/secrets/secret.ts';
 import { jsonEquals, mapAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { isTimeUp } from '../../../../http/client.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writer, Writing } from '../../definition/define-resource.ts';
 import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
@@ -34,6 +35,8 @@ export async function writeKey(resource: Resource, issued: IssuedSecret, write: 
   const [id, older] = [observation?.id ?? '', olderKeys(operation)];
   if (change !== 'delete')
     return older.length > 0 ? deleteBeside(resource, { id, deletes: older }, write) : usualWrite(operation, writing);
+  const stopped = await awaitSuccessor(resource, write);
+  if (stopped !== null) return stopped;
   if (older.length === 0 && issued.beforeDelete === undefined) return usualWrite(operation, writing);
   return (await deleteKeys(resource, [...older, id], write)) ?? done({ id });
 }
@@ -70,11 +73,27 @@ async function deleteBeside(
   const { operation, writing } = write;
   const live = await awaitKey(resource, id, write);
   if ('kind' in live) return live;
-  const stopped = await deleteKeys(resource, deletes, write);
+  const replacesOld = deletes.some((other) => other !== id);
+  const stopped =
+    (replacesOld ? await awaitSuccessor(resource, write) : null) ?? (await deleteKeys(resource, deletes, write));
   if (stopped !== null) return stopped;
   const { resource: body, undeclared } = await compareLive(resource, live, { isWritten: true }, freshReads(writing));
   const { keys: _keys, ...memory } = operation.observation?.change.memory ?? {};
   return { kind: 'done', id, resource: { ...objectOf(body), name: id }, warnings: [], memory, undeclared };
+}
+
+/** Waits until the key that takes an old key's place works everywhere. Null unless the run is stopped meanwhile. */
+async function awaitSuccessor({ rules }: Resource, { operation, writing }: KeyWrite): Promise<WriteResult | null> {
+  const { client, hooks, timing } = writing;
+  const leftMs = (rules.secrets.issued?.worksAfterMs ?? 0) - (operation.newKeyAgeMs ?? Number.POSITIVE_INFINITY);
+  if (leftMs <= 0 || client.isInstant?.() === true) return null;
+  const { stop = hooks.signal } = hooks;
+  hooks.onProgress?.(operation.declaration.address, `waiting ${Math.ceil(leftMs / 1000)} s for the new key to work`);
+  const pause = () => timing.sleep(leftMs, stop);
+  await (hooks.idle?.(pause) ?? pause());
+  if (!stop.aborted) return null;
+  const detail = 'The run was stopped before the new key surely worked, so the old key stays.';
+  return failed(operation, diagnostic(isTimeUp(stop) ? 'TIMEOUT' : 'INTERRUPTED', detail));
 }
 
 async function awaitKey(resource: Resource, id: string, { operation, writing }: KeyWrite): Promise<Live | WriteResult> {

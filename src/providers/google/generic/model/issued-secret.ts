@@ -10,6 +10,8 @@ export interface IssuedSecret {
   readonly idField?: string;
   /** The field with the time of the create, for a key that Google names. */
   readonly createdAt?: string;
+  /** The time that a new key may need before it works. An old key is deleted only after that. */
+  readonly worksAfterMs?: number;
   /** The defaults of the fields that no read answers. */
   readonly unanswered?: JsonObject;
   /** The values of every new key. A create can't choose others. */

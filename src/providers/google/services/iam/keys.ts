@@ -8,6 +8,7 @@ const accountKey = refine('iam.serviceAccounts.keys', {
     issued: {
       field: 'privateKeyData',
       createdAt: 'validAfterTime',
+      worksAfterMs: 60_000,
       unanswered: { privateKeyType: 'TYPE_GOOGLE_CREDENTIALS_FILE' },
       whenNew: { disabled: false, keyType: 'USER_MANAGED', keyOrigin: 'GOOGLE_PROVIDED' },
     },

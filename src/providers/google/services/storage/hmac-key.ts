@@ -18,6 +18,7 @@ export const refinement = refine('storage.hmacKeys', {
       resourceIn: 'metadata',
       idField: 'accessId',
       createdAt: 'timeCreated',
+      worksAfterMs: 60_000,
       whenNew: { state: 'ACTIVE' },
       beforeDelete: { state: 'INACTIVE' },
     },

@@ -1,0 +1,116 @@
+// An old key works for its users until their own updates give them the new key. So it is deleted only after them.
+
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { stackName } from '../../core/log/fold.ts';
+import { isKnown } from '../../core/values/value.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
+import type { PlanContext } from '../context.ts';
+import { awaiting, fullStepName, type PreparedStep } from '../prepare/link.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import type { KeyUsers, StepRun } from '../step-run.ts';
+import { readAsDeclared } from './live-steps.ts';
+import { isOutdated } from './outdated.ts';
+
+/**
+ * For a step that deletes an old key, by a rotation or a prune: sets `run.keyUsers`, and notes the users for which a
+ * rotation leaves the old key. Returns the errors for a prune or a replacement that would leave a user without a
+ * working key.
+ */
+export async function orderOldKeys(context: PlanContext, run: StepRun): Promise<readonly Diagnostic[]> {
+  const { item, live, change } = run;
+  if (run.held !== null || !run.ownership.hasTrait(item.spec, 'isKey')) return [];
+  if (change === 'update' && live?.rotation !== undefined) {
+    run.keyUsers = await findUsers(context, [item], live.rotation.makesKey);
+    if (run.keyUsers.lagging.length > 0) run.note(oldKeysStay(live.rotation.oldKeys, notUpdated(run.keyUsers.lagging)));
+    return [];
+  }
+  if (change !== 'delete' || !isConverging(context.prepared)) return [];
+  if (item.declaration.replacedBy !== undefined) return whyNotReplaced(context, run);
+  if (!item.isPruned) return [];
+  run.keyUsers = await findUsers(context, successorsOf(context, run), false);
+  const { awaited, lagging } = run.keyUsers;
+  for (const address of awaited) run.item = awaiting(run.item, address);
+  if (lagging.length === 0) return [];
+  const hint = 'Apply that update first, or in the same plan.';
+  return [diagnostic('BLOCKED', `it stays, because ${notUpdated(lagging)}.`, { hint })];
+}
+
+export function notUpdated(users: readonly string[]): string {
+  return `${shortList(users)} may still use it, and this run does not give ${users.length === 1 ? 'that step' : 'those steps'} the new key`;
+}
+
+export function oldKeysStay(keys: readonly string[], reason: string): Diagnostic {
+  const hint = 'Apply the whole playbook again. That deletes the old key once its users have the new one.';
+  return diagnostic('KEY_STAYS', `The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
+}
+
+function whyNotReplaced({ prepared, ownership }: PlanContext, { address }: StepRun): readonly Diagnostic[] {
+  const resources = new StepResources(ownership, prepared.declared);
+  const { users } = usersOf(prepared.declared, [address]);
+  const names = users.filter((user) => resources.ownedOf(user) !== null).map(({ step }) => step.address);
+  if (names.length === 0) return [];
+  const detail = `A replacement would delete the key before ${shortList(names)} has the new one.`;
+  const hint = 'Change the step\'s "revision" instead. Or declare a key of another name, and apply with --prune.';
+  return [diagnostic('NOT_REPLACEABLE', detail, { hint })];
+}
+
+/** The declared keys that may have taken a pruned key's place: those of its own step, or else those made after it. */
+function successorsOf({ prepared, ownership }: PlanContext, { item, stack, owned }: StepRun): readonly PreparedStep[] {
+  const keys = [...prepared.declared.values()].filter(
+    (one) =>
+      one.spec.kind === 'ensure' && one.spec.resourceType === item.spec.resourceType && stackName(one.stack) === stack,
+  );
+  const ofStep = keys.filter((one) => fullStepName(one) === fullStepName(item));
+  const resources = new StepResources(ownership, prepared.declared);
+  const isNewer = (one: PreparedStep) =>
+    Number(resources.ownedOf(one)?.lastExecutionId ?? Number.POSITIVE_INFINITY) > Number(owned?.lastExecutionId ?? 0);
+  return (ofStep.length > 0 ? ofStep : keys).filter((one) => ofStep.length === 1 || isNewer(one));
+}
+
+/**
+ * `carriers` are the addresses of the steps that pass the keys on: the keys, and the secret versions and reads that
+ * depend on a carrier. `users` are the ensure steps that depend on a carrier, except the versions that store a key.
+ */
+function usersOf(declared: ReadonlyMap<string, PreparedStep>, keys: readonly string[]) {
+  const storing = keys.flatMap((address) => declared.get(address)?.declaration.storedBy ?? []);
+  const carriers = new Set(keys);
+  const users = new Set<PreparedStep>();
+  for (const carrier of carriers)
+    for (const [address, item] of declared) {
+      if (!item.dependsOn.includes(carrier) || keys.includes(address)) continue;
+      const { kind, secrets, isGrant } = item.spec;
+      if (kind === 'read' || secrets?.hasPayload === true) carriers.add(address);
+      if (kind === 'ensure' && isGrant !== true && !storing.includes(address)) users.add(item);
+    }
+  return { carriers, users: [...users] };
+}
+
+/** `isNew`: this run makes the new key, so no user can have it yet. */
+async function findUsers(context: PlanContext, keys: readonly PreparedStep[], isNew: boolean): Promise<KeyUsers> {
+  const { prepared, ownership, marks } = context;
+  const resources = new StepResources(ownership, prepared.declared);
+  const successors = keys.map(({ step }) => step.address);
+  const { carriers, users } = usersOf(prepared.declared, successors);
+  // `exec` runs one step at a time, so it can't wait for a later step.
+  const isWritten = ({ step, held, reconcile }: PreparedStep) =>
+    prepared.verb !== 'exec' && prepared.steps.has(step.address) && held === null && reconcile === 'enforce';
+  const lags = async (user: PreparedStep) => {
+    // No update would give the new key to a step that takes no result, as one that reads the version "latest".
+    if (!user.step.dependsOn.some((address) => carriers.has(address))) return [];
+    const { desired, seen } = await readAsDeclared(context, user.step.address);
+    if (seen.kind === 'absent') return [];
+    const isCurrent =
+      !isNew &&
+      seen.kind === 'present' &&
+      isKnown(desired) &&
+      !isOutdated(user, desired, resources.ownedOf(user), seen);
+    return isCurrent ? [] : [user.step.address];
+  };
+  const times = keys.flatMap((key) => marks?.get(resources.ownedOf(key)?.urn ?? '')?.decidedAt ?? []);
+  return {
+    successors,
+    recordedAt: times.length === 0 ? null : Math.max(...times),
+    awaited: users.filter(isWritten).map(({ step }) => step.address),
+    lagging: (await Promise.all(users.filter((user) => !isWritten(user)).map(lags))).flat(),
+  };
+}

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import {
+  account,
+  declare,
+  expectSettled,
+  key,
+  keyInSecret,
+  liveKeys,
+  secret,
+  storedKey,
+  version,
+} from '../../support/e2e/keys.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import {
+  cloudWith,
+  declare as declareYandex,
+  type Steps,
+  settled,
+  theOne,
+  writesOf,
+} from '../yandex/services/support.ts';
+
+describe("Google's old key", () => {
+  const user = google('user', 'pubsub.topics.ensure', {
+    name: `${PROJECT}/topics/user`,
+    labels: { version: "v{{ steps.version.resource.name | split('/') | last }}" },
+  });
+
+  async function beforeRotation(next = storedKey(2)) {
+    const cloud = await openProject();
+    await applySteps(cloud, [...storedKey(1), user]);
+    declare(cloud, [...next, user]);
+    cloud.resetRequests();
+    return { cloud, old: keyInSecret(cloud) };
+  }
+
+  function refuseUser({ emulator }: Cloud): void {
+    const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+    emulator.addFault({ method: 'PATCH', path: '/topics/user', action: { kind: 'respond', status: 400, body } });
+  }
+
+  it('stays while its user fails, and goes after the user when the same plan is confirmed again', async () => {
+    const { cloud, old } = await beforeRotation();
+    const { plan } = await cloud.plan();
+    refuseUser(cloud);
+    for (const _ of [1, 2]) {
+      const { report } = await cloud.apply(plan.digest);
+      expect(codesOf(stepAt(report, 'key').diagnostics)).toContain('KEY_STAYS');
+      expect(liveKeys(cloud)).toEqual([old, keyInSecret(cloud)]);
+    }
+    cloud.emulator.clearFaults();
+    cloud.resetRequests();
+    expectExit(await cloud.apply(plan.digest), 0);
+    expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(['PATCH', 'DELETE']);
+    await expectSettled(cloud);
+  });
+
+  it('stays for a user that the run leaves out, as the plan says', async () => {
+    const { cloud, old } = await beforeRotation();
+    for (const _ of [1, 2]) {
+      const { plan } = await cloud.plan('--exclude', 'user');
+      expect(codesOf(stepAt(plan, 'key').diagnostics)).toContain('KEY_STAYS');
+      expectExit(await cloud.apply(plan.digest, '--exclude', 'user'), 0);
+      expect(liveKeys(cloud)).toContain(old);
+    }
+    expectExit(await cloud.converge(), 0);
+    await expectSettled(cloud);
+  });
+
+  it('is pruned only after the user of its successor, however often that fails', async () => {
+    const other = google('other', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'vendor' });
+    const moved = key(1, { parent: '{{ steps.other.resource.name }}' });
+    const { cloud, old } = await beforeRotation([account, other, secret, moved, version()]);
+    refuseUser(cloud);
+    for (const _ of [1, 2]) await cloud.converge('--prune');
+    await cloud.converge('--prune', '--exclude', 'user');
+    expect(liveKeys(cloud)).toContain(old);
+    cloud.emulator.clearFaults();
+    expectExit(await cloud.converge('--prune'), 0);
+    await expectSettled(cloud);
+  });
+});
+
+describe("Yandex's old key", () => {
+  const variable = {
+    environment_variable: 'KEY',
+    id: '{{ steps.secret.resource.id }}',
+    version_id: '{{ steps.key.resource.version_id }}',
+    key: 'secret_access_key',
+  };
+  const robot = { service_account_dependency: 'robot' };
+  const steps = (revision: number): Steps => ({
+    robot: ['iam.service_account', { name: 'robot' }],
+    secret: ['lockbox.secret', { name: 'keys' }],
+    reader: ['iam.grant', { lockbox_dependency: 'secret', role: 'lockbox.payloadViewer', ...robot }],
+    key: ['iam.access_key', { ...robot, lockbox_dependency: 'secret' }, { revision }],
+    user: [
+      'serverless.container',
+      { name: 'web', image: 'cr.yandex/crpexample/shop:1', ...robot, lockbox_variables: [variable] },
+    ],
+  });
+  const ORDER = /revision deploy|access-key (create|delete)/g;
+
+  it('goes after the deployment of its user, also in a later run, and is not replaced', async () => {
+    const cloud = await cloudWith(steps(1));
+    declareYandex(cloud, steps(2));
+    await settled(cloud);
+    expect(String(writesOf(cloud)).match(ORDER)).toEqual(['access-key create', 'revision deploy', 'access-key delete']);
+
+    declareYandex(cloud, steps(3));
+    const partial = await cloud.plan('--exclude', 'user');
+    expectExit(await cloud.apply(partial.plan.digest, '--exclude', 'user'), 0);
+    expect(theOne(cloud, 'iam service-account').parts['keys']).toHaveLength(2);
+    cloud.fake.clearCommands();
+    await settled(cloud);
+    expect(String(writesOf(cloud)).match(ORDER)).toEqual(['revision deploy', 'access-key delete']);
+
+    const { plan } = await cloud.plan('--replace', 'key');
+    expect(codesOf(stepAt(plan, 'key').diagnostics)).toContain('NOT_REPLACEABLE');
+  });
+});
