@@ -152,10 +152,11 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
   } else {
     const { open } = settlement;
     const settled = settleIntent(run, open, { seen: now.observation, finding: null });
-    if (settled.verdict === 'done') facts = settled.facts;
+    if (settled.verdict === 'done' || settled.isOthers) facts = settled.facts;
     // Always record a fact here, because readers of the log keep an intent open until a fact follows its outcome.
-    if (facts.length === 0) facts = [fulfilledFact(open, now.liveId)];
-    await journal.resolveIntents([{ open, verdict: 'done', facts }]);
+    if (facts.length === 0 && !settled.isOthers) facts = [fulfilledFact(open, now.liveId)];
+    // Somebody else's resource ends the create as failed, and gets the facts of one that was found.
+    await journal.resolveIntents([settled.isOthers ? settled : { open, verdict: 'done', facts }]);
   }
   const resource = now.live?.resource ?? null;
   run.desired = now.desired;

@@ -3,7 +3,7 @@ import type { ProviderFact } from '../core/log/facts.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
-import { awaitsRepeat, repeatsUnansweredCreate } from '../plan/intents/unanswered-creates.ts';
+import { awaitsRepeat, repeatsUnansweredCreate, unansweredAttempts } from '../plan/intents/unanswered-creates.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
@@ -274,6 +274,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     nonce,
     poll: pollLimits(item.step, item.spec, verb),
     repeat: settlement !== null && settlement.verdict !== 'done' && settlement.open.intent.operation === run.write,
+    unansweredAt: settlement === null ? undefined : unansweredAttempts(settlement.open)?.last,
     pendingOperation: resumed(run)?.operationName ?? null,
     // Under `exec`, each step is read just before its write, so no dependency can have changed since that read.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),

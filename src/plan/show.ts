@@ -7,6 +7,7 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import { reasonText, type Skip, shownHold } from '../core/steps/hold.ts';
 import type { Step } from '../core/steps/step.ts';
 import { displayObject, isKnown, type JsonObject, objectOf } from '../core/values/value.ts';
+import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
 import { ownEntry } from './facts/log-entries.ts';
@@ -60,6 +61,7 @@ export function showStep(run: PlannedStep): PlanStep {
     kind: item.spec.resourceType,
     dangers: [],
     isOwned: run.record === 'own' && run.change === 'none' && run.takenClaims.length === 0 && ownEntry(run) !== null,
+    hasOtherId: hasOtherId(run.owned, live),
     namesNobody: namesNobody(item.declaration),
   };
   shown.dangers = stepDangers(shown, dangerContextOf(run));

@@ -33,6 +33,8 @@ export interface Settlement {
   readonly verdict: 'done' | 'not_applied' | 'hidden' | 'pending' | 'unresolved';
   /** For the verdict `not_applied`: the read shows a resource of that name, although not as the write intended it. */
   readonly exists?: boolean;
+  /** For the verdict `not_applied` on a create: its operation or the resource's age shows that it did not make it. */
+  readonly isOthers?: boolean;
   /** For the verdict `unresolved`: the provider's explanation, with a hint on how to settle the intent. */
   readonly doubt?: Diagnostic;
   /**

@@ -162,6 +162,8 @@ export interface WriteOperation extends ChangeContext, WaitingStep {
   readonly poll: PollSpec;
   /** An earlier attempt is still open, so "already exists" means that it succeeded. */
   readonly repeat: boolean;
+  /** The time of that attempt's intent, in milliseconds. Unset if it is unknown, or the cloud accepted the attempt. */
+  readonly unansweredAt?: number | undefined;
   /** A long-running operation that an earlier run left pending. */
   readonly pendingOperation: string | null;
   /** This run changed a dependency, so the plan's read may be out of date. */
@@ -226,6 +228,7 @@ export type WriteResult =
       readonly kind: 'noop';
       /** The cloud made it together with its container, so it is the step's own and not a found one. */
       readonly cameWithContainer?: true;
+      readonly creationMark?: CreationMark | undefined;
       readonly id: string | null;
       readonly resource: Json;
       readonly undeclared?: FindUndeclared | undefined;

@@ -140,6 +140,8 @@ export interface PlanStep extends FieldDetails {
   readonly words?: Words | undefined;
   /** The step's stack owns the resource already, so `record: own` only renews the fact. Not part of the JSON. */
   readonly isOwned?: boolean;
+  /** The log's entry is about an earlier resource of this name, which had another id. Not part of the JSON. */
+  readonly hasOtherId?: boolean;
   /**
    * The step is authoritative and lists no member. The grants that it removes are separate steps. Not part of the JSON.
    */

@@ -58,8 +58,8 @@ export interface ProviderFact {
    */
   readonly remade?: boolean;
   /**
-   * Tells the resource from a namesake. A create or an adoption records it, and each later fact repeats it. Releases up
-   * to 0.4.0 did not write this key.
+   * Tells the resource from a namesake. The resource's first fact or an adoption records it, and each later fact
+   * repeats it. Release 0.5.0 wrote it only for data stores that a stack made or adopted, and earlier ones never.
    */
   readonly creation_mark?: CreationMark;
   /** For a grant: its step's input `authoritative`. Releases up to 0.5.0 did not write this key. */

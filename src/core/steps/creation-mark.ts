@@ -8,9 +8,15 @@ export function creationMark(field: string, value: string): CreationMark {
   return `${field}=${value}`;
 }
 
+const INSIDE = 'container.';
+
 /** The creation mark for a resource that has none of its own, such as a Cloud SQL database: its container's mark. */
 export function markInside(container: CreationMark | undefined): CreationMark | undefined {
-  return container && `container.${container}`;
+  return container && `${INSIDE}${container}`;
+}
+
+export function isMarkInside(mark: CreationMark | undefined): boolean {
+  return mark?.startsWith(INSIDE) === true;
 }
 
 /**
@@ -20,4 +26,22 @@ export function markInside(container: CreationMark | undefined): CreationMark | 
 export function isOtherMark(known: CreationMark | undefined, live: CreationMark | undefined): boolean {
   if (known === undefined || live === undefined) return false;
   return known !== live && known.split('=')[0] === live.split('=')[0];
+}
+
+/** A create makes its resource within this time after it was sent, if it does at all. */
+export const LANDING_MINUTES = 5;
+
+/** Our clock and the cloud's may differ by this much. */
+export const CLOCK_SKEW_MS = 60_000;
+
+/** The times of the first and the last request of a create, in milliseconds since the epoch. */
+export interface Attempts {
+  readonly first: number;
+  readonly last: number;
+}
+
+/** Whether these requests can have made a resource with this creation time. True if the cloud gives no such time. */
+export function fitsAttempts(createdAt: number | undefined, { first, last }: Attempts): boolean {
+  if (createdAt === undefined) return true;
+  return createdAt >= first - CLOCK_SKEW_MS && createdAt <= last + LANDING_MINUTES * 60_000;
 }

@@ -247,8 +247,12 @@ export type Observation =
        * caller must compare `id` with the id in the log.
        */
       readonly byName?: boolean;
-      /** Tells the resource from a namesake. Set for a resource that holds data and whose id is only its name. */
+      /** Tells the resource from a namesake. Unset if the cloud gives none, or if `id` does that by itself. */
       readonly creationMark?: CreationMark | undefined;
+      /** When the cloud created the resource, in milliseconds since the epoch. */
+      readonly createdAt?: number | undefined;
+      /** Whether the operation of an interrupted create made this very resource. Unset if the operation does not say. */
+      readonly isOfOperation?: boolean | undefined;
       /**
        * This answer comes from the parent's list, which may be out of date. Before a write, the resource itself is
        * read.

@@ -3,7 +3,7 @@
 
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { markInside } from '../../core/steps/creation-mark.ts';
+import { isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import type { ComparedObservation, Observation } from '../../core/steps/resource.ts';
 import { hasOtherId, hasOtherMark } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
@@ -25,7 +25,7 @@ export function namesakeWarning(run: DecidedStep, seen: Observation | null = run
   const { owned } = run;
   if (seen?.kind !== 'present') return null;
   const { byId, byMark } = CONSEQUENCES[run.kind === 'delete' ? 'delete' : 'ensure'];
-  if (hasOtherMark(owned, seen)) {
+  if (hasOtherMark(owned, seen) && !hasOtherId(owned, seen)) {
     const detail = `the resource in the log (${owned?.creationMark}) is gone; its name now belongs to another (${seen.creationMark}), which ${byMark}.`;
     return diagnostic('NAMESAKE', detail, { severity: 'warning', hint: wayToAdopt(run) });
   }
@@ -71,7 +71,10 @@ export async function withContainersMark(
 ): Promise<ComparedObservation> {
   const { ownership, item } = run;
   const needsMark = run.kind === 'delete' ? run.owned?.creationMark !== undefined : item.reconcile === 'adopt';
-  if (!needsMark || seen.kind !== 'present' || seen.creationMark !== undefined) return seen;
+  if (!needsMark || seen.kind !== 'present') return seen;
+  // Release 0.5.0 recorded the container's mark also for contents that have one of their own.
+  const comparesContainers = run.kind === 'delete' && isMarkInside(run.owned?.creationMark);
+  if (seen.creationMark !== undefined && !comparesContainers) return seen;
   const owned = markingContainers(run)
     .flatMap((id) => ownership.withId(id))
     .find((container) => ownership.hasTrait(container, 'holdsData'));

@@ -15,13 +15,16 @@ type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade'>;
  * The keys of the step's fact that tell how its resource was created:
  * - `creation_mark`, such as a uid, tells the resource from a later resource of the same name. An adoption records the
  *   live mark. A create has at most its container's mark here, and gets its own in `asCreated`. Any other fact repeats
- *   the mark of `entries`, the log's entries for the resource.
+ *   the mark of `entries`, the log's entries for the resource, or records the live mark if they have none.
  * - `ephemeral` says that an ephemeral stack created the resource, and is still ephemeral.
  * - `remade` is set for a create of a resource that other stacks claim or once claimed (`isShared`).
  */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
-  if (!isCreate(run))
-    return { ...repeatedFromLog(run, entries), ...marked(run.change === 'adopt' ? run.live?.creationMark : undefined) };
+  if (!isCreate(run)) {
+    const [logged, live] = [repeatedFromLog(run, entries), run.live?.creationMark];
+    if (run.change === 'adopt') return { ...logged, ...marked(live) };
+    return { ...marked(logged.creation_mark ?? live ?? markInside(containersMark(run))), ...logged };
+  }
   return {
     ...marked(markInside(containersMark(run))),
     ...(isInEphemeralStack(run) && { ephemeral: true }),
@@ -86,12 +89,11 @@ export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Crea
 
 /**
  * Corrects the fact of a create that found its resource already there: removes `ephemeral` and `remade`, which say that
- * the step made the resource. The `creation_mark` is replaced by the mark in the log's `entries`, or removed if they
- * have none, because the live resource may be another resource of the same name.
+ * the step made the resource. A mark in the log's `entries` wins over the `live` one, so that a namesake stays one.
  */
-export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = []): ProviderFact {
-  const { ephemeral: _ephemeral, remade: _remade, creation_mark: _mark, ...found } = fact;
-  return { ...found, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0]) };
+export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = [], live?: CreationMark): ProviderFact {
+  const { ephemeral: _ephemeral, remade: _remade, ...found } = fact;
+  return { ...found, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0] ?? live) };
 }
 
 function marked(mark: CreationMark | undefined): Making {

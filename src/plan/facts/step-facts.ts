@@ -163,7 +163,8 @@ function ownFactsOfWrite(run: DecidedStep, result: WriteResult): readonly Provid
   const earlier = run.item.spec.isGrant ? ownEntry(run) : null;
   const origin = (earlier && originOf(earlier)) ?? 'found';
   const stays = earlier?.isEphemeral && fact.ephemeral && { ephemeral: true };
-  return withRename(run, { ...asNotCreated(fact, entriesOfStep(run)), ...stays, outcome: 'noop', origin });
+  const found = asNotCreated(fact, entriesOfStep(run), result.creationMark);
+  return withRename(run, { ...found, ...stays, outcome: 'noop', origin });
 }
 
 /**

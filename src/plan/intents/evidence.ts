@@ -62,9 +62,9 @@ export async function findByNonce(open: OpenIntent | undefined, { recovery }: Li
 
 /**
  * Asks the cloud what became of `open`, an interrupted create or update, so that `destroy` can tell whether it took
- * effect. For an update, and for the create of a key, it reads the resource. For any other create it only searches for
- * the request's nonce, if the provider can. If the result has neither `seen` nor a `finding`, the caller must read the
- * resource itself.
+ * effect. For an update, and for the create of a key, it reads the resource. For any other create it searches for the
+ * request's nonce if the provider can, and else asks the request's operation. If the result has neither `seen` nor a
+ * `finding`, the caller must read the resource itself.
  */
 export async function searchWrite(
   open: OpenIntent,
@@ -73,6 +73,11 @@ export async function searchWrite(
 ): Promise<Omit<IntentEvidence, 'seen'> & Partial<IntentEvidence>> {
   if (open.intent.operation !== 'create' || isOfKey(open))
     return (await readAsSent(open, provider, run))?.evidence ?? { finding: null };
+  if (provider.recovery === undefined && open.operationName !== null) {
+    // This read also asks the operation whether it made the live resource.
+    const evidence = (await readAsSent(open, provider, run))?.evidence;
+    if (evidence?.seen.kind === 'present') return evidence;
+  }
   const { operationState } = await traceOperation(open, provider);
   const finding = await findByNonce(open, provider, { ...run.target, operationState });
   // Leave out the state `running`: `destroy` goes on with a resource that was found, even while its create is still

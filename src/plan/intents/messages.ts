@@ -1,10 +1,11 @@
 import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
+import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
-import { LANDING_MINUTES, mayStillLand } from './unanswered-creates.ts';
+import { mayStillLand } from './unanswered-creates.ts';
 
 /**
  * The error for a step that can't be decided because of an earlier run's request without a recorded outcome. Any step
@@ -65,9 +66,11 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   return [diagnostic('BLOCKED', detail, { hint, operation })];
 }
 
+const MADE_BY_OTHERS = 'The live resource was created at another time, so it does not count as made by this stack';
+
 export function noteOpenIntent(run: StepRun): void {
   if (run.settlement === null) return;
-  const { open, verdict } = run.settlement;
+  const { open, verdict, isOthers } = run.settlement;
   // `runningNotes` tells of it.
   if (open.isRunning) return;
   const isSentAgain = (open.intent.operation === 'delete') === (run.kind === 'delete');
@@ -87,7 +90,7 @@ export function noteOpenIntent(run: StepRun): void {
     pending: `Its ${operationText(open)} may still be running, and is resumed`,
     unresolved: 'The outcome is unknown',
   }[verdict];
-  const detail = `${earlierRequest(open)}. ${finding}.`;
+  const detail = `${earlierRequest(open)}. ${isOthers ? MADE_BY_OTHERS : finding}.`;
   run.note(diagnostic('OPEN_INTENT', detail, { urn: open.intent.urn }));
 }
 

@@ -1,77 +1,109 @@
-import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
-import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
-import { displayObject, isJsonObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
+import type { ComparedObservation, PresentObservation } from '../../core/steps/resource.ts';
+import { displayObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import type { Ownership } from '../../ownership/identity.ts';
-import type { OperationFinding, OperationState } from '../../providers/lifecycle-provider.ts';
+import { namesakeOf, type Ownership } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { withFreshBaseline } from '../facts/baselines.ts';
 import { asCreated, asNotCreated } from '../facts/creation.ts';
 import type { Author } from '../facts/log-entries.ts';
-import { withDroppedLabels, withRename } from '../facts/step-facts.ts';
+import { withRename } from '../facts/step-facts.ts';
 import type { Settlement, StepRun } from '../step-run.ts';
 import { type IntentEvidence, readAsSent } from './evidence.ts';
+import { wasAnswered } from './unanswered-creates.ts';
+import { isGone, isMadeByOthers, verdictOn } from './verdicts.ts';
 
-// Works out from the cloud's evidence whether the request of an open intent took effect, and which facts follow.
+// Settles an open intent: verdicts.ts says whether its request took effect, and this file which facts follow.
 // apply/journal.ts records the conclusion.
+
+/** An open intent as the log has it, with the cloud's evidence on it. */
+interface Inquiry extends IntentEvidence {
+  readonly author: Author;
+  readonly logged: OpenIntent;
+}
+
+type Consequences = Omit<Settlement, 'open' | 'verdict'>;
+
+const CONSEQUENCES: Record<Settlement['verdict'], (inquiry: Inquiry) => Consequences> = {
+  done: whenDone,
+  not_applied: whenNotApplied,
+  hidden: whileUndecided,
+  pending: whileUndecided,
+  unresolved: whileUndecided,
+};
 
 export function settleIntent(author: Author, logged: OpenIntent, evidence: IntentEvidence): Settlement {
   const open = evidence.lostOperation == null ? logged : { ...logged, operationName: evidence.lostOperation };
   const verdict = verdictOn(author, open, evidence);
-  const answer = evidence.finding ?? evidence.seen;
-  const reached = withoutUnapplied(fulfilledFact(open, 'id' in answer ? answer.id : null), evidence.finding);
-  const spelled = withSpellings(reached, evidence.seen);
-  // Only a create takes its baseline from this read. The intent of an update already has the baseline from before the
-  // update.
-  const made = open.intent.operation === 'create' && evidence.seen.kind === 'present' ? evidence.seen : null;
-  const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;
-  const creation = { creationMark, isUnproven: !wasAnswered(logged) };
-  const written = open.intent.operation === 'create' ? asCreated(spelled, creation) : spelled;
-  const fulfilled = withLaterClaims(author, withFreshBaseline(written, made?.undeclared));
-  const unproven = answer.kind === 'found' ? answer.unproven : undefined;
-  const fact: ProviderFact =
-    unproven === undefined
-      ? fulfilled
-      : {
-          ...asNotCreated(fulfilled),
-          origin: 'found',
-          desired: omit(objectOf(fulfilled.desired), unproven.unreadFields),
-        };
-  const doubt = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN' ? { doubt: answer.why } : {};
-  if (verdict === 'not_applied')
-    return {
-      open,
-      verdict,
-      exists: isGone(evidence.seen) === false,
-      facts: unfinishedCreate(author, logged, fulfilled, evidence.seen),
-    };
-  return { open, verdict, facts: verdict === 'done' ? withRename(author, fact) : [], ...doubt };
+  return { open, verdict, ...CONSEQUENCES[verdict]({ ...evidence, author, logged }) };
 }
 
-function withoutUnapplied(fact: ProviderFact, finding: IntentEvidence['finding']): ProviderFact {
-  const unapplied = finding?.kind === 'found' ? finding.unappliedFields : undefined;
-  return unapplied === undefined ? fact : { ...fact, desired: omit(objectOf(fact.desired), unapplied) };
+/** Records the write, without the fields that the search could not confirm. */
+function whenDone(inquiry: Inquiry): Consequences {
+  const { unappliedFields, unproven } = inquiry.finding?.kind === 'found' ? inquiry.finding : {};
+  const written = factOfWrite(inquiry, unappliedFields);
+  const fact = unproven === undefined ? written : asFound(withoutFields(written, unproven.unreadFields));
+  return { facts: withRename(inquiry.author, fact) };
 }
 
 /**
- * The fact, with the live values, for a resource that an interrupted create has made but that differs from the intent:
- * the create took several requests, or somebody has edited the resource since. Without this fact, closing the intent
- * would lose track of the resource. If the log does not show that the cloud accepted the create, the fact says that the
- * stack only found the resource. Empty if `open` is no create, if the resource does not exist, or if the log owns it
- * already.
+ * Records nothing, unless a create has met a resource: one that differs from the intent, or somebody else's. Closing the
+ * intent would lose track of it, so it is recorded with its live values. It counts as created only if the cloud accepted
+ * the create, which then took several requests, or whose resource was edited since.
  */
-function unfinishedCreate(
-  { ownership }: Author,
-  open: OpenIntent,
-  fact: ProviderFact,
-  seen: ComparedObservation,
-): readonly ProviderFact[] {
-  const exists = seen.kind === 'present' && seen.softDeleted !== true;
-  if (open.intent.operation !== 'create' || !exists || ownership.model.owned.has(fact.urn)) return [];
-  const reached = { ...fact, desired: seen.change.normalized };
-  return [wasAnswered(open) ? reached : { ...asNotCreated(reached), origin: 'found' }];
+function whenNotApplied(inquiry: Inquiry): Consequences {
+  const { logged, seen } = inquiry;
+  const isOthers = isMadeByOthers(logged, seen);
+  const nothing = { exists: isGone(seen) === false, ...(isOthers && { isOthers }), facts: [] };
+  if (logged.intent.operation !== 'create' || seen.kind !== 'present' || seen.softDeleted === true) return nothing;
+  const isOurs = wasAnswered(logged) && !isOthers;
+  if (keepsLoggedClaim(inquiry, seen, isOurs)) return nothing;
+  const fact = { ...factOfWrite(inquiry), desired: seen.change.normalized };
+  return { ...nothing, facts: [isOurs ? fact : asFound(fact)] };
+}
+
+/** Records nothing. A provider that knows why no read can tell says so in `doubt`. */
+function whileUndecided({ finding, seen }: Inquiry): Consequences {
+  const answer = finding ?? seen;
+  const isExplained = answer.kind === 'unreadable' && answer.why.code === 'OUTCOME_UNKNOWN';
+  return { facts: [], ...(isExplained && { doubt: answer.why }) };
+}
+
+/**
+ * Whether the log has a claim under the create's URN that needs no correction. A claim on an earlier resource needs one
+ * if the create has made a new resource (`isOurs`). Otherwise it needs one only if it lacks a mark, because it would
+ * then pass to a resource that somebody else may have made.
+ */
+function keepsLoggedClaim({ author, logged }: Inquiry, seen: PresentObservation, isOurs: boolean): boolean {
+  const fact = logged.intent.provider_fact;
+  const owned = author.ownership.model.owned.get(fact.urn);
+  if (owned === undefined) return false;
+  const isOfThisWrite = owned.lastExecutionId === fact.execution_id;
+  // A key's claim has the key's own id, and the step's other keys.
+  if (isOfThisWrite || fact.memory?.keys !== undefined) return true;
+  if (isOurs) return namesakeOf(owned, seen) === null;
+  return owned.creationMark !== undefined || claimsOn(owned).some(({ stack }) => stack !== fact.stack);
+}
+
+/** The intent's fact, completed with what the interrupted run would have learned from the cloud. */
+function factOfWrite({ author, logged, finding, seen }: Inquiry, unapplied: readonly string[] = []): ProviderFact {
+  const answer = finding ?? seen;
+  const intended = fulfilledFact(logged, 'id' in answer ? answer.id : null);
+  const fact = withSpellings(withoutFields(intended, unapplied), seen);
+  // The intent of an update has the mark and the baseline from before the update.
+  if (logged.intent.operation !== 'create') return withLaterClaims(author, fact);
+  const creationMark = 'creationMark' in answer ? answer.creationMark : undefined;
+  const created = asCreated(fact, { creationMark, isUnproven: !wasAnswered(logged) });
+  return withLaterClaims(author, withFreshBaseline(created, seen.kind === 'present' ? seen.undeclared : undefined));
+}
+
+function asFound(fact: ProviderFact): ProviderFact {
+  return { ...asNotCreated(fact), origin: 'found' };
+}
+
+function withoutFields(fact: ProviderFact, fields: readonly string[]): ProviderFact {
+  return fields.length === 0 ? fact : { ...fact, desired: omit(objectOf(fact.desired), fields) };
 }
 
 /**
@@ -90,14 +122,6 @@ function withLaterClaims({ ownership }: Author, fact: ProviderFact): ProviderFac
 }
 
 /**
- * Whether the log shows that the cloud accepted the intent's request, by naming its operation. A `done` outcome whose
- * fact was cut off does not count: a run also logs `done` when it merely finds the resource there.
- */
-function wasAnswered({ operationName, namedOperation }: OpenIntent): boolean {
-  return (operationName ?? namedOperation) !== null;
-}
-
-/**
  * Adds to the fact's `memory` how the cloud has respelled the values that were sent, such as a short name that comes
  * back as a full path. The interrupted run never saw those spellings, so they come from the read `seen`. A fact without
  * `memory` is returned unchanged.
@@ -107,33 +131,6 @@ function withSpellings(fact: ProviderFact, seen: ComparedObservation): ProviderF
   return spellings === undefined || fact.memory === undefined
     ? fact
     : { ...fact, memory: { ...fact.memory, spellings } };
-}
-
-function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): Settlement['verdict'] {
-  const { seen, finding, operationState = null } = evidence;
-  if (finding !== null) return verdictOnCreate(finding, operationState);
-  if (seen.kind === 'present' && seen.restart === 'interrupted') return 'pending';
-  const isDelete = open.intent.operation === 'delete';
-  // The delete's operation succeeded, so a live resource of that name is a new resource.
-  if (isDelete && operationState === 'succeeded' && isGone(seen) === false) return 'done';
-  const isDone = isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen);
-  if (isDone) return 'done';
-  if (operationState === 'running' && seen.kind === 'present') return 'pending';
-  if (isDone === null) return 'unresolved';
-  if (open.operationName !== null && operationState === null) return 'pending';
-  return seen.kind === 'not_visible' ? 'hidden' : 'not_applied';
-}
-
-/**
- * The verdict on an interrupted create, from `finding`, the search for a resource with the request's nonce. It is
- * `pending` while the operation is running, and else `done` if the search found the resource. Finding nothing gives
- * `not_applied` only if the operation failed or the create is safe to repeat. Otherwise it gives `unresolved`, since
- * the resource may still appear.
- */
-function verdictOnCreate(finding: OperationFinding, state: OperationState | null): Settlement['verdict'] {
-  if (state === 'running') return 'pending';
-  if (finding.kind === 'found') return 'done';
-  return finding.kind === 'not_found' && (state === 'failed' || finding.isRepeatable) ? 'not_applied' : 'unresolved';
 }
 
 /** Whether the verdict is definite, `done` or `not_applied`, so that the intent can be closed. */
@@ -147,28 +144,6 @@ export function isCertain({ verdict }: Settlement): boolean {
  */
 export function isMadeAgain({ settlement }: StepRun, seen: ComparedObservation): boolean {
   return settlement?.verdict === 'done' && settlement.open.intent.operation === 'delete' && isGone(seen) === false;
-}
-
-/**
- * Whether the read shows that the resource is deleted, which includes soft-deleted. Null if the read can't tell: it
- * failed, the cloud answered "not visible", or the resource is still being deleted.
- */
-function isGone(seen: ComparedObservation): boolean | null {
-  if (seen.kind === 'absent') return true;
-  if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
-  return seen.softDeleted === true;
-}
-
-/** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */
-function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: ComparedObservation): boolean | null {
-  if (seen.kind === 'absent') return false;
-  // "Not visible" may mean "absent" only after a create. A resource that was being updated did exist, so there the read
-  // tells nothing.
-  if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
-  if (seen.kind === 'unreadable') return null;
-  const intended = intent.provider_fact.desired;
-  if (!isJsonObject(intended) || seen.softDeleted) return false;
-  return Object.keys(driftFrom(displayObject(withCleared(intended, seen.change)), seen, fields)).length === 0;
 }
 
 /**

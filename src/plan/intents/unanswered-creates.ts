@@ -1,10 +1,38 @@
+import { type Attempts, fitsAttempts, LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
+import type { PresentObservation } from '../../core/steps/resource.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
 
 // A create without an answer may make its resource after a read has found nothing. This file says how long its intent
-// stays open.
+// stays open, and which resource it can have made.
 
-/** A resource appears in reads within this time after its create was sent, if it does at all. */
-export const LANDING_MINUTES = 5;
+/** A create that the cloud accepted may have waited, and its operation may date the resource from a later stage. */
+const LONGEST_ACCEPTED_MS = 60 * 60_000;
+
+/**
+ * Whether the log shows that the cloud accepted the intent's request, by naming its operation. A `done` outcome whose
+ * fact was cut off does not count: a run also logs `done` when it merely finds the resource there.
+ */
+export function wasAnswered({ operationName, namedOperation }: OpenIntent): boolean {
+  return (operationName ?? namedOperation) !== null;
+}
+
+/** When the requests without a response were sent. Null if the cloud accepted the request, or the log has no time. */
+export function unansweredAttempts(open: OpenIntent): Attempts | null {
+  const { loggedAt, answer } = open;
+  if (loggedAt == null || wasAnswered(open)) return null;
+  // A refused repeat stands in for the intent of the create before it.
+  const isRepeat = answer === 'ALREADY_EXISTS';
+  return { first: loggedAt - (isRepeat ? LANDING_MINUTES * 60_000 : 0), last: loggedAt };
+}
+
+/** Whether an interrupted create can't have made this resource, by its operation or else by the resource's age. */
+export function isSomebodyElses(open: OpenIntent, { isOfOperation, createdAt }: PresentObservation): boolean {
+  if (isOfOperation !== undefined) return !isOfOperation;
+  const attempts = unansweredAttempts(open);
+  if (attempts !== null) return !fitsAttempts(createdAt, attempts);
+  return createdAt !== undefined && open.loggedAt != null && createdAt > open.loggedAt + LONGEST_ACCEPTED_MS;
+}
 
 /**
  * Whether the intent of an earlier, interrupted create must stay open until the create is sent again. True if the cloud

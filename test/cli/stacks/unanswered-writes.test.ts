@@ -31,7 +31,7 @@ test('a torn settlement does not make it disposable either', async () => {
   await expectBucketNotEmptied(stacks);
 });
 
-test('a disk that a read shows with another id than its operation is not disposable', async () => {
+test('a disk that a read shows with another id than its operation is a namesake', async () => {
   const stacks = await openStacks();
   const input = { name: DISK, sizeGb: 10 };
   stacks.write([{ step: 'disk', action: 'google.compute.disks.ensure', input }]);
@@ -41,7 +41,9 @@ test('a disk that a read shows with another id than its operation is not disposa
   stacks.cloud.emulator.addFault({ method: 'GET', path: 'disks/data$', times: 2, action: missing });
   stacks.cloud.emulator.addFault({ method: 'POST', action: { kind: 'respond', status: 200, body: operation } });
   await stacks.confirm('apply --stack pr-1');
-  expect(await stacks.confirm('destroy --stack pr-1', 2)).toContain('protected');
+  stacks.cloud.resetRequests();
+  expect(await stacks.confirm('destroy --stack pr-1')).toContain('NAMESAKE');
+  expect(stacks.cloud.writes).toEqual([]);
 });
 
 test.each(['destroy app.yaml --stack pr-1', 'destroy --stack pr-1'])(

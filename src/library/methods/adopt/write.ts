@@ -57,7 +57,6 @@ async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, 
   const keyOf = (stack: string | null, urn: string | null | undefined) => `${stack ?? UNSCOPED} ${urn}`;
   const thisRun = 'execution_id' in shown ? shown.execution_id : null;
   const since = new Map<string, readonly Json[]>();
-  const ids = new Map<string, string | undefined>();
   const urns = new Set(steps.map(({ urn }) => urn));
   if (steps.length > 0)
     await ports.log.history(
@@ -67,13 +66,12 @@ async function appliedValues({ ports }: PlaybookRun, shown: Plan | ApplyReport, 
         if (!urns.has(urn) || outcome === 'planned' || (thisRun !== null && execution_id === thisRun)) return;
         const earlier = verb === 'adopt' ? (since.get(keyOf(stack, urn)) ?? []) : [];
         since.set(keyOf(stack, urn), verb === 'delete' ? [] : [...earlier, desired]);
-        ids.set(keyOf(stack, urn), item.fact.resource_id);
       },
       (urn) => urns.has(urn),
     );
-  return ({ stack, urn, recorded, resource_id: id }: PlanStep): readonly Json[] => {
+  return ({ stack, urn, recorded, hasOtherId }: PlanStep): readonly Json[] => {
     // The log's values were applied to an earlier resource of this name.
-    if (id !== null && (ids.get(keyOf(stack, urn)) ?? id) !== id) return [];
+    if (hasOtherId) return [];
     return [...(recorded === null ? [] : [recorded]), ...(since.get(keyOf(stack, urn)) ?? [])];
   };
 }

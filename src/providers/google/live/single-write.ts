@@ -2,11 +2,12 @@ import { staleBecause } from '../../../core/changes/as-planned.ts';
 import { managedFields } from '../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { ComparedObservation } from '../../../core/steps/resource.ts';
-import { display, isJsonObject, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
+import { display, isJsonObject, type Json, type JsonObject, omit, textAt } from '../../../core/values/value.ts';
 import { withChange } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
+import { creationTimeIn, mayBeOfLostCreate } from '../reads/creation-time.ts';
 import { LOOKS_MS, looksWithin } from '../reads/observing.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import type { Sent, Unfinished } from '../transport/operations.ts';
@@ -30,6 +31,9 @@ export class SingleWrite {
   #answer: JsonObject | null = null;
   #etag: string | null;
   #collisions = 0;
+  /** Set once a create of this write has got no response: the time at which the write began. */
+  #lostSince: number | null = null;
+  readonly #startedAt = Date.now();
 
   constructor(operation: WriteOperation, writing: Writing) {
     this.#operation = operation;
@@ -42,10 +46,18 @@ export class SingleWrite {
     if (planned.change === 'delete' && planned.observation === null) return noop();
     const result = (await this.#resume()) ?? (await this.#sendAll());
     if (result === null) return this.#confirm();
+    if (result.kind === 'done' && this.#hasOnlyFound(planned, result.resource)) return noop(result);
     if (this.#succeeded.length === 0 || !('why' in result)) return result;
     const reached = reachedFields(planned, await this.#read());
     const hint = reached === null ? undefined : 'Confirm the same plan again to do the rest.';
     return partlyDone(result, this.#succeeded, reached, hint);
+  }
+
+  /** Whether a create has met a resource that is too old or too new to come from a request without a response. */
+  #hasOnlyFound(planned: WriteOperation, resource: Json): boolean {
+    const isUnanswered = planned.change === 'create' && this.#succeeded.length === 0 && !planned.pendingOperation;
+    const createdAt = creationTimeIn(resource);
+    return isUnanswered && createdAt !== undefined && !mayBeOfLostCreate(planned, createdAt, this.#lostSince);
   }
 
   /** Waits for an earlier run's operation. Null if the write still has to be sent. */
@@ -138,6 +150,7 @@ export class SingleWrite {
     const { poll, timeoutMs } = this.#operation;
     const deadline = timing.now() + Math.min(poll.maxWaitSecs * 1000, timeoutMs ?? Number.POSITIVE_INFINITY);
     this.#operation = { ...this.#operation, repeat: true };
+    this.#lostSince = this.#startedAt;
     let sent = first;
     for (let tries = 1; sent.kind === 'lost'; tries += 1) {
       const unknown = uncertain(this.#operation, sent.why);

@@ -5,6 +5,7 @@ import type { PollSpec } from '../../../core/steps/step.ts';
 import { display, type JsonObject, textAt } from '../../../core/values/value.ts';
 import { about } from '../../kit/linking.ts';
 import type { Target, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import { creationTimeIn } from './creation-time.ts';
 import type { FailedRead, Reads } from './reads.ts';
 
 const DAY_MS = 86_400_000;
@@ -22,6 +23,7 @@ export function found(
     state: null,
     softDeleted: seen.state === 'DELETE_REQUESTED',
     purgeTime: null,
+    createdAt: creationTimeIn(resource),
     resource,
     warnings: [],
     blockers: [],

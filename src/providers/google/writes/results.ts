@@ -9,14 +9,15 @@ import type { ApiRequest } from '../transport/client.ts';
 import type { Unfinished } from '../transport/operations.ts';
 
 export type Results = Map<WriteOperation, WriteResult>;
-type Written = Partial<Pick<PresentObservation, 'id' | 'resource' | 'undeclared'>>;
+type Written = Partial<Pick<PresentObservation, 'id' | 'resource' | 'undeclared' | 'creationMark'>>;
 
 export function done({ id = null, resource = null, undeclared }: Written = {}): WriteResult {
   return { kind: 'done', id, resource, warnings: [], undeclared };
 }
 
 export function noop(found: Written | null = null): WriteResult {
-  return { kind: 'noop', id: found?.id ?? null, resource: found?.resource ?? null, undeclared: found?.undeclared };
+  const { id = null, resource = null, undeclared, creationMark } = found ?? {};
+  return { kind: 'noop', id, resource, undeclared, creationMark };
 }
 
 export function failed(operation: WriteOperation, why: Diagnostic): WriteResult {

@@ -1,17 +1,61 @@
-import { type CreationMark, creationMark } from '../../../../core/steps/creation-mark.ts';
-import { type JsonObject, textAt } from '../../../../core/values/value.ts';
-import type { Rules } from '../model/refine.ts';
+import { CLOCK_SKEW_MS, type CreationMark, creationMark, isOtherMark } from '../../../../core/steps/creation-mark.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { creationTimeIn } from '../../reads/creation-time.ts';
+import type { Resource } from '../model/resource.ts';
 
-/** The fields that Google sets in a create and never again, the best first. */
-const FIELDS = ['uid', 'uuid', 'clusterUuid', 'createTime', 'timeCreated', 'creationTime', 'createdAt'];
+/**
+ * The fields that Google sets in a create and never again, the best first. Logs hold marks that were chosen in this
+ * order, and marks of different fields can't be compared. So a new field goes last.
+ */
+const FIELDS = [
+  'uid',
+  'uuid',
+  'clusterUuid',
+  'createTime',
+  'timeCreated',
+  'creationTime',
+  'createdAt',
+  'id',
+  'uniqueId',
+  'creationTimestamp',
+];
 
-/** Undefined unless a delete of the kind loses data, and Google answers a mark. */
-export function creationMarkIn(live: JsonObject, { deletion }: Rules): CreationMark | undefined {
-  return deletion.holdsData === true || deletion.takesAlong !== undefined ? answeredMark(live) : undefined;
+/** Undefined if Google returns no mark, or one that would not stay for as long as the step keeps its resource. */
+export function creationMarkIn(live: JsonObject, { rules, isSingleton }: Resource): CreationMark | undefined {
+  // A step's key is renewed by making another. A singleton comes and goes with its parent.
+  const isRenewed = rules.naming.updateRecreates === true || rules.secrets.issued !== undefined;
+  return isRenewed || (isSingleton && rules.deletion.holdsData !== true) ? undefined : answeredMark(live);
 }
 
 export function answeredMark(live: JsonObject): CreationMark | undefined {
   // Compute's `id` is a number. Other APIs repeat the name there.
-  const field = FIELDS.find((key) => textAt(live, key) !== '') ?? (/^\d+$/.test(textAt(live, 'id')) ? 'id' : null);
-  return field === null ? undefined : creationMark(field, textAt(live, field));
+  const field = FIELDS.find((key) => (key === 'id' ? /^\d+$/ : /./).test(textAt(live, key)));
+  if (field !== undefined) return creationMark(field, textAt(live, field));
+  // An API in the style of Kubernetes. Elsewhere, `metadata` is the user's.
+  const uid = 'apiVersion' in live ? textAt(objectOf(live['metadata']), 'uid') : '';
+  return uid === '' ? undefined : creationMark('metadata.uid', uid);
+}
+
+/**
+ * Whether `live` is the resource that a create's `response` describes. Undefined if they have no mark in common. Two
+ * spellings of one creation time are the same.
+ */
+export function isAnsweredBy(response: JsonObject, live: JsonObject): boolean | undefined {
+  const [made, found] = [answeredMark(response), answeredMark(live)];
+  if (!isOtherMark(made, found)) return made !== undefined && made === found ? true : undefined;
+  return instantOf(made) === instantOf(found);
+}
+
+/** NaN, which equals nothing, for a mark that is no timestamp. */
+function instantOf(mark = ''): number {
+  return Date.parse(/=(\d{4}-\d\d-\d\dT.*)/.exec(mark)?.[1] ?? '');
+}
+
+/** Whether a create's finished `operation` made `live`. Undefined if the operation does not say. */
+export function isMadeBy(operation: JsonObject, live: JsonObject): boolean | undefined {
+  const response = operation['response'] ?? { id: operation['targetId'] ?? null };
+  const endedAt = Date.parse(textAt(operation, 'endTime') || textAt(objectOf(operation['metadata']), 'endTime'));
+  const createdAt = creationTimeIn(live);
+  const byTime = createdAt === undefined || Number.isNaN(endedAt) ? undefined : createdAt <= endedAt + CLOCK_SKEW_MS;
+  return isAnsweredBy(objectOf(response), live) ?? byTime;
 }

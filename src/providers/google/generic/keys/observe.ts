@@ -114,8 +114,8 @@ function keyDiff({ desired }: Target, applied: Json | undefined, { is_stored, ol
 
 function withKeys(seen: PresentObservation, keys: KeyMemory, added: Diff): PresentObservation {
   const { change, id, whyUnsent } = seen;
-  // A version step records the key by this name.
-  const named = { ...seen, byName: false, resource: { ...objectOf(seen.resource), name: id } };
+  // A version step records the key by this name. own-keys.ts has judged the key's age.
+  const named = { ...seen, byName: false, createdAt: undefined, resource: { ...objectOf(seen.resource), name: id } };
   if (change === undefined || Object.keys(added).length === 0) return named;
   const live = mapMembers(added, ({ actual }) => actual);
   const isComplete = keys.is_stored && keys.older.length === 0;

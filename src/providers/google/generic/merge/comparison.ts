@@ -110,7 +110,9 @@ export async function compareLive(
   const seen = found(before, {
     id: live.name,
     byName: resource.name === '',
-    creationMark: creationMarkIn(live.body, resource.rules),
+    creationMark: creationMarkIn(live.body, resource),
+    // No request creates a singleton, so its age says nothing about a request.
+    ...(resource.isSingleton && { createdAt: undefined }),
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],

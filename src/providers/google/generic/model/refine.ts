@@ -60,6 +60,8 @@ interface NamingRules {
   readonly context?: { readonly project: string };
   /** Google takes a create under an existing name for an update. So `apply` reads just before it creates. */
   readonly createOverwrites?: true;
+  /** An update gives it a new creation time, which therefore can't tell it from a namesake. */
+  readonly updateRecreates?: true;
   /** It always exists, so a create is an update and there is no delete. */
   readonly singleton?: (name: string) => boolean;
   /** An element of a list in another kind, named `<holder>/<list>/<key>`. Without `calls`, the whole list is patched. */

@@ -7,6 +7,7 @@ import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { isMadeBy } from '../deletion/creation-marks.ts';
 import { hasDelete } from '../deletion/obstacles.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
@@ -174,10 +175,13 @@ async function observeFailure(resource: Resource, read: Failure, target: Target,
 }
 
 export async function observeLive(resource: Resource, live: Live, target: Target, reads: Reads): Promise<Observation> {
-  if (target.pendingCreate && (await isRunning(resource, target.pendingCreate, reads))) return absent(resource, target);
+  const create = target.pendingCreate ? await readOperation(resource, target.pendingCreate, reads) : null;
+  // Many APIs show a resource while its create is still running, and may yet fail.
+  if (create?.isRunning) return absent(resource, target);
   const foreign = await inOtherProject(resource, live, reads);
   if (foreign !== null) return unreadable(failedRead(foreign), target);
-  const seen = await compareWithLog(resource, live, target, reads);
+  const compared = await compareWithLog(resource, live, target, reads);
+  const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
   return target.forDelete
     ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
     : noteRestart(resource, seen, target.wasRestarting === true);
@@ -261,10 +265,11 @@ function deleteBlockers(resource: Resource): Diagnostic[] {
   ];
 }
 
-/** Many APIs show a resource while its create is still running, and may yet fail. */
-async function isRunning(resource: Resource, path: string, reads: Reads): Promise<boolean> {
+/** Null if the operation can't be read. */
+async function readOperation(resource: Resource, path: string, reads: Reads) {
   const { isOperationPath, operationReader } = await import('../../writes/operation-reader.ts');
   const { service } = getRequest(resource, resource.name);
   const answer = isOperationPath(path) ? await reads.get({ service, method: 'GET', path }) : null;
-  return answer?.kind === 'ok' && operationReader(resource)(service, answer.value).kind === 'running';
+  if (answer?.kind !== 'ok') return null;
+  return { body: answer.value, isRunning: operationReader(resource)(service, answer.value).kind === 'running' };
 }

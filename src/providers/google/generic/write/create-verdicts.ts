@@ -1,7 +1,8 @@
 import type { Leaf } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { CLOCK_SKEW_MS } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { failed, noop } from '../../writes/results.ts';
@@ -46,14 +47,11 @@ export function cameAsDeclared(seen: ComparedResource): WriteResult | null {
   return { kind: 'noop', id, resource, undeclared, cameWithContainer: true };
 }
 
-/** Our clock may be this much ahead of Google's. */
-const CLOCK_SKEW_MS = 60_000;
-
 /** Whether a create that began at `startedAt` can't have made this resource: it differs, has more labels, or is older. */
 export function isSomebodyElses({ fields }: Resource, seen: ComparedResource, startedAt: number): boolean {
   const live = objectOf(seen.resource);
   const hasOtherLabels = Object.keys(objectOf(live['labels'])).some((key) => !(key in objectOf(fields['labels'])));
-  const isOlder = Date.parse(textAt(live, 'createTime')) < startedAt - CLOCK_SKEW_MS;
+  const isOlder = seen.createdAt !== undefined && seen.createdAt < startedAt - CLOCK_SKEW_MS;
   return isPending(seen) || hasOtherLabels || isOlder;
 }
 

@@ -85,9 +85,7 @@ export class LiveReader {
     if (this.#operation.change !== 'delete' || this.lastSeen?.creationMark === undefined) return null;
     const now = await lookUp(this.#resource, this.reads(), this.name);
     if (now.kind === 'failed') return now.why;
-    return now.kind === 'found'
-      ? whyNamesake(this.#operation, creationMarkIn(now.live.body, this.#resource.rules))
-      : null;
+    return now.kind === 'found' ? whyNamesake(this.#operation, creationMarkIn(now.live.body, this.#resource)) : null;
   }
 
   /** The resource to build a request from after a wait, or why the request must not be sent any more. */

@@ -8,13 +8,14 @@ import { displayObject, type JsonObject, jsonEquals, omit } from '../../../../co
 import { about } from '../../../kit/linking.ts';
 import type { Creation, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
+import { mayBeOfLostCreate } from '../../reads/creation-time.ts';
 import { LOOKS_MS } from '../../reads/observing.ts';
 import type { Unfinished } from '../../transport/operations.ts';
 import { scrub } from '../../transport/vendor-text.ts';
 import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes/results.ts';
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
 import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
-import { answeredMark } from '../deletion/creation-marks.ts';
+import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import { isFoundByFact } from '../model/collections.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
@@ -184,7 +185,7 @@ class Writer {
       if (sent.kind === 'refused') return this.#afterRefusedCreate(sent, isRepeat);
       if (sent.kind !== 'lost') return this.#ended(sent);
       const now = await this.#lookForCreated(SHORT_LOOKS_MS);
-      if (now.kind === 'found') return this.#afterLostCreate(now);
+      if (now.kind === 'found') return this.#afterLostCreate(now, this.#startedAt);
       // Google refuses no duplicate of a resource that it names itself.
       const isSafeToRepeat = !sent.accepted && now.kind === 'missing' && this.#resource.name !== '';
       if (!isSafeToRepeat || tries === MAX_TRIES) return this.#ended(sent);
@@ -197,7 +198,7 @@ class Writer {
     if (sent.failure.status !== 409) return this.#ended(sent);
     const mayBeOurs = isRepeat || this.#operation.repeat;
     const now = await this.#lookForCreated(mayBeOurs ? SHORT_LOOKS_MS : [0]);
-    if (now.kind === 'found') return mayBeOurs ? this.#afterLostCreate(now) : alreadyThere(this.#operation, now.seen);
+    if (now.kind === 'found') return this.#afterLostCreate(now, isRepeat ? this.#startedAt : null);
     return isRepeat ? uncertain(this.#operation, sent.failure.diagnostic) : this.#ended(sent);
   }
 
@@ -231,7 +232,10 @@ class Writer {
     return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }
 
-  async #afterLostCreate(found: Found): Promise<WriteResult> {
+  /** Judges a resource that no response says this step made. `lostSince` is null if this write lost no response. */
+  async #afterLostCreate(found: Found, lostSince: number | null): Promise<WriteResult> {
+    if (!mayBeOfLostCreate(this.#operation, found.seen.createdAt, lostSince))
+      return alreadyThere(this.#operation, found.seen);
     const wasRefused = this.#operation.isAbsentByList && isSomebodyElses(this.#resource, found.seen, this.#startedAt);
     if (wasRefused) return hiddenByList(found.seen);
     const doubted = fieldsNotAsCreated(this.#resource, found.seen);
@@ -258,7 +262,7 @@ class Writer {
     const appearsLate = needed > 1 && this.#operation.reportsAtOnce !== true;
     let read = await this.#reader.readUntil(isSettled, delays, !appearsLate);
     while (appearsLate && read.kind !== 'found' && (await this.#waitToAppear())) read = await this.#reader.read();
-    this.#isUnproven ||= isOtherMark(answeredMark(answer ?? {}), this.#reader.creationMark);
+    if (read.kind === 'found') this.#keepAnsweredMark(answer ?? {}, read);
     if (read.kind === 'found') return this.#update(read, { rounds: 1 });
     // No later run could find this name, so it is recorded on Google's word.
     if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
@@ -266,6 +270,13 @@ class Writer {
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
     const detail = 'Google accepted the create, but a read does not show the resource.';
     return uncertain(this.#operation, diagnostic('OUTCOME_UNKNOWN', detail, { hint }));
+  }
+
+  /** The claim is on the resource that the response describes, even if a namesake has taken its place since. */
+  #keepAnsweredMark(answer: JsonObject, { live, seen }: Found): void {
+    if (seen.creationMark === undefined || isAnsweredBy(answer, live.body) !== false) return;
+    this.#reader.creationMark = answeredMark(answer);
+    this.#isUnproven = true;
   }
 
   #waitToAppear(): Promise<boolean> {

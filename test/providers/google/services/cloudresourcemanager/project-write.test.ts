@@ -70,9 +70,9 @@ describe('creating a project', () => {
     expect(await create(cloud)).toMatchObject({ kind: 'uncertain', why: { code: 'OUTCOME_UNKNOWN' } });
   });
 
-  it('is done when it already exists under the right parent', async () => {
+  it('only finds it when it already exists under the right parent', async () => {
     expect(await create(await cloudOf({ seed: { folders, projects: [existing] } }))).toMatchObject({
-      kind: 'done',
+      kind: 'noop',
       id: 'projects/77',
     });
   });

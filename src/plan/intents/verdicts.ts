@@ -1,0 +1,95 @@
+// The table that says from the cloud's evidence whether the request of an open intent took effect. settlement.ts
+// derives the facts of each verdict.
+import { driftFrom, withCleared } from '../../core/changes/diff.ts';
+import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
+import { displayObject, isJsonObject } from '../../core/values/value.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
+import type { OperationFinding, OperationState } from '../../providers/lifecycle-provider.ts';
+import type { Author } from '../facts/log-entries.ts';
+import { withDroppedLabels } from '../facts/step-facts.ts';
+import type { Settlement } from '../step-run.ts';
+import type { IntentEvidence } from './evidence.ts';
+import { isSomebodyElses } from './unanswered-creates.ts';
+
+/** The evidence in the terms of the table. */
+interface Signs {
+  /** The state of the request's operation. `unknown`: the log names one, and the cloud did not say how it stands. */
+  readonly operation: OperationState | 'unknown' | 'none';
+  /** The search for a create's nonce. Null if there was none. */
+  readonly search: OperationFinding | null;
+  readonly read: ComparedObservation['kind'];
+  /** Whether the read shows what the request was to bring about. Null if the read can't tell. */
+  readonly showsEffect: boolean | null;
+  /** The request was a delete, and a resource of that name exists. */
+  readonly outlivesDelete: boolean;
+  /** The request was a create, and it did not make the resource of that name. */
+  readonly isOthers: boolean;
+  /** The request stopped the resource for an update, and never started it again. */
+  readonly isLeftStopped: boolean;
+}
+
+type Row = readonly [verdict: Settlement['verdict'], when: (signs: Signs) => boolean];
+
+/** The first row that fits decides. If none does, the write had no effect. */
+const VERDICTS: readonly Row[] = [
+  // A cloud that labels a resource with its create's nonce: the search decides, and the read does not count.
+  ['pending', ({ search, operation }) => search !== null && operation === 'running'],
+  ['done', ({ search }) => search?.kind === 'found'],
+  ['not_applied', ({ search, operation }) => search?.kind === 'not_found' && operation === 'failed'],
+  ['not_applied', ({ search }) => search?.kind === 'not_found' && search.isRepeatable === true],
+  // The resource may still appear.
+  ['unresolved', ({ search }) => search !== null],
+
+  ['pending', ({ isLeftStopped }) => isLeftStopped],
+  // In these two rows the live resource is a namesake, so its values say nothing about the request.
+  ['done', ({ outlivesDelete, operation }) => outlivesDelete && operation === 'succeeded'],
+  ['not_applied', ({ isOthers }) => isOthers],
+
+  ['done', ({ showsEffect }) => showsEffect === true],
+  ['pending', ({ operation, read }) => operation === 'running' && read === 'present'],
+  ['unresolved', ({ showsEffect }) => showsEffect === null],
+  ['pending', ({ operation }) => operation === 'unknown'],
+  ['hidden', ({ read }) => read === 'not_visible'],
+];
+
+export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvidence): Settlement['verdict'] {
+  const { seen, finding, operationState } = evidence;
+  const isDelete = open.intent.operation === 'delete';
+  const signs: Signs = {
+    operation: operationState ?? (open.operationName === null ? 'none' : 'unknown'),
+    search: finding,
+    read: seen.kind,
+    showsEffect: isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen),
+    outlivesDelete: isDelete && isGone(seen) === false,
+    isOthers: isMadeByOthers(open, seen),
+    isLeftStopped: seen.kind === 'present' && seen.restart === 'interrupted',
+  };
+  return VERDICTS.find(([, when]) => when(signs))?.[0] ?? 'not_applied';
+}
+
+export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boolean {
+  const exists = seen.kind === 'present' && isGone(seen) === false;
+  return open.intent.operation === 'create' && exists && isSomebodyElses(open, seen);
+}
+
+/**
+ * Whether the read shows that the resource is deleted, which includes soft-deleted. Null if the read can't tell: it
+ * failed, the cloud answered "not visible", or the resource is still being deleted.
+ */
+export function isGone(seen: ComparedObservation): boolean | null {
+  if (seen.kind === 'absent') return true;
+  if (seen.kind !== 'present' || seen.state === 'DELETING') return null;
+  return seen.softDeleted === true;
+}
+
+/** Whether the read shows the resource with the values that the intent's request sent. Null if the read can't tell. */
+function isAsIntended({ fields }: Declaration, { intent }: OpenIntent, seen: ComparedObservation): boolean | null {
+  if (seen.kind === 'absent') return false;
+  // "Not visible" may mean "absent" only after a create. A resource that was being updated did exist, so there the read
+  // tells nothing.
+  if (seen.kind === 'not_visible') return intent.operation === 'create' ? false : null;
+  if (seen.kind === 'unreadable') return null;
+  const intended = intent.provider_fact.desired;
+  if (!isJsonObject(intended) || seen.softDeleted) return false;
+  return Object.keys(driftFrom(displayObject(withCleared(intended, seen.change)), seen, fields)).length === 0;
+}

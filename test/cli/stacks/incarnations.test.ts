@@ -1,0 +1,100 @@
+// A claim is on one incarnation of a resource, also if the resource holds no data or was only found.
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { openStacks, type Stacks } from '../../support/stacks.ts';
+
+const PARENT = 'projects/acme-dev/locations/europe-west1';
+const template = (tag: string) => ({ containers: [{ image: `acme/web:${tag}` }] });
+const web = (tag = '1') => ({
+  step: 'web',
+  action: 'google.run.services.ensure',
+  input: { name: `${PARENT}/services/web`, template: template(tag) },
+});
+
+const make = ({ cloud }: Stacks) =>
+  cloud.outOfBand('POST', `/v2/${PARENT}/services?serviceId=web`, { template: template('1') }, 'run');
+const remove = ({ cloud }: Stacks) => cloud.outOfBand('DELETE', `/v2/${PARENT}/services/web`, undefined, 'run');
+const makeAgain = (stacks: Stacks) => remove(stacks).then(() => make(stacks));
+
+async function applied(before?: (stacks: Stacks) => Promise<unknown>): Promise<Stacks> {
+  const stacks = await openStacks();
+  await before?.(stacks);
+  stacks.write([web()]);
+  await stacks.confirm('apply --stack dev');
+  return stacks;
+}
+
+async function deletesOf(stacks: Stacks, line: string, code = 0): Promise<number> {
+  stacks.cloud.resetRequests();
+  await stacks.confirm(line, code);
+  return stacks.cloud.writes.filter((request) => request.includes('DELETE')).length;
+}
+
+function skipMinutes(minutes: number): void {
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + minutes * 60_000, shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+describe('a service that somebody made again under its name', () => {
+  test('is kept as declared, and deleted only after the adopt that the plan prints', async () => {
+    const stacks = await applied();
+    await makeAgain(stacks);
+    stacks.write([web('2')]);
+    expect(await stacks.confirm('apply --stack dev')).toContain('1 changed');
+    expect(await deletesOf(stacks, 'apply --stack dev --replace web --include-found', 5)).toBe(0);
+    const [{ change, diagnostics }] = (await stacks.json('plan --stack dev')).steps;
+    expect([change, diagnostics[0].code]).toEqual(['none', 'NAMESAKE']);
+    await stacks.confirm(diagnostics[0].hint.replace(/.*infra (?=adopt)/, ''));
+    expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
+  });
+
+  test.each([
+    ['made', undefined],
+    ['found', make],
+  ])('is left under --include-found if the stack %s the first', async (_, before) => {
+    const stacks = await applied(before);
+    await makeAgain(stacks);
+    expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(0);
+  });
+
+  test('is deleted if the fact has no mark, for which no plan records one', async () => {
+    const stacks = await applied();
+    const { digest } = await stacks.json('plan --stack dev');
+    stacks.rewriteFacts(({ creation_mark: _mark, ...fact }) => fact);
+    await makeAgain(stacks);
+    expect(await stacks.json('plan --stack dev')).toMatchObject({ digest, steps: [{ record: null, diagnostics: [] }] });
+    expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
+  });
+});
+
+test('a service that the stack found is deleted under --include-found', async () => {
+  expect(await deletesOf(await applied(make), 'destroy --stack dev --include-found')).toBe(1);
+});
+
+describe('after a create without a response, a service as declared', () => {
+  async function madeAfter(minutes: number): Promise<Stacks> {
+    const stacks = await applied();
+    stacks.cutAfterCreateIntent();
+    skipMinutes(minutes);
+    await makeAgain(stacks);
+    return stacks;
+  }
+
+  test("is the stack's if it was created within five minutes", async () => {
+    expect(await deletesOf(await madeAfter(4), 'destroy --stack dev')).toBe(1);
+  });
+
+  test('is left by destroy if it was created later', async () => {
+    expect(await deletesOf(await madeAfter(6), 'destroy --stack dev', 2)).toBe(0);
+  });
+
+  test('is recorded as found by the next apply, and as that very service', async () => {
+    const stacks = await madeAfter(6);
+    expect((await stacks.json('plan --stack dev')).steps[0].diagnostics[0].detail).toContain('created at another time');
+    await stacks.confirm('apply --stack dev');
+    expect(
+      stacks.cloud.rows.flatMap((row) => (row['type'] === 'provider.fact' ? [row['provider_fact']] : [])),
+    ).toMatchObject([{ origin: 'found' }]);
+    await makeAgain(stacks);
+    expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(0);
+  });
+});
