@@ -20,7 +20,7 @@ import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
 import type { IntentEvidence } from '../intents/evidence.ts';
-import { noteOpenIntent, unsettledIntent, whyOtherOperation } from '../intents/messages.ts';
+import { noteOpenIntent, unsettledIntent, whyOnlyFound, whyOtherOperation } from '../intents/messages.ts';
 import { isMadeAgain, settleIntent } from '../intents/settlement.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
@@ -239,6 +239,7 @@ function decideFromEvidence(context: PlanContext, run: Deciding, evidence: Inten
   else decideEnsure(run, seen);
 
   blockIfAny(run, whyOtherOperation(run));
+  blockIfAny(run, whyOnlyFound(run, prepared.options.includeFound));
   noteOpenIntent(run);
   if (run.change === 'delete') guardDeletion(run, logGap);
   releaseIdleHold(run);

@@ -66,6 +66,18 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   return [diagnostic('BLOCKED', detail, { hint, operation })];
 }
 
+/**
+ * The error for a prune that chose its resource by a claim which the settlement of an interrupted create has since
+ * replaced: the live resource only counts as found. Empty for any other step.
+ */
+export function whyOnlyFound({ settlement, item, change }: StepRun, includeFound: boolean): readonly Diagnostic[] {
+  if (settlement === null || !item.isPruned || change !== 'delete' || includeFound) return [];
+  const { open, facts } = settlement;
+  if (open.intent.operation !== 'create' || !facts.some(({ origin }) => origin === 'found')) return [];
+  const detail = `${earlierRequest(open)}, and nothing shows that it made the live resource.`;
+  return [diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` })];
+}
+
 const MADE_BY_OTHERS = 'The live resource was created at another time, so it does not count as made by this stack';
 
 export function noteOpenIntent(run: StepRun): void {

@@ -1,6 +1,6 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
-import type { ComparedObservation, PresentObservation } from '../../core/steps/resource.ts';
+import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { namesakeOf, type Ownership } from '../../ownership/identity.ts';
@@ -70,20 +70,22 @@ function whileUndecided({ finding, seen }: Inquiry): Consequences {
   return { facts: [], ...(isExplained && { doubt: answer.why }) };
 }
 
-/**
- * Whether the log has a claim under the create's URN that needs no correction. A claim on an earlier resource needs one
- * if the create has made a new resource (`isOurs`). Otherwise it needs one only if it lacks a mark, because it would
- * then pass to a resource that somebody else may have made.
- */
-function keepsLoggedClaim({ author, logged }: Inquiry, seen: PresentObservation, isOurs: boolean): boolean {
+/** Whether the log has a claim under the create's URN that must stay as it is. `isOurs`: the create made `seen`. */
+function keepsLoggedClaim({ author, logged }: Inquiry, seen: ComparedResource, isOurs: boolean): boolean {
   const fact = logged.intent.provider_fact;
   const owned = author.ownership.model.owned.get(fact.urn);
   if (owned === undefined) return false;
   const isOfThisWrite = owned.lastExecutionId === fact.execution_id;
   // A key's claim has the key's own id, and the step's other keys.
   if (isOfThisWrite || fact.memory?.keys !== undefined) return true;
-  if (isOurs) return namesakeOf(owned, seen) === null;
-  return owned.creationMark !== undefined || claimsOn(owned).some(({ stack }) => stack !== fact.stack);
+  const isOnEarlierResource = namesakeOf(owned, seen) !== null;
+  if (isOurs) return !isOnEarlierResource;
+  // Beside other stacks' claims, a fact that says "found" would leave this stack the maker, and now of `seen`.
+  if (owned.sharing !== undefined || owned.stack !== fact.stack) return true;
+  // Somebody else's resource stays a namesake. One that the create may have made must not be lost.
+  if (isOnEarlierResource) return isMadeByOthers(logged, seen);
+  // Without a mark or an id of its own, the claim would pass to a resource that somebody else may have made.
+  return owned.creationMark !== undefined || seen.byName === true;
 }
 
 /** The intent's fact, completed with what the interrupted run would have learned from the cloud. */

@@ -1,6 +1,6 @@
 // A claim is on one incarnation of a resource, also if the resource holds no data or was only found.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { openStacks, type Stacks } from '../../support/stacks.ts';
+import { openStacks, type Stacks, topic } from '../../support/stacks.ts';
 
 const PARENT = 'projects/acme-dev/locations/europe-west1';
 const template = (tag: string) => ({ containers: [{ image: `acme/web:${tag}` }] });
@@ -56,6 +56,21 @@ describe('a service that somebody made again under its name', () => {
     expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(0);
   });
 
+  test.each(['apply --stack dev --prune', 'destroy --stack dev --prune'])('is left by %s', async (line) => {
+    const stacks = await applied();
+    await makeAgain(stacks);
+    stacks.write([topic('jobs')]);
+    expect(await deletesOf(stacks, line)).toBe(0);
+  });
+
+  test('blocks a delete step', async () => {
+    const stacks = await applied();
+    await makeAgain(stacks);
+    stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
+    const { steps } = await stacks.json('plan --stack dev');
+    expect(steps).toMatchObject([{ change: 'blocked', diagnostics: [{ code: 'NAMESAKE' }] }]);
+  });
+
   test('is deleted if the fact has no mark, for which no plan records one', async () => {
     const stacks = await applied();
     const { digest } = await stacks.json('plan --stack dev');
@@ -64,6 +79,16 @@ describe('a service that somebody made again under its name', () => {
     expect(await stacks.json('plan --stack dev')).toMatchObject({ digest, steps: [{ record: null, diagnostics: [] }] });
     expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
   });
+});
+
+test('a service account that somebody made again is left by destroy', async () => {
+  const stacks = await openStacks();
+  const name = 'projects/acme-dev/serviceAccounts/worker@acme-dev.iam.gserviceaccount.com';
+  stacks.write([{ step: 'worker', action: 'google.iam.serviceAccounts.ensure', input: { name } }]);
+  await stacks.confirm('apply --stack dev');
+  await stacks.cloud.outOfBand('DELETE', `/v1/${name}`, undefined, 'iam');
+  await stacks.cloud.outOfBand('POST', '/v1/projects/acme-dev/serviceAccounts', { accountId: 'worker' }, 'iam');
+  expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(0);
 });
 
 test('a service that the stack found is deleted under --include-found', async () => {
@@ -96,5 +121,65 @@ describe('after a create without a response, a service as declared', () => {
     ).toMatchObject([{ origin: 'found' }]);
     await makeAgain(stacks);
     expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(0);
+  });
+});
+
+describe('a resource that an interrupted create may have made again, and that somebody has edited', () => {
+  const PROJECT = 'projects/acme-dev';
+  const channel = {
+    step: 'channel',
+    action: 'google.monitoring.notificationChannels.ensure',
+    input: { parent: PROJECT, displayName: 'ops', type: 'email', description: 'ours' },
+  };
+  const sink = {
+    step: 'sink',
+    action: 'google.logging.sinks.ensure',
+    input: { name: `${PROJECT}/sinks/audit`, destination: 'storage.googleapis.com/logs', description: 'ours' },
+  };
+  const lastFact = ({ cloud }: Stacks) =>
+    Object(cloud.rows.findLast((row) => row['type'] === 'provider.fact')).provider_fact;
+
+  describe.each([
+    ['that Google names', channel, 'monitoring', 'v3'],
+    ['with a mark', sink, 'logging', 'v2'],
+  ])('of a kind %s', (_, step, service, version) => {
+    async function edited() {
+      const stacks = await openStacks();
+      const send = (method: string, id: string, body?: object) =>
+        stacks.cloud.outOfBand(method, `/${version}/${id}`, body, service);
+      stacks.write([step]);
+      await stacks.confirm('apply --stack dev');
+      await send('DELETE', lastFact(stacks).resource_id);
+      await stacks.confirm('apply --stack dev');
+      const id = lastFact(stacks).resource_id;
+      stacks.cutLastRow();
+      stacks.cutLastRow();
+      await send('PATCH', `${id}?updateMask=description`, { description: 'edited' });
+      return { stacks, id };
+    }
+
+    test.each(['destroy --stack dev', 'recover --stack dev', 'apply --stack dev'])('is found by %s', async (line) => {
+      const { stacks, id } = await edited();
+      if (line.startsWith('recover')) await stacks.run(line);
+      else expect(await deletesOf(stacks, line, line.startsWith('destroy') ? 2 : 0)).toBe(0);
+      expect(lastFact(stacks)).toMatchObject({ verb: 'ensure', resource_id: id, origin: 'found' });
+      expect(await deletesOf(stacks, 'destroy --stack dev --include-found')).toBe(1);
+    });
+
+    test('is not replaced', async () => {
+      const { stacks } = await edited();
+      expect((await stacks.json(`plan --stack dev --replace ${step.step}`)).steps).toMatchObject([
+        { change: 'blocked' },
+      ]);
+    });
+
+    test("is not pruned on the strength of the earlier resource's claim", async () => {
+      const { stacks } = await edited();
+      stacks.write([web()]);
+      const { change, diagnostics } = (await stacks.json('plan --stack dev --prune')).steps.at(-1);
+      expect([change, diagnostics[0]?.hint]).toEqual(['blocked', expect.stringContaining('infra recover')]);
+      await stacks.run('recover --stack dev');
+      expect(await deletesOf(stacks, 'apply --stack dev --prune', 2)).toBe(0);
+    });
   });
 });

@@ -74,7 +74,7 @@ test.each([
   expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ change: 'update' }]);
 });
 
-test('a namesake that differs from an unanswered create stays a namesake after its update', async () => {
+test('a disk that differs from an unanswered create does not pass for the earlier one after its update', async () => {
   const stacks = await openStacks();
   const input = { name: DISK, sizeGb: 10, labels: { team: 'a' } };
   stacks.write([{ step: 'disk', action: 'google.compute.disks.ensure', protect: false, input }]);
@@ -88,7 +88,7 @@ test('a namesake that differs from an unanswered create stays a namesake after i
   await stacks.cloud.outOfBand('POST', `/compute/v1/${DISK}/setLabels`, { labels: { team: 'b' }, labelFingerprint });
   await stacks.confirm('apply --stack dev');
   stacks.cloud.resetRequests();
-  await stacks.confirm('destroy --stack dev');
+  await stacks.confirm('destroy --stack dev', 2);
   expect(stacks.cloud.writes).toEqual([]);
 });
 
