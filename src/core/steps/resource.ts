@@ -243,8 +243,8 @@ export type Observation =
        */
       readonly halted?: string;
       /**
-       * The resource was found by its name, and nothing on it proves that `infra` made it. It may be a namesake, so the
-       * caller must compare `id` with the id in the log.
+       * The resource may have been found by its name or its labels. It may then be a namesake, so the caller must
+       * compare `id` with the id in the log.
        */
       readonly byName?: boolean;
       /** Tells the resource from a namesake. Unset if the cloud gives none, or if `id` does that by itself. */

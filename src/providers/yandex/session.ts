@@ -18,7 +18,7 @@ import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
 import { unlessUndecided } from './lost-writes.ts';
 import { withMetadata } from './metadata.ts';
-import { lacksLabels, NONCE_LABEL, ownerOf, urnOfLive } from './ownership.ts';
+import { urnOfLive } from './ownership.ts';
 import { resourceOf } from './results.ts';
 import { NameTaken, Search } from './search.ts';
 import { withStatus } from './statuses.ts';
@@ -80,7 +80,6 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     throw failure('CONFLICT', `The ${noun} ${found.id} is being deleted.`, 'Plan again when it is gone.');
   const whole = await withAddressId(await reads.whole(definition, found), desired, reads);
   const live = definition.hasMetadata ? await withMetadata(whole, target, reads.yc) : whole;
-  const owner = ownerOf(declaration);
   const seen: PresentObservation = {
     kind: 'present',
     id: live.id,
@@ -94,8 +93,8 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
       ? deletionBlockers(live, declaration, reads)
       : search.renameBlockers(live)
     ).catch(diagnosticsOf),
-    // Only a create sets the nonce. Without it, the labels may be those of an update that began to take a namesake over.
-    byName: lacksLabels(live, owner) || !(NONCE_LABEL in live.labels),
+    // Labels can be copied, so only the id tells the owned resource from a namesake.
+    byName: true,
     creationMark: live.creationMark,
   };
   if (!forDelete) {

@@ -133,6 +133,24 @@ it('two networks cannot swap names, and both steps say so', async () => {
     });
 }, 60_000);
 
+it("a namesake is left alone although it has a copy of all the owned network's labels", async () => {
+  const cloud = await withMain();
+  let labels = '';
+  cloud.fake.change(({ resources }) => {
+    for (const [id, old] of Object.entries(resources.network)) {
+      labels = Object.entries(old.labels)
+        .map((pair) => pair.join('='))
+        .join(',');
+      delete resources.network[id];
+    }
+  });
+  await cloud.yc('vpc', 'network', 'create', '--name', 'net-a', '--labels', labels);
+  const destroy = async () => JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  expect((await destroy()).steps).toMatchObject([{ change: 'none', record: 'tombstone' }]);
+  expectExit(await cloud.converge(), 0);
+  expect((await destroy()).steps).toMatchObject([{ held: 'found as declared, not made by this stack' }]);
+});
+
 it('the namesake of a deleted owned network is recorded as found, so destroy keeps it', async () => {
   const cloud = await withMain();
   cloud.fake.change(({ resources }) => {
