@@ -5,6 +5,8 @@ const FREE: ReadonlySet<string> = new Set([
   'since',
   'duration_ms',
   'createTime',
+  'timeCreated',
+  'creation_mark',
   'creationTimestamp',
   'updateTime',
   'etag',

@@ -1,13 +1,16 @@
-// A program that was written for the library of 0.4.0, with today's types and today's build.
+// Programs that were written for the libraries of the releases, with today's types and today's build.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { environment, ROOT } from '../support/cli-process.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
 import { leftFolder, RELEASED } from './left-folder.ts';
 
-const PROGRAM = join(RELEASED, '0.4.0/program');
+const RELEASES = [
+  { release: '0.4.0', interfaces: 21 },
+  { release: '0.5.0', interfaces: 22 },
+];
 const STRICT = ['--strict', '--exactOptionalPropertyTypes', '--noUncheckedIndexedAccess'];
 const NODE = ['--module', 'node16', '--types', 'node', '--typeRoots', join(ROOT, 'node_modules/@types')];
 
@@ -20,22 +23,6 @@ function run(command: string, ...argv: readonly string[]) {
 
 const compile = (file: string) => run(join(ROOT, 'node_modules/.bin/tsc'), ...STRICT, ...NODE, file);
 
-beforeAll(async () => {
-  cwd = leftFolder('0.4.0/stacks');
-  const installed = join(cwd, 'node_modules/@stateless-infra/infra');
-  mkdirSync(installed, { recursive: true });
-  for (const name of ['package.json', 'types']) cpSync(join(ROOT, name), join(installed, name), { recursive: true });
-  symlinkSync(dirname(await builtCli()), join(installed, 'dist'));
-  cpSync(PROGRAM, cwd, { recursive: true });
-  writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
-});
-
-test('the program compiles, and prints the same', () => {
-  expect(compile('program.ts')).toEqual({ status: 0, stdout: '', stderr: '' });
-  const printed = readFileSync(join(PROGRAM, 'printed.txt'), 'utf8');
-  expect(run(process.execPath, 'program.js')).toEqual({ status: 0, stdout: printed, stderr: '' });
-});
-
 /** `Keeps` does not compile if a key is gone or has another type. A list of words, such as the outcomes, may grow. */
 const KEEPS = `
 import type * as Now from '@stateless-infra/infra';
@@ -45,19 +32,39 @@ type Filled<T> = T extends object ? { [K in keyof T]-?: Filled<T[K]> } : T;
 type Keeps<Given extends Wanted, Wanted> = Given;
 `;
 
-test('each exported type takes the options, and has the keys, that it had', () => {
-  const types = readFileSync(join(PROGRAM, 'library.d.ts'), 'utf8');
-  const names = Array.from(types.matchAll(/^export interface (\w+)/gm), ([, name = '']) => name);
-  const events = Array.from(types.matchAll(/^ {2}type: ('\w+');$/gm), ([, type]) => `InfraEvent & { type: ${type} }`);
-  expect([names.length, events.length]).toEqual([21, 18]);
-  const checks = [...names, ...events].flatMap((name) => {
-    const keys = `keyof Then.${name}, keyof Now.${name}`;
-    if (name === 'Infra') return [keys];
-    // Today's listener may get events that the old one does not know.
-    if (name.endsWith('Options')) return [keys, `Omit<Then.${name}, 'onEvent'>, Now.${name}`];
-    const [now, then] = [`Opened<Now.${name}>`, `Opened<Then.${name}>`];
-    return [`${now}, ${then}`, `Filled<${now}>, Filled<${then}>`];
+describe.each(RELEASES)('$release', ({ release, interfaces }) => {
+  const program = join(RELEASED, release, 'program');
+
+  beforeAll(async () => {
+    cwd = leftFolder(`${release}/stacks`);
+    const installed = join(cwd, 'node_modules/@stateless-infra/infra');
+    mkdirSync(installed, { recursive: true });
+    for (const name of ['package.json', 'types']) cpSync(join(ROOT, name), join(installed, name), { recursive: true });
+    symlinkSync(dirname(await builtCli()), join(installed, 'dist'));
+    cpSync(program, cwd, { recursive: true });
+    writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   });
-  writeFileSync(join(cwd, 'kept.ts'), KEEPS + checks.map((check, at) => `type T${at} = Keeps<${check}>;`).join('\n'));
-  expect(compile('kept.ts')).toEqual({ status: 0, stdout: '', stderr: '' });
+
+  test('the program compiles, and prints the same', () => {
+    expect(compile('program.ts')).toEqual({ status: 0, stdout: '', stderr: '' });
+    const printed = readFileSync(join(program, 'printed.txt'), 'utf8');
+    expect(run(process.execPath, 'program.js')).toEqual({ status: 0, stdout: printed, stderr: '' });
+  });
+
+  test('each exported type takes the options, and has the keys, that it had', () => {
+    const types = readFileSync(join(program, 'library.d.ts'), 'utf8');
+    const names = Array.from(types.matchAll(/^export interface (\w+)/gm), ([, name = '']) => name);
+    const events = Array.from(types.matchAll(/^ {2}type: ('\w+');$/gm), ([, type]) => `InfraEvent & { type: ${type} }`);
+    expect([names.length, events.length]).toEqual([interfaces, 18]);
+    const checks = [...names, ...events].flatMap((name) => {
+      const keys = `keyof Then.${name}, keyof Now.${name}`;
+      if (name === 'Infra') return [keys];
+      // Today's listener may get events that the old one does not know.
+      if (name.endsWith('Options')) return [keys, `Omit<Then.${name}, 'onEvent'>, Now.${name}`];
+      const [now, then] = [`Opened<Now.${name}>`, `Opened<Then.${name}>`];
+      return [`${now}, ${then}`, `Filled<${now}>, Filled<${then}>`];
+    });
+    writeFileSync(join(cwd, 'kept.ts'), KEEPS + checks.map((check, at) => `type T${at} = Keeps<${check}>;`).join('\n'));
+    expect(compile('kept.ts')).toEqual({ status: 0, stdout: '', stderr: '' });
+  });
 });

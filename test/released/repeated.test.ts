@@ -48,7 +48,7 @@ function read(text: string): unknown {
 
 const digestIn = (document: unknown) => (document as { digest?: string }).digest;
 
-test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0'])(
+test.each(['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0'])(
   'the commands of %s give the same exit codes, digests and JSON keys, in the same order',
   async (release) => {
     const folder = join(ROOT, 'fixtures/released', release);

@@ -1,12 +1,17 @@
-// Stacks of an infra.yaml, previews, baselines and Yandex's services, as 0.4.0 left them.
-import { expect, test } from 'vitest';
+// Stacks of an infra.yaml as the releases left them: previews, baselines, Yandex's services, marks, keys and grants.
+import { describe, expect, test } from 'vitest';
 import { infra } from '../support/cli-process.ts';
 import { differences } from './compare.ts';
 import { commandsOf, json, leftFolder, released } from './left-folder.ts';
 
-const FIXTURE = '0.4.0/stacks';
+const ACCESS = '0.5.0/access';
+const STACKS = ['0.4.0/stacks', '0.5.0/stacks'];
 
-const named = (pattern: RegExp) => commandsOf(FIXTURE).filter(({ name }) => pattern.test(name));
+/** For each fixture, the plans that were reviewed and not applied. */
+const PENDING = [
+  ...STACKS.map((fixture) => ({ fixture, plans: ['preview', 'updates', 'prune', 'services'] })),
+  { fixture: ACCESS, plans: ['removals', 'rotation', 'rotation-yc'] },
+];
 
 async function built(cwd: string, argv: readonly string[]) {
   const { code, stdout } = await infra([...argv, '--format', 'json'], { cwd });
@@ -16,37 +21,53 @@ async function built(cwd: string, argv: readonly string[]) {
 const outcomesOf = ({ steps = [] }: { steps?: { address: string; outcome: string }[] }) =>
   steps.map(({ address, outcome }) => `${address}: ${outcome}`);
 
-test.each(named(/^(settled-|drift-|plan-(preview|updates|prune|services|adopt|destroy)|output|log-owned)/))(
-  '$name gives the same exit code, digest and JSON keys',
-  async ({ name, code, argv }) => {
-    const [before, now] = [released(FIXTURE, name), await json(leftFolder(FIXTURE), ...argv)];
-    expect(differences(before, now.document)).toEqual([]);
-    expect([now.code, now.document.digest]).toEqual([code, before.digest]);
-  },
-);
+describe.each(PENDING)('$fixture', ({ fixture, plans }) => {
+  const named = (pattern: string) => commandsOf(fixture).filter(({ name }) => new RegExp(`^(${pattern})$`).test(name));
 
-test.each(named(/^confirmed-/))('$name has the same outcomes in the built program', async ({ name, code, argv }) => {
-  const cwd = leftFolder(FIXTURE);
-  const now = await built(cwd, argv);
-  expect([now.code, outcomesOf(now.document)]).toEqual([code, outcomesOf(released(FIXTURE, name))]);
-  expect((await json(cwd, 'log', 'verify', '--emulator')).code).toBe(0);
+  test.each(named(`(settled|drift)-.*|plan-(${plans.join('|')}|adopt|destroy-.*)|output|log-owned`))(
+    '$name gives the same exit code, digest and JSON keys',
+    async ({ name, code, argv }) => {
+      const [before, now] = [released(fixture, name), await json(leftFolder(fixture), ...argv)];
+      expect(differences(before, now.document)).toEqual([]);
+      expect([now.code, now.document.digest]).toEqual([code, before.digest]);
+    },
+  );
+
+  test.each(named('confirmed-.*'))('$name has the same outcomes in the built program', async ({ name, code, argv }) => {
+    const cwd = leftFolder(fixture);
+    const now = await built(cwd, argv);
+    expect([now.code, outcomesOf(now.document)]).toEqual([code, outcomesOf(released(fixture, name))]);
+    expect((await json(cwd, 'log', 'verify', '--emulator')).code).toBe(0);
+  });
+
+  test.each(plans)('after the pending plan "%s", the next is clean', async (name) => {
+    const cwd = leftFolder(fixture);
+    await json(cwd, 'apply', '--emulator', '--confirm', released(fixture, `plan-${name}`).digest);
+    const argv = named(`plan-${name}`).flatMap((command) => command.argv);
+    expect((await json(cwd, ...argv, '--detailed-exitcode')).code).toBe(0);
+  });
 });
 
-test.each(['preview', 'updates', 'prune', 'services'])(
-  'after the pending plan "%s", the next is clean',
-  async (name) => {
-    const cwd = leftFolder(FIXTURE);
-    await json(cwd, 'apply', '--emulator', '--confirm', released(FIXTURE, `plan-${name}`).digest);
-    const argv = named(new RegExp(`^plan-${name}$`)).flatMap((command) => command.argv);
-    expect((await json(cwd, ...argv, '--detailed-exitcode')).code).toBe(0);
-  },
-);
-
-test('the baselines still show the fields that somebody changed', async () => {
-  const { code, document } = await built(leftFolder(FIXTURE), ['drift', '--stack', 'prod', '--emulator']);
+test.each(STACKS)('the baselines of %s still show the fields that somebody changed', async (fixture) => {
+  const { code, document } = await built(leftFolder(fixture), ['drift', '--stack', 'prod', '--emulator']);
   expect([code, document.summary.no_baseline]).toEqual([2, 0]);
   expect(document.resources.flatMap((entry: { unmanaged_fields: unknown[] }) => entry.unmanaged_fields)).toMatchObject([
     { path: 'priority', actual: 900 },
     { path: 'disabled', actual: true },
+  ]);
+});
+
+test('the creation marks of 0.5.0 still tell its own bucket from a namesake', async () => {
+  const { document } = await built(leftFolder(ACCESS), [
+    'destroy',
+    '--stack',
+    'data',
+    '--target',
+    'buckets',
+    '--emulator',
+  ]);
+  expect(document.steps.filter(({ step }: { step: string }) => step === 'buckets')).toMatchObject([
+    { address: 'buckets[exports]', change: 'delete' },
+    { address: 'buckets[scratch]', change: 'none', diagnostics: [{ code: 'NAMESAKE' }] },
   ]);
 });
