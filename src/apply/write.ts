@@ -2,6 +2,7 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
+import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
 import { awaitsRepeat, repeatsUnansweredCreate, unansweredAttempts } from '../plan/intents/unanswered-creates.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
@@ -278,6 +279,7 @@ function operationOf(execution: Execution, run: StepRun, nonce = execution.nonce
     pendingOperation: resumed(run)?.operationName ?? null,
     // Under `exec`, each step is read just before its write, so no dependency can have changed since that read.
     freshDependencies: verb !== 'exec' && dependenciesOf(execution, run).some(wasWritten),
+    isBuiltInPart: comesWithContainer(run),
     goesWithContainer: containerToGo(execution, run) !== undefined,
     isAbsentByList: isAbsentByList(run),
     isBulkCreate: execution.bulkCreates.has(run.address),

@@ -4,6 +4,7 @@ import { hasPendingWrite, type Plan, type PlanStep } from '../core/documents/pla
 import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
+import { comesWithContainer } from './decide/built-in-parts.ts';
 import type { PlanRun } from './planner.ts';
 import type { VerbOptions } from './ports.ts';
 import type { StepRun } from './step-run.ts';
@@ -38,6 +39,7 @@ async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbO
         change: part.write,
         observation: part.write === 'create' ? null : part.live,
         allowUsedServices,
+        isBuiltInPart: comesWithContainer(part),
         isReplacement: part.change === 'replace',
         waitsFor: (address) =>
           address === undefined

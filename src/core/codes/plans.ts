@@ -5,6 +5,10 @@ export const PLANS = {
     'Its contents are deleted too',
     'Deleting this resource also deletes the data or resources inside it, such as the databases of an instance. The plan has no separate steps for those contents.',
   ),
+  UNBINDS: warn(
+    'The policy is unbound before it is deleted',
+    'Google deletes neither a bound DNS policy nor its network. So `apply` first unbinds the policy from each network or cluster, which then resolves names without it.',
+  ),
   GRANTS_LOST: warn(
     'Grants are lost with the old resource',
     'The resource that replaces the old resource starts with an empty IAM policy. `apply` grants again only the roles that the playbook declares.',

@@ -226,6 +226,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   // Plans
   CONTENTS_GO: 'Back up the data that you still need before you confirm, or set `protect: true` on the step.',
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept the live value with `infra adopt --baseline`.',
+  UNBINDS: 'If a network that stays still needs the policy, keep its step, or set `protect: true` on it.',
   GRANTS_LOST: 'Declare each grant that the new resource needs.',
   REMOVALS_UNKNOWN: 'Plan with a working `auth` and without `--offline`, once the resource exists.',
   GRANT_SPARED: 'Nothing to do. The report of the apply says whether the grant stayed.',

@@ -106,6 +106,11 @@ export interface OwnershipCatalogue {
   removalOf(resourceType: string, urn: string, desired: Json): RemovalStep | null;
   /** Whether the cloud has no way to delete the step's resource. Default: false. */
   lacksDelete?(declaration: Declaration): boolean;
+  /**
+   * Whether `part` comes and goes with `container`, as the NS record of a zone's apex does. The cloud then refuses to
+   * create or delete it alone. Default: false.
+   */
+  isBuiltInPart?(part: Placed, container: Placed): boolean;
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
   /**

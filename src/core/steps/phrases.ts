@@ -38,6 +38,7 @@ const SHOWN = {
   takes_protected_along: (urn: string) => `it would take ${urn} along, which is protected`,
   needed_by: (user: string) => `needed by ${user}`,
   no_delete_step: () => 'this version has no step that deletes it',
+  built_in_part: () => 'the cloud deletes it only with its container',
   no_access: () => 'the playbook has no step or defaults for its cloud',
   no_playbook_named: () => 'no fact names its playbook',
   may_be_alias: () => 'it may be declared or owned under another name',

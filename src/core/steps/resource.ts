@@ -347,6 +347,8 @@ export interface ChangeContext {
   readonly change: WriteChange;
   /** The live resource. Null if it was not read or does not exist. */
   readonly observation: ComparedResource | null;
+  /** For a create: the resource comes with a container that this run creates. So an update is sent. */
+  readonly isBuiltInPart?: boolean;
   /** `--allow-used-services`: an API is disabled without the check of whether it was used recently. */
   readonly allowUsedServices?: boolean;
 }
@@ -401,6 +403,8 @@ export interface ResourceTraits {
   readonly isContainer: boolean;
   /** The cloud deletes the resource when its container is deleted. */
   readonly endsWithContainer: boolean;
+  /** Some resources of the type come and go with their container, as the catalogue's `isBuiltInPart` tells by name. */
+  readonly mayBeBuiltInPart?: boolean;
   /** The resource is a key: a credential that other steps use, and that must work until they have its successor. */
   readonly isKey?: boolean;
   /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */

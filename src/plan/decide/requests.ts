@@ -2,6 +2,7 @@ import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { WriteChange } from '../../core/steps/resource.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { DecidedStep, StepRun } from '../step-run.ts';
+import { comesWithContainer } from './built-in-parts.ts';
 
 /**
  * The requests that carry out the change `planned` for the step; empty for a change that writes nothing. If `planned`
@@ -13,7 +14,10 @@ export function requestsOf(run: DecidedStep, { allowUsedServices }: VerbOptions,
   const { desired, kind } = run;
   if (kind === 'read') return catalogue.readRequests(declaration, desired, step);
   const requests = (change: WriteChange, observation: StepRun['live']) =>
-    catalogue.requests({ declaration, desired, allowUsedServices, change, observation }, step);
+    catalogue.requests(
+      { declaration, desired, allowUsedServices, change, observation, isBuiltInPart: comesWithContainer(run) },
+      step,
+    );
   if (planned === 'unknown') return requests(kind === 'delete' ? 'delete' : 'create', null);
   const { write } = CHANGE_TRAITS[planned];
   return write === null ? [] : requests(write, write === 'create' ? null : run.live);

@@ -137,16 +137,16 @@ export function notPruned(
   whyUndeletable?: Phrase,
 ): Diagnostic {
   const { address, source } = item.step;
-  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete(kind, prepared, item)) ?? null;
+  const way = release ?? (mentions(why, 'user_pinned') ? UNPIN : hintToDelete({ kind, why }, prepared, item)) ?? null;
   const lasting = kind === 'protected' && release === undefined ? whyNotDisposable(ownership, item) : '';
   const naming = whyUndeletable?.key === 'no_playbook_named' ? `${NAME_PLAYBOOKS} playbooks: [${source.file}]` : null;
   const hint = way !== null && naming !== null ? advice`${way} ${naming}` : (way ?? naming);
   return diagnostic('NOT_PRUNED', `It stays: ${phraseText(why)}.${lasting}`, { address, urn: address, source, hint });
 }
 
-function hintToDelete(kind: Reason['kind'], { playbook }: Prepared, item: PreparedStep): Hint | undefined {
+function hintToDelete({ kind, why }: Reason, { playbook }: Prepared, item: PreparedStep): Hint | undefined {
   const { stack, step, catalogue, declaration } = item;
-  if (kind === 'found' && catalogue.lacksDelete?.(declaration) === true)
+  if (why.key === 'built_in_part' || (kind === 'found' && catalogue.lacksDelete?.(declaration) === true))
     return advice`The cloud has no way to delete it. To keep it unmanaged: ${infra('forget', step.address)}`;
   // A destroy from the log has read no playbook, so the resource's step may still exist. Its hint must not say "declare
   // it again".

@@ -59,6 +59,10 @@ export const googleCatalogue: ProviderCatalogue = {
     return { action: actionOf(resource, 'delete')?.name ?? '', input: desired, ...resource.removal?.(desired, urn) };
   },
   lacksDelete: (declaration) => resourceOf(declaration)?.lacksDelete?.(declaration.desired) === true,
+  isBuiltInPart: (part, container) => {
+    const { resource, desired } = readFact(part);
+    return resource?.isBuiltInPart?.(desired, readFact(container).desired) === true;
+  },
   containersOf: (resourceType, urn, lastDesired) => {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     return resource?.containers(urn, desired) ?? [];

@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import { closureOf, type Edges, topologicalOrder } from '../../core/graph.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { isMade, type Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
@@ -48,7 +48,7 @@ export interface CleanUp {
   readonly kept: readonly { readonly urn: string; readonly why: string }[];
 }
 
-const RIDER = 'found as declared; it goes with its container, and the next clean-up records that';
+const RIDER = 'it goes with its container, and the next clean-up records that';
 
 /** `infra orphans --plan-destroy`: the steps of a playbook that deletes the orphans, dependants first. */
 export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
@@ -68,7 +68,8 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   const deletion = { ...request, containment, candidates, ...rules };
   const { retained, riders } = await retainedUnlessGone(deletion, request.read);
   const withoutStep = new Map([...retained].map(([key, { why }]) => [key, phraseText(why)]));
-  for (const key of orphans.map(({ urn }) => ownership.keyOf(urn))) if (riders.has(key)) withoutStep.set(key, RIDER);
+  for (const owned of orphans.filter(({ urn }) => riders.has(ownership.keyOf(urn))))
+    withoutStep.set(ownership.keyOf(owned.urn), isMade(owned) ? RIDER : `found as declared; ${RIDER}`);
   const going = removals.filter(({ owned }) => !withoutStep.has(ownership.keyOf(owned.urn)));
   return {
     steps: namedInOrder(going, containment),

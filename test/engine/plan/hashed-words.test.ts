@@ -35,6 +35,7 @@ const RELEASED: Record<keyof Wording, readonly [words: string, ...parts: Phrase[
   takes_protected_along: ['it would take URN along, which is protected', 'URN'],
   needed_by: ['needed by USER', 'USER'],
   no_delete_step: ['this version has no step that deletes it'],
+  built_in_part: ['the cloud deletes it only with its container'],
   no_access: ['the playbook has no step or defaults for its cloud'],
   no_playbook_named: ['no fact names its playbook'],
   may_be_alias: ['it may be declared or owned under another name'],

@@ -205,6 +205,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly removal?: (desired: JsonObject, urn: string) => Partial<RemovalStep>;
   /** Whether Google has no way to delete the resource. Default: false. */
   readonly lacksDelete?: (desired: ValueObject) => boolean;
+  /** Whether the resource comes and goes with the resource that has the values `container`. Default: false. */
+  readonly isBuiltInPart?: (desired: ValueObject, container: JsonObject) => boolean;
   /** The resource whose policy `orphans --grants` checks when a stack owns this one. */
   readonly policyOf?: (desired: JsonObject, resourceId: string | null) => string | null;
 

@@ -6,6 +6,7 @@ import { type DangerRules, protects } from '../../kit/dangers.ts';
 import { projectUrn } from '../names.ts';
 import { projectOf, relativeName, singular } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
+import { isBuiltInPart } from './deletion/built-in-parts.ts';
 import { withDataLoss } from './deletion/data-loss.ts';
 import { GUARD_IS_ON } from './deletion/data-state.ts';
 import { hasDelete } from './deletion/obstacles.ts';
@@ -91,12 +92,14 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       yieldsToContainer: rules.deletion.yieldsToContainer === true,
       takesContents: false,
       isKey: rules.secrets.issued !== undefined,
+      mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
       uniqueBy: rules.naming.uniqueBy,
       isContainer: true,
       endsWithContainer: rules.deletion.outlivesContainer !== true,
     },
     ...(rules.deletion.retention === undefined ? {} : { retention: rules.deletion.retention }),
     lacksDelete: (desired) => !hasDelete(of(desired)),
+    isBuiltInPart: (desired, container) => isBuiltInPart(of(desired), container),
     dangers: dangersOf(rules),
     ...(rules.grants === undefined ? {} : { grants: rules.grants }),
     order: {

@@ -4,9 +4,9 @@ import { append } from '../../../core/graph.ts';
 import {
   appliesTo,
   networkApisOf,
-  networkServedBy,
   networksBehind,
   networksNamedBy,
+  networksServedBy,
   type Recorded,
   sharedVpcRoles,
 } from '../services/compute/network-access.ts';
@@ -44,9 +44,9 @@ function keysOf(one: Known): readonly string[] {
   const { resource, urn, desired } = one;
   const recorded = recordedOf(one);
   if (resource?.order.stage === 'billing') return [`pays ${recorded.project}`];
-  const network = networkServedBy(recorded);
+  const served = networksServedBy(recorded).map((network) => `serves ${network}`);
   const [container] = resource?.containers(urn, desired) ?? [];
-  return [nameOf(one), ...(network ? [`serves ${network}`] : []), ...(container ? [`in ${container}`] : [])];
+  return [nameOf(one), ...served, ...(container ? [`in ${container}`] : [])];
 }
 
 function nameOf({ resource, desired }: Known): string {

@@ -101,7 +101,8 @@ function methodPermission(write: PlannedWrite, resource: Resource, request: ApiR
   const words = collectionsIn(collection.pattern);
   const method = Object.keys(own).find((suffix) => request.path.endsWith(suffix));
   const isCreate = write.change === 'create' && !isSingleton && method === undefined && request.method !== 'PATCH';
-  const ofChange = write.change === 'delete' ? 'delete' : isCreate ? 'create' : 'update';
+  const isUnbinding = rules.deletion.unbinds !== undefined && request.method === 'PATCH';
+  const ofChange = write.change === 'delete' && !isUnbinding ? 'delete' : isCreate ? 'create' : 'update';
   // The update of a key creates and deletes keys.
   const usual = rules.secrets.issued === undefined || request.method === 'GET' ? ofChange : USUAL_VERBS[request.method];
   const verb = method?.slice(1) ?? (fields['addressType'] === 'INTERNAL' ? `${usual}Internal` : usual);

@@ -7,6 +7,7 @@ import { BALANCER_KINDS } from './compute-balancers.ts';
 import { refuseInUse, respelled, setLabels } from './compute-common.ts';
 import { MACHINE_KINDS } from './compute-machines.ts';
 import { COMPUTE_PROJECTS } from './compute-projects.ts';
+import { refuseWithDnsPolicy } from './dns.ts';
 
 /** The three methods that add, change and remove one element of a list field. */
 function elementSetters(noun: string, field: string, key: string, wrapper = ''): NonNullable<Habits['setters']> {
@@ -115,6 +116,7 @@ export const COMPUTE: Host = {
       }),
       beforeDelete: (network, request) => {
         refuseInUse(network, request);
+        refuseWithDnsPolicy(request);
         const [peering] = objectsAt(network, 'peerings');
         if (peering === undefined) return;
         const message = `The network '${request.name}' is already being used by the peering '${peering['name']}'.`;

@@ -27,7 +27,18 @@ const RECORDS: Habits = {
         'cnameResourceRecordSetConflict',
       );
   },
+  beforeDelete: refuseAtApex,
 };
+
+function isAtApex({ name, type }: JsonObject, zone: JsonObject | undefined): boolean {
+  return name === zone?.['dnsName'] && (type === 'NS' || type === 'SOA');
+}
+
+function refuseAtApex(record: JsonObject, request: StoreRequest): void {
+  if (!isStrict(request) || !isAtApex(record, stored(request, request.name.split('/', 4).join('/')))) return;
+  const message = `A zone must contain exactly one resource record set of type '${record['type']}' at the apex.`;
+  throw refusal(message, 'invalidZoneApex');
+}
 
 /** Cloud DNS reads a text as a zone file does: each word outside quotes is a string, of at most 255 bytes. */
 function asStrings(data: Json): string {
@@ -57,7 +68,9 @@ function applyChange(request: StoreRequest): Json {
     .map((record) => recordIn(request, record))
     .find((added) => stored(added) && !deletions.some(({ name }) => name === added.name));
   if (taken !== undefined) throw new ApiError('ALREADY_EXISTS', `The resource '${taken.name}' already exists.`);
-  for (const deleted of deletions) if (stored(deleted)) remove(deleted);
+  const isAddedAgain = ({ name }: StoreRequest) => additions.some((record) => recordIn(request, record).name === name);
+  for (const deleted of deletions) if (!isAddedAgain(deleted)) refuseAtApex(stored(deleted) ?? {}, deleted);
+  for (const deleted of deletions) if (stored(deleted)) remove({ ...deleted, habits: {} });
   for (const record of additions) {
     saveNew(recordIn(request, record), record);
     logStored(recordIn(request, record), 'create');
@@ -74,12 +87,30 @@ const ZONES: Habits = {
     for (const [type, data] of Object.entries(apex))
       saveNew(recordIn(request, { name, type }), { name, type, ttl: 21600, rrdatas: [data] });
   },
-  beforeDelete: ({ dnsName }, request) => {
-    const isBuiltIn = ({ name, type }: JsonObject) => name === dnsName && (type === 'NS' || type === 'SOA');
-    if (isStrict(request) && !storedBelow(request, `${request.name}/rrsets/`).every(([, record]) => isBuiltIn(record)))
+  beforeDelete: (zone, request) => {
+    if (isStrict(request) && !storedBelow(request, `${request.name}/rrsets/`).every(([, one]) => isAtApex(one, zone)))
       throw refusal(`The zone '${request.id}' cannot be deleted because it is not empty.`, 'containerNotEmpty');
   },
 };
+
+function refuseBound(policy: JsonObject, request: StoreRequest): void {
+  if (isStrict(request) && ['networks', 'gkeClusters'].some((field) => objectsAt(policy, field).length > 0))
+    throw refusal(`The policy '${request.id}' cannot be deleted because it is in use.`, 'inUseByAnotherResource');
+}
+
+/** Refuses the delete of a network to which a policy is bound. */
+export function refuseWithDnsPolicy(request: StoreRequest): void {
+  if (!isStrict(request)) return;
+  const isBound = ([name, policy]: readonly [string, JsonObject]) =>
+    /\/(policies|responsePolicies)\/[^/]+$/.test(name) &&
+    objectsAt(policy, 'networks').some(({ networkUrl }) => String(networkUrl).endsWith(request.name));
+  const [user] = storedBelow({ ...request, service: 'dns' }, 'projects/').find(isBound) ?? [];
+  if (user !== undefined)
+    throw refusal(
+      `The network '${request.name}' is already being used by '${user}'.`,
+      'resourceInUseByAnotherResource',
+    );
+}
 
 export const DNS: Host = {
   keepsZeros: [],
@@ -88,7 +119,8 @@ export const DNS: Host = {
     managedZones: ZONES,
     rrsets: RECORDS,
     changes: { defaults: (_, { id }) => ({ id, status: 'done' }), methods: { create: applyChange } },
-    responsePolicies: { id: (policy) => stringAt(policy, 'responsePolicyName') },
+    policies: { beforeDelete: refuseBound },
+    responsePolicies: { id: (policy) => stringAt(policy, 'responsePolicyName'), beforeDelete: refuseBound },
     rules: { id: (rule) => stringAt(rule, 'ruleName') },
   },
 };

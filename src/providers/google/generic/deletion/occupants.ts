@@ -30,7 +30,7 @@ export async function withOccupants(resource: Resource, seen: Observation, reads
   const found = await occupantsOf(resource, { name: seen.id ?? resource.name, body: objectOf(seen.resource) }, reads);
   const failure = found.find((one) => 'why' in one && !NO_SUCH_LIST.has(one.status) && one.why.code !== 'API_DISABLED');
   const warnings = failure !== undefined && 'why' in failure ? [...seen.warnings, unlisted(failure)] : seen.warnings;
-  return { ...seen, warnings, occupants: found.filter((one) => 'relation' in one) };
+  return { ...seen, warnings, occupants: withoutFailures(found) };
 }
 
 function unlisted({ why }: FailedRead): Diagnostic {
@@ -50,7 +50,7 @@ export async function explainRefusedDelete(resource: Resource, id: string, resul
   const quote = /Google says: .*/s.exec(detail)?.[0] ?? detail;
   const now = resource.rules.deletion.refused === undefined ? null : await lookUp(resource, reads, id);
   const found = now?.kind === 'found' ? await occupantsOf(resource, now.live, reads) : [];
-  const why = occupiedBy(found.filter((one) => 'relation' in one))[0] ?? byWords(resource, id, quote);
+  const why = occupiedBy(withoutFailures(found))[0] ?? byWords(resource, id, quote);
   return why === null ? result : { ...result, why: { ...why, address, urn, detail: `${why.detail} ${quote}` } };
 }
 
@@ -82,8 +82,13 @@ async function occupantsOf(resource: Resource, live: Live, reads: Reads): Promis
   const lists = await Promise.all([
     ...collections.map((contents) => contentsIn(resource, live, contents, reads)),
     rule.users === undefined ? [] : usersOf(resource, live, rule.users, reads),
+    rule.boundBy === undefined ? [] : usersOf(resource, live, { kinds: rule.boundBy }, reads).then(withoutFailures),
   ]);
   return [...lists.flat(), ...(rule.listsUsers === undefined ? [] : listedUsers(live, rule.listsUsers))];
+}
+
+function withoutFailures(found: readonly Found[]): readonly Occupant[] {
+  return found.filter((one) => 'relation' in one);
 }
 
 function collectionIn(parent: string, kind: string): Resource | null {

@@ -64,6 +64,8 @@ interface NamingRules {
   readonly updateRecreates?: true;
   /** It always exists, so a create is an update and there is no delete. */
   readonly singleton?: (name: string) => boolean;
+  /** For a name that may come and go with its parent: the values that such a parent has. Null for any other name. */
+  readonly builtInWhere?: (name: string) => Readonly<Record<string, string>> | null;
   /** An element of a list in another kind, named `<holder>/<list>/<key>`. Without `calls`, the whole list is patched. */
   readonly part?: {
     readonly of: string;
@@ -246,6 +248,8 @@ interface DeletionRules {
   readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
   /** The contents and users with which Google refuses the delete. */
   readonly refused?: RefusedDelete;
+  /** The lists that bind it to other resources, each with its elements' link. The delete clears them first. */
+  readonly unbinds?: ByPath<string>;
   /** The contents that a delete destroys, for the plan's warning: `all its versions`. */
   readonly alsoDeletes?: string;
   /** `alsoDeletes` names data, although the kind is no data store. */

@@ -59,6 +59,8 @@ export interface RefusedDelete {
   readonly contents?: readonly (string | Contents)[];
   readonly users?: Users;
   readonly listsUsers?: OwnList;
+  /** Kinds of another API that are bound to it. A caller who may not list them gets no warning. */
+  readonly boundBy?: readonly string[];
   /** The remedy for users that no read shows before Google refuses. */
   readonly unlistedUsers?: (name: string) => Hint;
   /** The option with which Google deletes it all the same. */

@@ -7,8 +7,10 @@ import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import { type Answer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { whyBuiltIn } from '../deletion/built-in-parts.ts';
 import { isMadeBy } from '../deletion/creation-marks.ts';
 import { hasDelete } from '../deletion/obstacles.ts';
+import { unbindingWarnings } from '../deletion/unbinding.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
 import { ApiKind, isFoundByFact } from '../model/collections.ts';
@@ -182,9 +184,13 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   if (foreign !== null) return unreadable(failedRead(foreign), target);
   const compared = await compareWithLog(resource, live, target, reads);
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
-  return target.forDelete
-    ? { ...seen, warnings: [], blockers: deleteBlockers(resource) }
-    : noteRestart(resource, seen, target.wasRestarting === true);
+  if (!target.forDelete) return noteRestart(resource, seen, target.wasRestarting === true);
+  const blockers = [
+    ...deleteBlockers(resource),
+    ...(await whyBuiltIn(resource, reads)),
+    ...unbindingWarnings(resource, live.body),
+  ];
+  return { ...seen, warnings: [], blockers };
 }
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {

@@ -3,6 +3,7 @@
 import type { ChangeContext } from '../../../../core/steps/resource.ts';
 import { objectOf } from '../../../../core/values/value.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import { createWrite, deleteWrite, setAfterCreate, type Write } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
@@ -10,8 +11,10 @@ import { editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { restartWrites } from './restart.ts';
 import { updateWrites } from './update-requests.ts';
 
-function plannedWrites(resource: Resource, { change, observation }: ChangeContext, editOf: typeof editToShow): Write[] {
-  if (change === 'delete') return [deleteWrite(resource)];
+function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeof editToShow): Write[] {
+  const { change, observation, isBuiltInPart } = context;
+  if (change === 'delete')
+    return [unbindWrite(resource, observation?.resource), deleteWrite(resource)].filter((write) => write !== null);
   if (observation !== null) {
     const { stop, start } = restartWrites(resource, observation);
     const updates = updateWrites(resource, editOf(resource, mergeBehind(observation)));
@@ -19,7 +22,7 @@ function plannedWrites(resource: Resource, { change, observation }: ChangeContex
   }
   const { fields, isSingleton } = resource;
   const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
-  if (isSingleton) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
+  if (isSingleton || isBuiltInPart) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
   return [createWrite(resource), ...setting(setAfterCreate(resource).filter((key) => fields[key]))];
 }
 
@@ -31,9 +34,11 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
   const unencoded = withoutEncoding(resource);
   const isAsShown = context.observation === null && unencoded === resource;
   const logical = isAsShown ? shown : plannedWrites(unencoded, context, logicalEdit);
+  // The digest covers the bindings, so that a plan does not clear one that was added after its review.
+  const unbinds = context.change === 'delete' ? boundTo(resource, body) : [];
   return shown.map((write, index) => ({
     ...write.build({ name, body }),
-    logical: { ...(logical[index] ?? write).build({ name, body: {} }) },
+    logical: { ...(logical[index] ?? write).build({ name, body: {} }), ...(unbinds.length > 0 && { unbinds }) },
   }));
 }
 

@@ -16,6 +16,7 @@ import { done, failed, noop, notSent, partlyDone, uncertain } from '../../writes
 import { type OpenSecrets, openSecrets } from '../../writes/secrets.ts';
 import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
+import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import { isFoundByFact } from '../model/collections.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
@@ -149,22 +150,23 @@ class Writer {
       return this.#confirmDelete(read.live, null);
     const stale = isEnough ? await this.#reader.whyNotDeletable() : this.#whyStale(observation, read);
     if (stale !== null) return notSent(this.#operation, stale);
-    if (change === 'delete' || read.kind !== 'found') return this.#delete(read);
+    if (change === 'delete' || read.kind !== 'found') return this.#unbindAndDelete(read);
     return this.#update(read, { repairs: observation.failure?.isRepairable === true });
   }
 
   async #create(): Promise<WriteResult> {
     const resource = this.#resource;
-    const { freshDependencies } = this.#operation;
+    const { freshDependencies, isBuiltInPart = false } = this.#operation;
+    const comesWithParent = resource.isSingleton || isBuiltInPart;
     // A create was perhaps planned without a read, and Google refuses no duplicate of a resource that it names itself.
     const readsFirst =
-      resource.isSingleton ||
+      comesWithParent ||
       resource.rules.naming.part !== undefined ||
       resource.rules.naming.createOverwrites === true ||
       canRestore(resource) ||
       (resource.name === '' && freshDependencies);
     const read = readsFirst ? await this.#reader.read(!canRestore(resource)) : null;
-    if (read?.kind === 'found' && !resource.isSingleton) return alreadyThere(this.#operation, read.seen);
+    if (read?.kind === 'found' && !comesWithParent) return alreadyThere(this.#operation, read.seen);
     if (read?.kind === 'found') return cameAsDeclared(read.seen) ?? this.#update(read);
     if (read?.kind === 'failed' && !canRestore(resource)) return failed(this.#operation, read.why);
     const blank = { name: this.#reader.name, body: {}, holder: (read?.kind === 'missing' && read.holder) || {} };
@@ -356,6 +358,28 @@ class Writer {
       written.push(...write.fields);
     }
     return null;
+  }
+
+  /** The request clears whole lists and takes no etag, so a new read must show no binding that the plan did not. */
+  async #unbindAndDelete(first: Read): Promise<WriteResult> {
+    const bindingsIn = (read: Read) => (read.kind === 'found' ? boundTo(this.#resource, read.live.body) : []);
+    if (bindingsIn(first).length === 0) return this.#delete(first);
+    const now = await this.#reader.read();
+    if (now.kind === 'failed') return failed(this.#operation, now.why);
+    const planned = boundTo(this.#resource, this.#operation.observation?.resource);
+    const further = bindingsIn(now).find((name) => !planned.includes(name));
+    if (further !== undefined) return notSent(this.#operation, staleBecause({ words: `it was bound to ${further}` }));
+    const stale = first.kind === 'found' ? this.#whyStale(first.seen, now) : null;
+    if (stale !== null) return notSent(this.#operation, stale);
+    const unbind = now.kind === 'found' ? unbindWrite(this.#resource, now.live.body) : null;
+    if (now.kind !== 'found' || unbind === null) return this.#delete(now);
+    const sent = await this.#sender.send(unbind, now.live);
+    if (sent.kind !== 'ok' && sent.kind !== 'lost') return this.#ended(sent);
+    const isUnbound = (read: Read) => read.kind !== 'failed' && bindingsIn(read).length === 0;
+    const unbound = await this.#reader.readUntil(isUnbound, SHORT_LOOKS_MS);
+    if (!isUnbound(unbound)) return sent.kind === 'ok' ? uncertain(this.#operation, UNCONFIRMED) : this.#ended(sent);
+    const result = await this.#delete(unbound);
+    return 'why' in result ? partlyDone(result, [unbind.build(now.live)], null) : result;
   }
 
   async #delete(first: Read): Promise<WriteResult> {

@@ -9,6 +9,7 @@ import { PRIVATE_ACCESS } from '../servicenetworking/private-connection.ts';
 const WORKLOADS =
   /^(compute\.instance(s|Templates)$|(composer|container|dataproc|notebooks|run|vpcaccess|workstations)\.)/;
 const CARRIERS: readonly string[] = ['compute.firewalls', 'compute.routers', 'compute.routes'];
+export const DNS_POLICIES: readonly string[] = ['dns.policies', 'dns.responsePolicies'];
 const NETWORK = /^(?:projects\/([^/]+)\/)?global\/networks\/([a-z][a-z\d-]*)$/;
 
 /** A resource as its fact has it. */
@@ -31,10 +32,11 @@ export function networksBehind(used: Recorded): readonly string[] {
   return used.type === 'compute.networks' || used.type === 'compute.subnetworks' ? networksNamedBy(used) : [];
 }
 
-/** The network whose traffic a firewall rule, a router or a route handles. */
-export function networkServedBy(carrier: Recorded): string | undefined {
-  if (!CARRIERS.includes(carrier.type)) return undefined;
-  return networksNamedBy({ ...carrier, desired: { network: textAt(carrier.desired, 'network') } })[0];
+/** The networks whose traffic a firewall rule, a router, a route or a DNS policy handles. */
+export function networksServedBy(carrier: Recorded): readonly string[] {
+  if (DNS_POLICIES.includes(carrier.type)) return networksNamedBy(carrier);
+  if (!CARRIERS.includes(carrier.type)) return [];
+  return networksNamedBy({ ...carrier, desired: { network: textAt(carrier.desired, 'network') } });
 }
 
 /** Whether a firewall rule, a router or a route of the workload's network applies to it. */

@@ -2,6 +2,7 @@ import { displayObject, objectOf, textAt, type ValueObject } from '../../../../c
 import { type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { refine } from '../../generic/model/refine.ts';
 import type { OwnList } from '../../generic/model/refused-delete.ts';
+import { DNS_POLICIES } from './network-access.ts';
 import { COMPUTE_LINKS, usersAmong } from './users.ts';
 
 const PRIVATE_SERVICES = 'servicenetworking-googleapis-com';
@@ -47,6 +48,7 @@ export const refinement = refine('compute.networks', {
         'vpnGateways',
       ]),
       listsUsers: PEERINGS,
+      boundBy: DNS_POLICIES,
     },
   },
 });

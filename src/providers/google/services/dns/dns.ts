@@ -1,10 +1,8 @@
-import { objectOf, textAt } from '../../../../core/values/value.ts';
+import { textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import type { Same } from '../../generic/model/refine.ts';
 import { ignoreCase, type Rules, refine, usualPermissions } from '../../generic/model/refine.ts';
-import type { OwnList } from '../../generic/model/refused-delete.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
-import { relativeName } from '../../tables/names.ts';
 import { isSameTxt, withQuotedTxt } from './txt-values.ts';
 
 export const service = describeService('dns', {
@@ -14,12 +12,12 @@ export const service = describeService('dns', {
   wholeLists: { version: 'v1', page: MAX_RESULTS, kinds: ['managedZones', 'managedZones.rrsets'] },
 });
 
-const BOUND_NETWORKS: OwnList = {
-  field: 'networks',
-  kindOf: () => 'compute.networks',
-  nameOf: (network) => relativeName(textAt(objectOf(network), 'networkUrl')),
-  remedy: 'Apply networks: [] to its step first.',
-};
+/** Each zone has one SOA record, and an NS record of its own name. Other NS records delegate subdomains. */
+function apexOf(record: string): Record<string, string> | null {
+  const [dnsName = '', type] = record.split('/').slice(-2);
+  if (type === 'SOA') return {};
+  return type === 'NS' ? { dnsName } : null;
+}
 
 const VALUE_LISTS = [
   'rrdatas',
@@ -83,7 +81,7 @@ const record = refine('dns.managedZones.rrsets', {
     rrdatas: ['203.0.113.10'],
   },
   ...txtRules(''),
-  naming: { templates: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}' },
+  naming: { templates: 'projects/{project}/managedZones/{zone}/rrsets/{name}/{type}', builtInWhere: apexOf },
   changes: { knownInDepth: true, changeable: ['routingPolicy'] },
   lists: { sets: ['rrdatas'] },
   choices: { alternatives: [['rrdatas', 'routingPolicy']] },
@@ -102,8 +100,10 @@ export const refinement = [
   responseRule,
   change,
   refine('dns.policies', {
-    deletion: { refused: { listsUsers: BOUND_NETWORKS } },
+    deletion: { unbinds: { networks: 'networkUrl' } },
     dangers: { enableLogging: protects() },
   }),
-  refine('dns.responsePolicies', { deletion: { refused: { contents: ['rules'], listsUsers: BOUND_NETWORKS } } }),
+  refine('dns.responsePolicies', {
+    deletion: { refused: { contents: ['rules'] }, unbinds: { networks: 'networkUrl', gkeClusters: 'gkeClusterName' } },
+  }),
 ];

@@ -1,0 +1,28 @@
+import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
+import { displayObject, isKnown, textAt, type ValueObject } from '../../core/values/value.ts';
+import { resolveReferences, type StepResult } from '../prepare/references.ts';
+import type { DecidedStep } from '../step-run.ts';
+
+/** Whether the step's resource is a built-in part of a resource that one of its dependencies creates. */
+export function comesWithContainer(run: DecidedStep): boolean {
+  const { catalogue, spec, step } = run.item;
+  if (run.kind !== 'ensure' || catalogue.traitsOf(spec.resourceType).mayBeBuiltInPart !== true) return false;
+  const placed = ({ item, urn }: DecidedStep, desired: ValueObject) => ({
+    ...item.spec,
+    urn: urn ?? '',
+    lastDesired: displayObject(desired),
+  });
+  return run.dependencies.some((other) => {
+    if (other.item.step.provider !== step.provider || !CHANGE_TRAITS[other.change].makesResource) return false;
+    const results = (address: string) => (address === other.address ? expectedResult(other) : undefined);
+    const desired = resolveReferences(step, run.desired, results) as ValueObject;
+    return catalogue.isBuiltInPart?.(placed(run, desired), placed(other, other.desired));
+  });
+}
+
+/** A part may be named by results of its container that are unknown until apply. They repeat the declared values. */
+function expectedResult({ desired }: DecidedStep): StepResult {
+  const known = displayObject(Object.fromEntries(Object.entries(desired).filter(([, value]) => isKnown(value))));
+  const name = textAt(displayObject(desired), 'name').replace(/.*\//, '');
+  return { data: { resource: { ...known, name } }, complete: false };
+}

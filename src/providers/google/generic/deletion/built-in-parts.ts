@@ -1,0 +1,37 @@
+// A built-in part, such as the NS record of a zone's apex, comes and goes with its parent. Google only updates it.
+import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+import type { Reads } from '../../reads/reads.ts';
+import { encodeName } from '../../tables/names.ts';
+import { getRequest } from '../model/requests.ts';
+import type { Resource } from '../model/resource.ts';
+import { hasDelete } from './obstacles.ts';
+
+/** `container` has the declared values of a resource around this one, or of a resource that this one refers to. */
+export function isBuiltInPart(resource: Resource, container: JsonObject): boolean {
+  if (resource.isSingleton && !hasDelete(resource)) return true;
+  const names = [resource.parent, textAt(container, 'name')];
+  // One of the two may name the project by its number.
+  const hasNumber = names.some((name) => /^projects\/\d/.test(name));
+  const [parent, other] = names.map((name) => (hasNumber ? name.replace(/^projects\/[^/]+/, '') : name));
+  return isBuiltIn(resource, parent === other ? container : {});
+}
+
+function isBuiltIn(resource: Resource, parent: JsonObject): boolean {
+  const needed = resource.rules.naming.builtInWhere?.(resource.name) ?? null;
+  const matches = ([field, value]: [string, string]) => textAt(parent, field).toLowerCase() === value.toLowerCase();
+  return needed !== null && Object.entries(needed).every(matches);
+}
+
+/** The error for the delete of a part that its parent's fields show to be built in. Google refuses it if no read tells. */
+export async function whyBuiltIn(resource: Resource, reads: Reads): Promise<Diagnostic[]> {
+  if (resource.rules.naming.builtInWhere?.(resource.name) == null) return [];
+  const { service } = getRequest(resource, resource.name);
+  const { api, base } = resource.collection;
+  const parent = await reads.get({ service, method: 'GET', path: api.prefix + base + encodeName(resource.parent) });
+  if (!isBuiltIn(resource, parent.kind === 'ok' ? parent.value : {})) return [];
+  const detail = `Google deletes this resource only together with ${resource.parent}.`;
+  const hint = advice`Leave it to that delete. To keep it unmanaged until then: ${infra('forget', resource.urn ?? SOME_URN)}`;
+  return [diagnostic('UNSUPPORTED', detail, { hint })];
+}

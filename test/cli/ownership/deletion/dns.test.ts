@@ -1,0 +1,182 @@
+import { describe, expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
+import { google, type Step } from '../../../support/e2e/playbooks.ts';
+import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
+
+async function cloudWith(...stages: readonly (readonly Step[])[]): Promise<Cloud> {
+  const seed = {
+    organizations: [{ id: '123456789012', displayName: 'acme.example' }],
+    projects: [{ projectId: 'acme-logs', parent: ORG }],
+  };
+  const cloud = await openCloudInside({ operationPolls: 0, knobs: { strictWorkloads: true }, seed });
+  for (const steps of stages) await applySteps(cloud, steps);
+  cloud.resetRequests();
+  return cloud;
+}
+
+function declare(cloud: Cloud, steps: readonly Step[]): void {
+  cloud.write({ steps: [...steps, { step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+}
+
+async function destroy(cloud: Cloud, ...flags: readonly string[]) {
+  const words = ['destroy', 'playbook.yaml', '--format', 'json', ...flags];
+  return await cloud.run([...words, '--confirm', JSON.parse((await cloud.run(words)).stdout).digest]);
+}
+
+async function cleanUp(cloud: Cloud) {
+  declare(cloud, []);
+  await cloud.run(['orphans', 'playbook.yaml', '--stack', 'prod', '--plan-destroy', 'clean-up.yaml']);
+  cloud.writeText('playbook.yaml', cloud.readText('clean-up.yaml'));
+  return await cloud.converge();
+}
+
+async function prune(cloud: Cloud, steps: readonly Step[] = []) {
+  declare(cloud, steps);
+  return await cloud.converge('--prune');
+}
+
+const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*\//, ' '));
+const owned = async (cloud: Cloud) => JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
+
+describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %s', (kind) => {
+  const [NETWORK, POLICY] = [`${PROJECT}/global/networks/hub`, `${PROJECT}/${kind}/dns`];
+  const network = google('network', 'compute.networks.ensure', { name: NETWORK });
+  const bound = (...names: readonly string[]) =>
+    google('policy', `dns.${kind}.ensure`, {
+      name: POLICY,
+      networks: names.map((name) => ({ networkUrl: `{{ steps.${name}.resource.selfLink }}` })),
+    });
+  const deleteNetwork = google('network', 'compute.networks.delete', { name: NETWORK });
+  const deletePolicy = google('policy', `dns.${kind}.delete`, { name: POLICY });
+  const byDeleteSteps = (cloud: Cloud) => {
+    declare(cloud, [deleteNetwork, deletePolicy]);
+    return cloud.converge();
+  };
+
+  it.each([destroy, prune, cleanUp, byDeleteSteps].map((way) => [way.name, way] as const))(
+    'goes after the policy, which is unbound first: %s',
+    async (_, way) => {
+      const cloud = await cloudWith([network, bound('network')]);
+      expectExit(await way(cloud), 0);
+      expect(writesOf(cloud)).toEqual(['PATCH dns', 'DELETE dns', 'DELETE hub']);
+    },
+  );
+
+  it('is not deleted while the policy stays, unless the same plan unbinds it', async () => {
+    const cloud = await cloudWith([network, bound('network')]);
+    declare(cloud, [deleteNetwork]);
+    expect(codesOf(stepAt((await cloud.plan()).plan, 'network').diagnostics)).toContain('IN_USE');
+    expectExit(await prune(cloud, [bound()]), 0);
+    expect(writesOf(cloud)).toEqual(['PATCH dns', 'DELETE hub']);
+  });
+
+  it('is named by the plan that unbinds it, and is not unbound by an older plan', async () => {
+    const spoke = google('spoke', 'compute.networks.ensure', { name: `${PROJECT}/global/networks/spoke` });
+    const cloud = await cloudWith([network, spoke, bound('network')]);
+    declare(cloud, [deletePolicy]);
+    const { plan } = await cloud.plan();
+    const warning = { code: 'UNBINDS', detail: expect.stringContaining('networks/hub') };
+    expect(stepAt(plan, 'policy').diagnostics).toMatchObject([warning]);
+
+    await applySteps(cloud, [network, spoke, bound('network', 'spoke')]);
+    declare(cloud, [deletePolicy]);
+    cloud.resetRequests();
+    expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
+    expect(cloud.writes).toEqual([]);
+  });
+
+  it('keeps the policy for a machine that is kept', async () => {
+    const machine = google(
+      'machine',
+      'compute.instances.ensure',
+      {
+        name: `${PROJECT}/zones/europe-west1-b/instances/vm`,
+        machineType: 'zones/europe-west1-b/machineTypes/e2-small',
+        networkInterfaces: [{ network: NETWORK }],
+      },
+      { protect: true },
+    );
+    const cloud = await cloudWith([network, bound('network'), machine]);
+    await destroy(cloud);
+    expect(cloud.writes).toEqual([]);
+  });
+});
+
+describe("a record of a zone's apex", () => {
+  const zone = google('zone', 'dns.managedZones.ensure', {
+    project: 'acme-logs',
+    name: 'acme',
+    dnsName: 'acme.example.',
+  });
+  const record = (step: string, type: string, name = 'acme.example.', more = {}) =>
+    google(step, 'dns.managedZones.rrsets.ensure', {
+      project: 'acme-logs',
+      zone: 'acme',
+      name,
+      type,
+      ttl: 300,
+      ...more,
+    });
+  const apex = [record('ns', 'NS'), record('soa', 'SOA')];
+  const delegation = record('eu', 'NS', 'eu.acme.example.', { rrdatas: ['ns.example.net.'] });
+
+  it.each(['acme.example.', '{{ steps.zone.resource.dnsName }}'])(
+    'is updated in a new zone, named %s',
+    async (name) => {
+      const cloud = await cloudWith();
+      const { plan, writes } = await applySteps(cloud, [
+        zone,
+        record('ns', 'NS', name, { zone: '{{ steps.zone.resource.name }}' }),
+        record('soa', 'SOA', name),
+      ]);
+      expect(writes.map(({ method }) => method)).toEqual(['POST', 'PATCH', 'PATCH']);
+      expect(JSON.stringify(plan.steps.slice(1))).not.toContain('POST');
+    },
+  );
+
+  describe.each([
+    ['with its zone', [[zone, ...apex, delegation]]],
+    ['later', [[zone], [zone, ...apex, delegation]]],
+  ])('that was declared %s', (_, stages) => {
+    const withFound = (cloud: Cloud) => destroy(cloud, '--include-found');
+
+    it.each([destroy, withFound, prune, cleanUp].map((way) => [way.name, way] as const))(
+      'goes with the zone, unlike a delegation: %s',
+      async (_name, way) => {
+        const cloud = await cloudWith(...stages);
+        expectExit(await way(cloud), 0);
+        expect(writesOf(cloud)).toEqual(['DELETE NS', 'DELETE acme']);
+        if (way !== cleanUp) expect(await owned(cloud)).toEqual([]);
+      },
+    );
+
+    it('stays while the zone stays, and can be forgotten', async () => {
+      const cloud = await cloudWith(...stages);
+      declare(cloud, [zone, delegation]);
+      const ended = await cloud.converge('--prune', '--include-found');
+      expectExit(ended, 2);
+      expect(ended.stdout).toContain('infra forget');
+      expect(cloud.writes).toEqual([]);
+    });
+  });
+
+  it("is not mistaken for the delegation of a new zone in its parent's zone", async () => {
+    const child = google('child', 'dns.managedZones.ensure', {
+      project: 'acme-logs',
+      name: 'eu',
+      dnsName: 'eu.acme.example.',
+    });
+    const rrdatas = '{{ steps.child.resource.nameServers }}';
+    const steps = [zone, child, record('eu', 'NS', '{{ steps.child.resource.dnsName }}', { rrdatas })];
+    const { plan } = await applySteps(await cloudWith(), steps);
+    expect(JSON.stringify(stepAt(plan, 'eu'))).toContain('POST');
+  });
+
+  it('is refused by the plan of a delete step or a replacement', async () => {
+    const cloud = await cloudWith([zone, ...apex]);
+    expect(stepAt((await cloud.plan('--replace', 'ns')).plan, 'ns').change).toBe('blocked');
+    const name = `${PROJECT}/managedZones/acme/rrsets/acme.example./NS`;
+    declare(cloud, [google('ns', 'dns.managedZones.rrsets.delete', { name })]);
+    expect(codesOf(stepAt((await cloud.plan()).plan, 'ns').diagnostics)).toEqual(['UNSUPPORTED']);
+  });
+});
