@@ -3,7 +3,7 @@ import type { Difference } from '../core/documents/events.ts';
 import { groupBy } from '../core/graph.ts';
 import { digestOf } from '../core/values/value.ts';
 import { compareWithReview, type ReviewVerdict } from '../plan/digest/review.ts';
-import { isUndecided, type PlanRun } from '../plan/planner.ts';
+import { isUndecided, type PlanRun } from '../plan/plan-run.ts';
 import type { ApplyRequest, Refusal } from '../plan/ports.ts';
 import { isByAuthority } from '../plan/prepare/link.ts';
 import type { StepRun } from '../plan/step-run.ts';

@@ -2,7 +2,7 @@ import { type Diagnostic, onePerCause, throwErrors } from '../core/diagnostics.t
 import { isPending } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
 import { isKnown, jsonEquals, type ValueObject } from '../core/values/value.ts';
-import type { PlanRun } from '../plan/planner.ts';
+import type { PlanRun } from '../plan/plan-run.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { ReadSession } from '../providers/lifecycle-provider.ts';
 import { dependenciesOf, type Execution, providerOf } from './execution.ts';

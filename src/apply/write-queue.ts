@@ -1,6 +1,6 @@
 import { DiagnosticError } from '../core/diagnostics.ts';
 import type { ValueObject } from '../core/values/value.ts';
-import { batchOf } from '../plan/planner.ts';
+import { batchOf } from '../plan/plan-run.ts';
 import type { StepRun } from '../plan/step-run.ts';
 import type { Lane } from '../providers/lifecycle-provider.ts';
 import type { Execution } from './execution.ts';

@@ -5,7 +5,7 @@ import { closureOf, groupBy } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
 import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/preflight.ts';
 import { comesWithContainer } from './decide/built-in-parts.ts';
-import type { PlanRun } from './planner.ts';
+import type { PlanRun } from './plan-run.ts';
 import type { VerbOptions } from './ports.ts';
 import type { StepRun } from './step-run.ts';
 

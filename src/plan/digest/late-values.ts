@@ -10,7 +10,7 @@ import {
   undecidedIn,
   type Value,
 } from '../../core/values/value.ts';
-import type { PlanRun } from '../planner.ts';
+import type { PlanRun } from '../plan-run.ts';
 import { expressionValue, resultAt } from '../prepare/references.ts';
 import { writtenFields } from './references.ts';
 import { hashForDigest } from './values.ts';

@@ -7,7 +7,7 @@ import { displayObject, type Json, type JsonObject } from '../../core/values/val
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';
 import { type Planning, startPlanning } from '../context.ts';
-import type { PlanRun } from '../planner.ts';
+import type { PlanRun } from '../plan-run.ts';
 import type { StepRun } from '../step-run.ts';
 import { dependsOnNewerRules, refuseLateExpressions } from './older-late-values.ts';
 import { hashForDigest } from './values.ts';

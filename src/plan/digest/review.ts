@@ -14,7 +14,7 @@ import {
   omit,
   type Value,
 } from '../../core/values/value.ts';
-import type { PlanRun } from '../planner.ts';
+import type { PlanRun } from '../plan-run.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { StepRun } from '../step-run.ts';
 import { digestEntry } from './entries.ts';

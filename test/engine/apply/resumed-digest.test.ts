@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkConfirmation } from '../../../src/apply/confirmation.ts';
 import { digestOf } from '../../../src/core/values/value.ts';
-import type { PlanRun } from '../../../src/plan/planner.ts';
+import type { PlanRun } from '../../../src/plan/plan-run.ts';
 import { type ApplyRequest, DEFAULT_OPTIONS } from '../../../src/plan/ports.ts';
 
 const RENAME = { method: 'PATCH', path: 'boxes/a', body: { title: 'new' } };

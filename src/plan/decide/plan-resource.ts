@@ -1,0 +1,45 @@
+import type { PlanContext } from '../context.ts';
+import { isDisposableOrNew, withoutCloudGuard } from '../ephemeral.ts';
+import { withDroppedLabels } from '../facts/step-facts.ts';
+import { doneBeforeEdit } from '../intents/settlement.ts';
+import type { PreparedStep } from '../prepare/link.ts';
+import { type Settlement, StepRun } from '../step-run.ts';
+import { decideReplacement } from './decide.ts';
+import { noteLateWarnings } from './late-results.ts';
+import { planStep } from './plan-step.ts';
+import { checkReplacement, wantsReplacement } from './replacement.ts';
+
+/**
+ * Plans one step of a whole plan. Beyond `planStep`, it plans the step again if the first read disproves an assumption,
+ * and decides whether the resource is replaced.
+ */
+export async function planResource(context: PlanContext, item: PreparedStep): Promise<StepRun> {
+  const unguarded = withoutCloudGuard(item, context.ownership);
+  let run = await planPastInterruption(context, unguarded ?? item);
+  if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
+  if (wantsReplacement(context, run))
+    decideReplacement(run, await checkReplacement(context, run), context.prepared.options);
+  noteLateWarnings(run);
+  return run;
+}
+
+/**
+ * If the step was edited after an interrupted write that did succeed, it is planned again with that write's facts. The
+ * plan would otherwise miss the fields that the edit removed.
+ */
+async function planPastInterruption(context: PlanContext, item: PreparedStep): Promise<StepRun> {
+  const run = await planOnce(context, item, context.settledBefore?.get(item.step.address) ?? null);
+  const done =
+    run.kind === 'ensure' && run.settlement && (await doneBeforeEdit(run, run.settlement, context.ownership));
+  return done ? await planOnce({ ...context, ownership: context.ownershipAfter(done) }, item, done) : run;
+}
+
+async function planOnce(context: PlanContext, item: PreparedStep, settlement: Settlement | null): Promise<StepRun> {
+  const run = new StepRun(item, context.ownership);
+  const dropsLabels = item.reconcile === 'enforce' || item.reconcile === 'report';
+  const declaration = dropsLabels ? withDroppedLabels(run) : item.declaration;
+  if (declaration !== item.declaration) run.item = { ...item, declaration };
+  run.settlement = settlement;
+  await planStep(context, run);
+  return run;
+}

@@ -1,0 +1,109 @@
+import type { Diagnostic } from '../core/diagnostics.ts';
+import type { PlanStep } from '../core/documents/plan.ts';
+import { closureOf, reversed } from '../core/graph.ts';
+import type { Authorities } from './authority/authority.ts';
+import type { PlanContext, Planning } from './context.ts';
+import { planResource } from './decide/plan-resource.ts';
+import type { Leaving } from './deletion/collisions.ts';
+import type { Undeclared } from './deletion/undeclared.ts';
+import { settledOwnership } from './intents/settlement.ts';
+import { judgePlanned } from './policies.ts';
+import type { PreparedStep } from './prepare/link.ts';
+import { isConverging, type Prepared } from './prepare/prepare.ts';
+import { showStep } from './show.ts';
+import type { StepRun } from './step-run.ts';
+
+/** A plan in the making. Each pass of planner.ts reads what the earlier passes have left here, and adds its part. */
+export class PlanDraft {
+  readonly context: PlanContext;
+  /** The playbook's own steps, with dependencies first. */
+  own: readonly StepRun[] = [];
+  /** All the steps that are planned so far: `own`, and then the deletes that the passes have added. */
+  runs: readonly StepRun[] = [];
+  /** The review of the authoritative steps. Null if the plan has none. */
+  authorities: Authorities | null = null;
+  /** The owned resources that no playbook declares any more. Null for `adopt` and `destroy`, which don't search here. */
+  undeclared: Undeclared | null = null;
+  /** The resources that this plan deletes, and the undeclared ones that it leaves in place. */
+  leaving: readonly Leaving[] = [];
+  /** The URNs of the grants that an authoritative step would remove, but that `--exclude` leaves out of the plan. */
+  excluded: readonly string[] = [];
+  /** The diagnostics that belong to no step. */
+  readonly diagnostics: Diagnostic[] = [];
+  /** True if a pass has added a dependency that the order of `runs` may not follow. */
+  isReordered = false;
+  /** The addresses of the authoritative steps, and of all the steps that depend on them. */
+  readonly underAuthority: ReadonlySet<string>;
+  /** Each announced step, as the plan shows it. */
+  readonly shown = new Map<StepRun, PlanStep>();
+  readonly #started = new Map<string, Promise<StepRun>>();
+
+  constructor(planning: Planning) {
+    this.context = {
+      ...planning,
+      planned: (address) => this.#started.get(address),
+      peers: [...planning.prepared.steps.values()].map(({ declaration }) => declaration),
+      ownershipAfter: settledOwnership(planning.ownership),
+    };
+    this.underAuthority = authoritiesWithDependants(planning.prepared);
+  }
+
+  /** Plans the playbook's own steps, which must be ordered with dependencies first. */
+  async planOwn(items: readonly PreparedStep[]): Promise<void> {
+    this.own = await this.#plan(this.context, items);
+  }
+
+  /** Plans steps that are in no playbook, which must be ordered with dependencies first, and returns them. */
+  async planAdded(items: readonly PreparedStep[]): Promise<readonly StepRun[]> {
+    const { context, runs: before } = this;
+    const declared = new Map([...context.prepared.declared, ...items.map((one) => [one.step.address, one] as const)]);
+    const runs = await this.#plan({ ...context, prepared: { ...context.prepared, declared } }, items);
+    return runs.slice(before.length);
+  }
+
+  async #plan(context: PlanContext, items: readonly PreparedStep[]): Promise<readonly StepRun[]> {
+    const planOne = async (item: PreparedStep) => {
+      const run = await planResource(context, item);
+      if (!this.isProvisional(run)) await this.announce(run);
+      return run;
+    };
+    for (const item of items) this.#started.set(item.step.address, planOne(item));
+    this.runs = await Promise.all(this.#started.values());
+    return this.runs;
+  }
+
+  /** Whether the step is a delete step that the playbook of a `plan` or an `apply` has. */
+  isOwnDelete({ kind, item }: StepRun): boolean {
+    return isConverging(this.context.prepared) && kind === 'delete' && !item.isPruned;
+  }
+
+  /** Whether a pass may still block the step once all other steps are planned. Such a step is announced late. */
+  isProvisional(run: StepRun): boolean {
+    return this.isOwnDelete(run) || this.underAuthority.has(run.address);
+  }
+
+  /** Has the policies judge a step whose decision is final, and reports the step to the listener. */
+  async announce(run: StepRun): Promise<void> {
+    const { ports } = this.context;
+    if (ports.policies !== undefined) for (const found of await judgePlanned(ports.policies, run)) run.note(found);
+    ports.emit({ type: 'step_planned', step: this.show(run) });
+  }
+
+  /** Sets what the plan shows of the step. A pass that changes a step's `dependsOn` calls this again. */
+  show(run: StepRun): PlanStep {
+    const step = this.context.ports.replay ? { ...showStep(run), plan_digest: null } : showStep(run);
+    this.shown.set(run, step);
+    return step;
+  }
+}
+
+/**
+ * The addresses of the authoritative steps, which remove the grants that they don't list, and of all the steps that
+ * depend on them. Empty unless the verb is `plan` or `apply`, because no other verb removes undeclared grants.
+ */
+function authoritiesWithDependants(prepared: Prepared): ReadonlySet<string> {
+  const steps = isConverging(prepared) ? [...prepared.steps] : [];
+  const authorities = steps.flatMap(([address, { declaration }]) => (declaration.authority ? [address] : []));
+  if (authorities.length === 0) return new Set();
+  return closureOf(authorities, reversed(new Map(steps.map(([address, { dependsOn }]) => [address, dependsOn]))));
+}

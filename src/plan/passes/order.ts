@@ -1,0 +1,48 @@
+// The passes that order the deletes and the writes among each other. They add no step, and change no step's decision.
+
+import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
+import { findCollisions, leavingResources } from '../deletion/collisions.ts';
+import { resolveCollisions } from '../deletion/delete-first.ts';
+import { awaitFormerUsers } from '../deletion/former-users.ts';
+import { warnOfIdleSuccessors } from '../deletion/warm-up.ts';
+import type { PlanDraft } from '../draft.ts';
+import { isConverging } from '../prepare/prepare.ts';
+
+export function findLeavingResources(draft: PlanDraft): void {
+  draft.leaving = leavingResources(draft.runs, draft.undeclared?.all ?? []);
+}
+
+/** Warns of each resource that goes before its successor serves. */
+export function warnOfOutages({ context, runs, leaving }: PlanDraft): void {
+  warnOfIdleSuccessors(context.ownership, runs, leaving);
+}
+
+/** Makes each delete wait for the deletes of its resource's users. */
+export function awaitDeletedUsers({ context, runs }: PlanDraft): void {
+  awaitFormerUsers(context, runs, 'delete');
+}
+
+/** Deletes an old resource before the write that can't exist together with it, or else warns of the collision. */
+export async function deleteCollidingFirst(draft: PlanDraft): Promise<void> {
+  const { context, runs, leaving } = draft;
+  for (const run of resolveCollisions(context, runs, await findCollisions(context, runs, leaving))) {
+    draft.show(run);
+    draft.isReordered = true;
+  }
+}
+
+/** Makes each delete wait for the updates by which other resources stop using its resource. */
+export function awaitUpdatedUsers({ context, runs }: PlanDraft): void {
+  awaitFormerUsers(context, runs, 'ensure');
+}
+
+/**
+ * Puts the prunes after the playbook's own writes, and the changes of one IAM policy into one request. A destroy with a
+ * playbook needs none of this: it has already ordered its pruned resources among the declared resources.
+ */
+export async function schedulePrunes({ context: { prepared }, runs, authorities }: PlanDraft): Promise<void> {
+  if (!isConverging(prepared) && !prepared.playbook.isFromLog) return;
+  if (authorities === null && !runs.some(({ item }) => item.isPruned)) return;
+  pruneGrantsAfterReplacements(runs);
+  (await import('../deletion/prune-schedule.ts')).schedulePruning(runs);
+}

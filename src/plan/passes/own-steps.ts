@@ -1,0 +1,87 @@
+// The passes that plan the playbook's own steps, and judge them against each other.
+
+import { type Diagnostic, diagnostic, shortList, throwErrors } from '../../core/diagnostics.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
+import { playbooksIn } from '../../core/steps/step.ts';
+import { revise } from '../decide/decide.ts';
+import { checkReplaceFlags } from '../decide/replacement.ts';
+import { neededDeletes } from '../deletion/former-users.ts';
+import type { PlanDraft } from '../draft.ts';
+import { duplicateUrns, futureGrantUrn } from '../prepare/checks.ts';
+import { isConverging } from '../prepare/prepare.ts';
+
+export function refuseIdleReplaceFlags({ context }: PlanDraft): void {
+  checkReplaceFlags(context.prepared);
+}
+
+/** Reads and decides every selected step, in parallel where the dependencies allow. */
+export async function planOwnSteps(draft: PlanDraft): Promise<void> {
+  const { ports, prepared } = draft.context;
+  const items = prepared.order.flatMap((address) => prepared.steps.get(address) ?? []);
+  const playbook = shortList(playbooksIn(prepared.playbook).map(({ path }) => path));
+  ports.emit({ type: 'plan_start', playbook, steps: items.length });
+  await draft.planOwn(items);
+}
+
+/**
+ * Throws DiagnosticError if two steps manage the same resource. Held steps, such as those with `dry_run`, don't count.
+ * `prepare` checks this too, but some names are resolved only by the log or the cloud.
+ */
+export function refuseDuplicates({ own, context: { ownership } }: PlanDraft): void {
+  const managed = own.map(({ item, urn, desired }) => ({
+    step: item.step,
+    held: item.held,
+    urn: urn && ownership.canonicalUrn(urn),
+    futureUrn: urn === null ? futureGrantUrn(item, desired) : null,
+  }));
+  throwErrors(duplicateUrns(managed.sort((a, b) => a.step.index - b.step.index)));
+}
+
+/**
+ * Throws DiagnosticError if two steps would rename or move the same resource. That happens in a loop, where one `was:`
+ * applies to every new element.
+ */
+export function refuseDoubleRenames({ own }: PlanDraft): void {
+  const renames = own.filter((run) => 'was' in run.item.step.input && run.live?.id != null && hasPendingWrite(run));
+  const hint = 'Remove was: and plan again. The plan prints a line that tells the elements of a loop apart.';
+  const errors = [...groupBy(renames, ({ liveId }) => liveId)].flatMap(([id, [first, ...others]]) =>
+    others.map((run) => {
+      const detail = `${first?.address} and ${run.address} would both rename or move ${id}.`;
+      return run.locate(diagnostic('DUPLICATE_URN', detail, { hint }));
+    }),
+  );
+  throwErrors(errors);
+}
+
+/**
+ * Throws DiagnosticError if a step of `adopt` or `destroy` has no usable auth, because those verbs can't decide
+ * anything without reading the live resources.
+ */
+export async function requireProviders({ context, own }: PlanDraft): Promise<void> {
+  if (isConverging(context.prepared)) return;
+  const missing: Diagnostic[] = [];
+  for (const run of own.filter(({ item }) => item.verdict === null || item.verdict.kind === 'unowned')) {
+    const opened = await context.open(run.item);
+    if (opened.kind === 'unusable') missing.push(run.locate({ ...opened.why, severity: 'error' }));
+  }
+  throwErrors(missing);
+}
+
+/** Compares the live policies with the authoritative steps, and revises the steps that this blocks. */
+export async function reviewAuthoritativeSteps(draft: PlanDraft): Promise<void> {
+  if (draft.underAuthority.size === 0) return;
+  const { reviewAuthorities } = await import('../authority/authority.ts');
+  draft.authorities = await reviewAuthorities(draft.context, draft.own);
+  revise(draft.authorities?.revisions ?? []);
+}
+
+/** Blocks the playbook's delete steps whose resources are needed by a resource that this plan does not update. */
+export async function blockNeededDeletes(draft: PlanDraft): Promise<void> {
+  const deletes = draft.own.filter((run) => draft.isOwnDelete(run));
+  revise(await neededDeletes(draft.context, deletes, draft.own));
+}
+
+export async function announceProvisionalSteps(draft: PlanDraft): Promise<void> {
+  for (const run of draft.own) if (draft.isProvisional(run)) await draft.announce(run);
+}

@@ -1,0 +1,76 @@
+// The passes that find the resources and grants that no step declares, and add their delete steps.
+
+import type { Owned } from '../../core/log/fold.ts';
+import { referencesIn } from '../../core/values/value.ts';
+import { askAboutRenames } from '../deletion/renames.ts';
+import { findUndeclared, isPruning } from '../deletion/undeclared.ts';
+import type { PlanDraft } from '../draft.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
+
+/** Finds the owned resources that the playbook no longer declares. For `adopt` and `destroy` it searches nothing. */
+export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
+  const { ports, prepared, ownership } = draft.context;
+  if (!isConverging(prepared)) return;
+  const { playbook, declared, options } = prepared;
+  const query = { playbooks: [playbook], declared, resolved: resolvedResources(draft.own), options };
+  draft.undeclared = await findUndeclared(ports, ownership, query);
+  // The review of authoritative steps warns of a playbook that does not load too. Keep only one of the warnings.
+  const { diagnostics } = draft.undeclared;
+  draft.diagnostics.push(...(diagnostics.length > 0 ? diagnostics : (draft.authorities?.diagnostics ?? [])));
+}
+
+/**
+ * By address, the resource that each step's read has shown it to mean. If a step's name or member comes from a resource
+ * that this plan replaces or updates, its read proves nothing. The step may still turn out to mean the resource that it
+ * owns now.
+ */
+function resolvedResources(own: readonly StepRun[]) {
+  const replaced = new Set(own.flatMap(({ deletion }) => deletion?.address ?? []));
+  const updated = new Set(own.flatMap(({ change, address }) => (change === 'update' ? address : [])));
+  const awaitsName = ({ urn, item, desired }: StepRun) =>
+    urn === null &&
+    (item.dependsOn.some((one) => replaced.has(one)) ||
+      referencesIn(desired['member'] ?? null).some(({ address }) => updated.has(address)));
+  const read = own.filter((run) => run.present !== 'unknown' && !awaitsName(run) && !run.isNamedByLateRead);
+  return new Map(read.map(({ address, urn, live }) => [address, { urn, id: live?.id ?? null }]));
+}
+
+export function suggestRenames({ context, own, undeclared }: PlanDraft): void {
+  if (undeclared !== null) askAboutRenames(context.prepared, own, undeclared.all);
+}
+
+/** Adds a delete step for each grant that an authoritative step removes. */
+export async function planRevocations(draft: PlanDraft): Promise<void> {
+  const { context, authorities, own } = draft;
+  if (authorities === null) return;
+  const { removalSteps } = await import('../authority/removals.ts');
+  const { steps, notes, excluded, diagnostics } = removalSteps(context, authorities, own, resourcesToPrune(draft));
+  for (const run of await draft.planAdded(steps)) for (const note of notes.get(run.address) ?? []) run.note(note);
+  draft.excluded = excluded;
+  draft.diagnostics.push(...diagnostics);
+}
+
+/** If pruning is on, adds a delete step for each undeclared resource that has none yet. */
+export async function planPrunes(draft: PlanDraft): Promise<void> {
+  const { context, undeclared, own, runs } = draft;
+  const lacksStepIn = (steps: readonly StepRun[]) => {
+    const keys = new Set(steps.map(({ address }) => context.ownership.keyOf(address)));
+    return ({ urn }: Owned) => !keys.has(context.ownership.keyOf(urn));
+  };
+  const revoked = runs.slice(own.length);
+  const selected = resourcesToPrune(draft).filter(lacksStepIn(revoked));
+  if (undeclared === null || selected.length === 0) return;
+  const { pruneSteps } = await import('../deletion/prune.ts');
+  // A grant that an authoritative step removes must not keep `--prune` from deleting the resources that the grant
+  // names.
+  const going = revoked.filter(({ held, change }) => held === null && change !== 'blocked');
+  const left = { ...undeclared, all: undeclared.all.filter(lacksStepIn(going)), selected };
+  const { steps, diagnostics } = await pruneSteps(context, left, [...own, ...going]);
+  draft.diagnostics.push(...diagnostics);
+  await draft.planAdded(steps);
+}
+
+function resourcesToPrune({ context, undeclared }: PlanDraft): readonly Owned[] {
+  return undeclared?.selected.filter((owned) => isPruning(context.prepared, owned)) ?? [];
+}

@@ -1,0 +1,145 @@
+import { distinctHints, joinHints } from '../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import {
+  FORMAT_VERSION,
+  hasPendingWrite,
+  type Plan,
+  type PlannedBatch,
+  type PlanVerb,
+  summarize,
+} from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
+import { playbooksIn } from '../core/steps/step.ts';
+import { digestOf } from '../core/values/value.ts';
+import type { PlanContext } from './context.ts';
+import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
+import { wayToRead } from './decide/observe.ts';
+import { digestInputOf } from './digest/entries.ts';
+import type { PlanDraft } from './draft.ts';
+import type { PlanResult } from './ports.ts';
+import { orderOf } from './prepare/link.ts';
+import { showOutputs } from './prepare/outputs.ts';
+import type { Prepared } from './prepare/prepare.ts';
+import { showSkipped } from './show.ts';
+import type { StepRun } from './step-run.ts';
+
+/** A plan, together with the planned steps and the read sessions that `apply` needs to carry it out. */
+export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
+  /** The planned steps by address. Each step comes after its dependencies. */
+  readonly steps: ReadonlyMap<string, StepRun>;
+  /** The URNs of the grants that an authoritative step would remove, but that `--exclude` leaves out of the plan. */
+  readonly excluded: readonly string[];
+}
+
+/** Makes the plan and its digest from a draft that has been through all the passes. It changes no step. */
+export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
+  const { context, runs, shown, authorities, excluded } = draft;
+  const { ports, prepared, sessionOf } = context;
+  const { replay } = ports;
+  const { target, stacks, playbook, skipped } = prepared;
+  const byAddress = new Map(runs.map((run) => [run.address, run]));
+  const hasDigest = !runs.some(isUndecided);
+  // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
+  // then, to compare them with the reviewed plan.
+  const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map());
+  const inOrder = draft.isReordered
+    ? orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? [])
+    : runs;
+  const steps = [
+    ...inOrder.flatMap((run) => shown.get(run) ?? []),
+    ...skipped.map(({ step, why }) => showSkipped(step, why, ports.catalogues)),
+  ];
+  const { outputs, warnings } = showOutputs(prepared, byAddress);
+  const plan: Plan = {
+    format_version: FORMAT_VERSION,
+    command: verb,
+    mode: modeOf(runs),
+    target,
+    digest: hasDigest ? digestOf(digestInput) : null,
+    stack: stacks.length === 1 ? (stacks[0] ?? null) : null,
+    stacks,
+    playbook: { path: playbook.path, name: playbook.name, sha256: playbook.sha256 },
+    playbooks: playbooksIn(playbook).map(({ path, name, sha256 }) => ({ path, name, sha256 })),
+    summary: summarize(steps),
+    steps,
+    undeclared: draft.undeclared?.entries ?? context.undeclared ?? [],
+    batches: batchesOf(runs),
+    outputs,
+    ...(authorities && { kept: authorities.kept }),
+    ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),
+    diagnostics: [
+      ...dropWarningsForLiveValues(prepared.diagnostics, byAddress),
+      ...draft.diagnostics,
+      ...warnings,
+      ...undecidedNote(runs),
+      ...rollbackNotes(prepared, runs),
+    ],
+  };
+  return { plan, digestInput, sessionOf, steps: byAddress, excluded };
+}
+
+/**
+ * A key that is equal for steps whose writes can go into one request, such as grants in one IAM policy: they have the
+ * same `batchKey`, auth and endpoint. For a step without a `batchKey`, it is the step's address.
+ */
+export function batchOf({ item: { declaration, step } }: StepRun): string {
+  if (declaration.batchKey === null) return step.address;
+  return JSON.stringify([declaration.batchKey, step.auth, step.endpoint]);
+}
+
+/**
+ * Lists the requests that carry the writes of several steps, such as one IAM policy update for many grants, each with
+ * the addresses of its steps.
+ */
+function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
+  const limitOf = ({ item, write }: StepRun) =>
+    item.catalogue.batchLimit?.(item.declaration, write) ?? Number.POSITIVE_INFINITY;
+  const batches: PlannedBatch[] = [];
+  for (const group of groupBy(runs.filter(hasPendingWrite), (run) => `${limitOf(run)} ${batchOf(run)}`).values()) {
+    const [first] = group;
+    if (first === undefined) continue;
+    const limit = limitOf(first);
+    for (let start = 0; start < group.length; start += limit) {
+      const addresses = group.slice(start, start + limit).map(({ address }) => address);
+      if (addresses.length > 1) batches.push({ request: first.item.declaration.batchKey ?? '', addresses });
+    }
+  }
+  return batches;
+}
+
+function modeOf(runs: readonly StepRun[]): Plan['mode'] {
+  const live = runs.filter(({ provider }) => provider !== null).length;
+  if (live === 0) return 'offline';
+  return live === runs.length ? 'live' : 'mixed';
+}
+
+/**
+ * Whether the step is not held and its change is `unknown`, because its resource could not be read, as in an offline
+ * plan. A blocked step does not count. A plan with an undecided step has no digest.
+ */
+export function isUndecided({ change, held }: StepRun): boolean {
+  return change === 'unknown' && held === null;
+}
+
+function undecidedNote(runs: readonly StepRun[]): readonly Diagnostic[] {
+  const undecided = runs.filter(isUndecided);
+  if (undecided.length === 0) return [];
+  const found = undecided.flatMap(({ diagnostics }) => diagnostics.slice(0, 1).map(wayToRead));
+  const ways = found.length === 0 ? [wayToRead(null)] : distinctHints(found);
+  const detail = `${undecided.length} step${undecided.length === 1 ? ' was' : 's were'} planned without reading the cloud, so this plan has no digest and can't be applied.`;
+  return [diagnostic('UNDECIDED', detail, { hint: joinHints([...ways, 'Then plan again.'], ' ') })];
+}
+
+/**
+ * One note for each stack whose new resources a failed apply would delete again, so that the reviewer knows of the
+ * rollback beforehand. Only creates through a provider that can roll back (`recovery`) count. Empty under
+ * `--no-rollback`.
+ */
+function rollbackNotes({ options }: Prepared, runs: readonly StepRun[]): readonly Diagnostic[] {
+  if (!options.rollback) return [];
+  const creates = runs.filter((run) => run.provider?.recovery && run.change === 'create' && run.held === null);
+  return [...new Set(creates.map(({ stack }) => stack))].sort().map((stack) => {
+    const detail = `If a write of stack ${stack} fails, the resources that the run created in it are deleted again, newest first.`;
+    return diagnostic('ROLLBACK_ON_FAILURE', detail, { hint: '--no-rollback keeps them' });
+  });
+}
