@@ -108,7 +108,10 @@ export interface ReadSession {
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
   surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
-  /** The live pass of the guard: organisation's name, billing account's parent, ancestry of the given parents. */
+  /**
+   * The live pass of the guard: organisation's name, billing account's parent, ancestry of the given parents. A failed
+   * read gives a warning, which refuses a write but no plan.
+   */
   checkGuard(guard: GuardSpec, parents: readonly string[]): Promise<readonly Diagnostic[]>;
 }
 

@@ -1,6 +1,6 @@
 import { checkConfirmation, refusal } from '../apply/confirmation.ts';
 import { ended, startExecution, unfinishedInTime } from '../apply/execution.ts';
-import { guardPlan, newPlaces } from '../apply/guard.ts';
+import { guardApply } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { withKnownValues } from '../apply/known-values.ts';
 import { predecessorsInTheWay } from '../apply/predecessors.ts';
@@ -16,12 +16,13 @@ import { startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
+import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';
 import type { ApplyRequest, ApplyResult, EnginePorts } from '../plan/ports.ts';
 import { showOutputs } from '../plan/prepare/outputs.ts';
 import { checkLocally, type Prepared, prunesUndeclared } from '../plan/prepare/prepare.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
-import { planVerb, refuseUnknownTargets } from './plan.ts';
+import { emitSummary, planVerb, refuseUnknownTargets } from './plan.ts';
 
 /**
  * `infra apply`, and `adopt` and `destroy` with `--confirm`: locks, plans again, compares digests, and does what was
@@ -65,6 +66,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const planned = await planAsConfirmed(confirm, planning, log, (from) =>
     planVerb({ ...from, alreadyWritten }, request.verb),
   );
+  emitSummary(ports, planned.plan);
   const { digestInput, steps } = planned;
   const runs = [...steps.values()];
   const settlements = runs.flatMap(({ settlement }) => settlement ?? []);
@@ -82,7 +84,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const forbidden = policyErrorsOf(runs);
   if (forbidden.length > 0) return refusal([...forbidden, ...brokenLeases]);
   const created = newPlaces(runs);
-  const outside = await guardPlan(planned, created);
+  const outside = await guardApply(planned, created);
   if (hasErrors(outside)) return refusal([...outside, ...brokenLeases]);
   const plan = settings.preflight
     ? await (await import('../plan/preflight.ts')).withPreflight(planned, prepared.options)

@@ -9,6 +9,7 @@ import { blockUnresolved, type Planning, startPlanning } from '../plan/context.t
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
+import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
@@ -27,7 +28,7 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   ports.onLogRead?.(prepared.target, log);
   const planning = await startPlanning(ports, prepared, log);
   refuseUnknownTargets(planning);
-  const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planVerb)(
+  const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planForReview)(
     planning,
     request.verb,
   );
@@ -40,13 +41,29 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   return { plan: { ...plan, diagnostics }, digestInput };
 }
 
+/**
+ * Plans, and refuses the whole plan as an apply would if a step acts outside its guard. A place that can't be read
+ * gets a warning, because the apply may run under an identity that can read it.
+ */
+async function planForReview(planning: Planning, verb: PlanVerb): Promise<PlanRun> {
+  const planned = await planVerb(planning, verb);
+  const isReplayed = planned.plan.replay !== undefined;
+  const found = isReplayed ? [] : await guardPlan(planned, newPlaces([...planned.steps.values()]));
+  throwErrors(found);
+  const hint = 'An apply is refused unless its own identity can verify this.';
+  const warnings = found.map((one) => ({ ...one, hint }));
+  const plan = { ...planned.plan, diagnostics: [...planned.plan.diagnostics, ...warnings] };
+  emitSummary(planning.ports, plan);
+  return { ...planned, plan };
+}
+
 /** The events of the steps wait for their answers. */
 async function planWithPreflight(planning: Planning, verb: PlanVerb): Promise<PlanResult> {
   const { ports, prepared } = planning;
   const emit: EnginePorts['emit'] = (event) => {
     if (event.type !== 'step_planned' && event.type !== 'plan_summary') ports.emit(event);
   };
-  const run = await planVerb({ ...planning, ports: { ...ports, emit } }, verb);
+  const run = await planForReview({ ...planning, ports: { ...ports, emit } }, verb);
   const plan = await (await import('../plan/preflight.ts')).withPreflight(run, prepared.options);
   for (const step of plan.steps) if (run.steps.has(step.address)) ports.emit({ type: 'step_planned', step });
   emitSummary(ports, plan);
@@ -77,7 +94,6 @@ export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun>
   refuseUnknownRemovals(base, planned);
   const diagnostics = withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned));
   const plan = { ...planned.plan, diagnostics, gaps: gapsOfPlan(base, planned) };
-  emitSummary(planning.ports, plan);
   return { ...planned, plan };
 }
 
@@ -95,7 +111,7 @@ async function unansweredIn(
   return await unansweredClaims(ports, ownership, { playbooks: [playbook], declared, resolved, options });
 }
 
-function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: Plan): void {
+export function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: Plan): void {
   ports.emit({ type: 'plan_summary', summary, digest, undeclared, gaps });
 }
 

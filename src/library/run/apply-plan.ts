@@ -1,5 +1,5 @@
-import { advice, finished, hinted, infra } from '../../core/advice.ts';
-import { type Diagnostic, failure } from '../../core/diagnostics.ts';
+import { infra } from '../../core/advice.ts';
+import { failure } from '../../core/diagnostics.ts';
 import { type ApplyReport, isPending, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
@@ -12,7 +12,7 @@ import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan
 import { readConfiguration } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import type { Call } from './call.ts';
-import { type Planned, type PlaybookRun, planAndStore, runPlaybook } from './playbook-run.ts';
+import { type Planned, type PlaybookRun, planAndStore, runPlaybook, withResetHints } from './playbook-run.ts';
 
 /** The result of `apply`, and of `adopt` and `destroy` with `--confirm`. */
 export interface Applied {
@@ -80,21 +80,15 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
     },
   };
   const result = await applyPlaybook(run.ports, request);
-  if (result.kind === 'refused') {
-    const reasons = loaded.options.emulator ? result.diagnostics.map(withEmulatorHint) : result.diagnostics;
-    throw new MethodFailure(completeHints(run, reasons), result.differences, run.interruptedBy());
-  }
+  if (result.kind === 'refused')
+    throw new MethodFailure(
+      completeHints(run, withResetHints(run, result.diagnostics)),
+      result.differences,
+      run.interruptedBy(),
+    );
   const diagnostics = [...loaded.notices, ...result.report.diagnostics];
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
   return { kind: 'applied', report, applyCommand, recoverCommand };
-}
-
-/** The emulator keeps the organisation name of its first run, so a changed guard needs a reset. */
-function withEmulatorHint(item: Diagnostic): Diagnostic {
-  if (item.code !== 'GUARD' || item.hint !== null || !/ is called ".*", but the guard pins /s.test(item.detail))
-    return item;
-  const hint = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
-  return { ...item, ...hinted(hint) };
 }

@@ -1,4 +1,5 @@
-import { DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { advice, finished, hinted } from '../../core/advice.ts';
+import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { stackName } from '../../core/log/fold.ts';
@@ -70,10 +71,22 @@ export async function withPlaybookRun<T>(
         if (error instanceof MethodFailure) throw error;
         // A look-alike character is often the cause of the error.
         const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
-        throw new DiagnosticError(completeHints(run, [...diagnosticsOf(error), ...causes]));
+        throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
       },
     ),
   );
+}
+
+/** The emulator keeps the organisation name of its first run, so a changed guard needs a reset. */
+export function withResetHints(
+  { loaded }: Pick<PlaybookRun, 'loaded'>,
+  found: readonly Diagnostic[],
+): readonly Diagnostic[] {
+  if (!loaded.options.emulator) return found;
+  const isOtherName = ({ code, hint, detail }: Diagnostic) =>
+    code === 'GUARD' && hint === null && / is called ".*", but the guard pins /s.test(detail);
+  const reset = advice`${finished('infra emulator reset')}: the emulator still has the organisation of an earlier run`;
+  return found.map((item) => (isOtherName(item) ? { ...item, ...hinted(reset) } : item));
 }
 
 export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): Pick<EnginePorts, 'otherPlaybooks'> {

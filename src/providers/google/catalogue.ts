@@ -9,7 +9,7 @@ import type {
 } from '../../core/steps/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
-import { displayObject, isJsonObject, type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import {
   ACTIONS,
@@ -25,7 +25,7 @@ import {
 import type { LinkedStep, ResourceDefinition } from './definition/define-resource.ts';
 import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
-import { checkGuardOffline, placesOf } from './guard.ts';
+import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
 import { fieldGrants, includesGrant } from './iam/field-grants.ts';
 import { complete, validateResolved } from './link/late-inputs.ts';
 import { memberMayWait } from './link/late-members.ts';
@@ -109,11 +109,7 @@ export const googleCatalogue: ProviderCatalogue = {
   validateResolved,
   complete,
   placesOf,
-  createdPlace: (declaration, desired) => {
-    const kind = resourceOf(declaration);
-    if (declaration.action.generic !== undefined) return kind?.order.name?.(desired) ?? null;
-    return kind?.traits?.isContainer ? (kind.policyOf?.(displayObject(desired), null) ?? null) : null;
-  },
+  createdPlace,
   readsBeforeWrite: ({ action }) => action.isGrant === true,
   checkGuard: checkGuardOffline,
   dangersOf: (resourceType, before, after) =>

@@ -1,13 +1,21 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Declaration, InputProblem } from '../../core/steps/resource.ts';
 import type { GuardSpec } from '../../core/steps/step.ts';
-import { isMap, type Json, objectOf, textAt, type Value, type ValueObject } from '../../core/values/value.ts';
+import {
+  displayObject,
+  isMap,
+  type Json,
+  objectOf,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../core/values/value.ts';
 import { actionNamed, RULE_BOOK } from './actions.ts';
 import type { ResourceDefinition } from './definition/define-resource.ts';
 import { organizationOfMember } from './iam/members.ts';
 import { splitFullName } from './iam/requests.ts';
 import { nameSegments } from './names.ts';
-import type { Reads } from './reads/reads.ts';
+import { mapAnswer, type Reads } from './reads/reads.ts';
 
 const PINNABLE = /(?:organizations|billingAccounts)\/[^/:\s]+/g;
 const PINNABLE_START = new RegExp(`^${PINNABLE.source}`, 'g');
@@ -63,14 +71,25 @@ export function placesOf(declaration: Declaration, desired: ValueObject, actual:
   const { role, member } = grantedIn(declaration, desired);
   const names = [role, organizationOfMember(String(member)), objectOf(actual)['parent'], ...named];
   const places = names.flatMap((name) => (typeof name === 'string' ? (PLACE.exec(name)?.[0] ?? []) : []));
-  // A granted resource that another step declares may not exist yet. That step has its own check.
-  const granted = declaration.needs.length === 0 ? splitFullName(textAt(desired, 'resource')) : null;
+  const granted = splitFullName(textAt(desired, 'resource'));
   return granted === null ? places : [...new Set([...places, ROOT.exec(granted.name)?.[0] ?? granted.name])];
+}
+
+/**
+ * The place that a step creates. The guard checks its parent instead. So this is null if the step shows no parent, or
+ * the create would not be checked at all.
+ */
+export function createdPlace(declaration: Declaration, desired: ValueObject): string | null {
+  const kind = actionNamed(declaration.action.name)?.resource;
+  if (declaration.action.generic === undefined)
+    return kind?.traits?.isContainer ? (kind.policyOf?.(displayObject(desired), null) ?? null) : null;
+  const [name, places] = [kind?.order.name?.(desired) ?? null, namedPlaces(declaration, desired)];
+  return 'parent' in places || places['name'] !== name ? name : null;
 }
 
 const MAX_DEPTH = 24;
 
-/** Checks that each place is in the pinned organisation. A place that can't be verified is refused. */
+/** Checks that each place is in the pinned organisation. A failed read gives a warning, and any other problem an error. */
 export async function checkGuardLive(
   guard: GuardSpec,
   places: readonly string[],
@@ -80,44 +99,70 @@ export async function checkGuardLive(
   if (requireOrg === null && requireOrgDisplayName === null) return [];
   const hasBoth = requireOrg !== null && requireOrgDisplayName !== null;
   const accounts = requireBillingAccount === null ? [] : [`billingAccounts/${requireBillingAccount}`];
-  const details = await Promise.all([
+  const problems = await Promise.all([
     hasBoth ? nameProblem(`organizations/${requireOrg}`, requireOrgDisplayName, reads) : null,
     ...[...new Set([...accounts, ...places])].map((place) => placeProblem(place, guard, reads)),
   ]);
-  return [...new Set(details)].flatMap((detail) => (detail === null ? [] : diagnostic('GUARD', detail)));
+  return [...new Map(problems.flatMap((found) => (found === null ? [] : [[found.detail, found]]))).values()];
 }
 
-async function placeProblem(place: string, guard: GuardSpec, reads: Reads): Promise<string | null> {
+const outside = (detail: string) => diagnostic('GUARD', detail);
+const unread = (detail: string) => diagnostic('GUARD', detail, { severity: 'warning' });
+
+async function placeProblem(place: string, guard: GuardSpec, reads: Reads): Promise<Diagnostic | null> {
   const { requireOrg, requireOrgDisplayName: name, requireBillingAccount: account } = guard;
   const pinned = requireOrg === null ? `an organisation called "${name}"` : `organizations/${requireOrg}`;
-  const top = await organizationOf(place, reads);
-  if (typeof top !== 'string') return `${place} can't be verified as part of ${pinned}: ${top.detail}`;
+  const top = await organizationOf(place, guard, reads);
+  if (typeof top !== 'string')
+    return { ...top, detail: `${place} can't be verified as part of ${pinned}: ${top.detail}` };
   // The pinned billing account need not belong to an organisation.
   if (top === '' && account !== null && place === `billingAccounts/${account}`) return null;
   if (top !== '' && requireOrg === null) return nameProblem(top, name ?? '', reads);
-  return top === pinned ? null : `${place} belongs to ${top || 'no organisation'}, but the guard pins ${pinned}.`;
+  return top === pinned
+    ? null
+    : outside(`${place} belongs to ${top || 'no organisation'}, but the guard pins ${pinned}.`);
 }
 
-async function nameProblem(organization: string, wanted: string, reads: Reads): Promise<string | null> {
+async function nameProblem(organization: string, wanted: string, reads: Reads): Promise<Diagnostic | null> {
   const answer = await reads.organization(organization);
-  if (answer.kind === 'failed') return `The name of ${organization} can't be verified: ${answer.why.detail}`;
+  if (answer.kind === 'failed') return unread(`The name of ${organization} can't be verified: ${answer.why.detail}`);
   const name = textAt(answer.value, 'displayName');
-  return name === wanted ? null : `${organization} is called "${name}", but the guard pins "${wanted}".`;
+  return name === wanted ? null : outside(`${organization} is called "${name}", but the guard pins "${wanted}".`);
 }
+
+/** The name of a deny policy starts with its container, URL-encoded. */
+const ATTACHED = /^policies\/cloudresourcemanager\.googleapis\.com%2F(organizations|folders|projects)%2F/i;
 
 /** The organisation, '' if there is none, or why it is not known. A sub-account belongs where its master does. */
-async function organizationOf(place: string, reads: Reads): Promise<string | { readonly detail: string }> {
-  let name = place;
+async function organizationOf(place: string, guard: GuardSpec, reads: Reads): Promise<string | Diagnostic> {
+  let name = place.replace(ATTACHED, '$1/');
   for (let depth = 0; depth < MAX_DEPTH; depth += 1) {
     if (name === '' || /^organizations\/\d+$/.test(name)) return name;
+    if (name.startsWith('customers/')) return organizationOfCustomer(name.slice('customers/'.length), guard, reads);
     const answer = await readOf(name, reads);
-    if (answer === null) return { detail: `its ancestor ${name} is of an unknown kind.` };
-    if (answer.kind === 'failed') return answer.why;
+    if (answer === null) return outside(`its ancestor ${name} is of an unknown kind.`);
+    if (answer.kind === 'failed') return unread(answer.why.detail);
     name = name.startsWith('b/')
       ? `projects/${answer.value['projectNumber']}`
       : textAt(answer.value, 'parent') || textAt(answer.value, 'masterBillingAccount');
   }
-  return { detail: 'it is nested too deep, or in itself.' };
+  return outside('it is nested too deep, or in itself.');
+}
+
+/** Groups belong to a Cloud Identity customer. An organisation names its customer, but a customer no organisation. */
+async function organizationOfCustomer(
+  id: string,
+  { requireOrg }: GuardSpec,
+  reads: Reads,
+): Promise<string | Diagnostic> {
+  const search = { service: 'crm', method: 'GET', path: 'organizations:search' } as const;
+  const answer =
+    requireOrg === null
+      ? await reads.list(search, 'organizations')
+      : mapAnswer(await reads.organization(`organizations/${requireOrg}`), (pinned) => [pinned]);
+  if (answer.kind === 'failed') return unread(answer.why.detail);
+  const owner = answer.value.find((organization) => textAt(organization, 'directoryCustomerId') === id);
+  return owner === undefined ? outside(`${id} is not the customer id of that organisation.`) : textAt(owner, 'name');
 }
 
 function readOf(name: string, reads: Reads): ReturnType<Reads['folder']> | null {

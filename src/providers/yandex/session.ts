@@ -134,7 +134,9 @@ async function checkGuard(guard: GuardSpec, reads: Reads, folderId: string): Pro
     if ((await reads.folder()).cloud_id === guard.requireCloudId) return [];
   } catch (error) {
     const why = causeOf(error);
-    return [diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { hint: hintOf(why) })];
+    return [
+      diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { severity: 'warning', hint: hintOf(why) }),
+    ];
   }
   const detail = `The folder ${folderId} is not in the cloud ${guard.requireCloudId} that the guard pins.`;
   return [diagnostic('GUARD', detail, { hint: 'Correct settings.folder_id, or use the guard of that folder.' })];

@@ -17,8 +17,7 @@ it("hints at a reset where the emulator's organisation has another name than the
   const first = JSON.parse((await run('plan', 'p.yaml')).stdout);
   expect(await run('apply', 'p.yaml', '--confirm', first.digest)).toMatchObject({ code: 0 });
   writeFileSync(join(cwd, 'p.yaml'), guarded('other.example', 'two'));
-  const { digest } = JSON.parse((await run('plan', 'p.yaml')).stdout);
-  const refused = await run('apply', 'p.yaml', '--confirm', digest);
+  const refused = await run('plan', 'p.yaml');
   expect(refused.code).toBe(5);
   expect(JSON.parse(refused.stdout).diagnostics[0]).toMatchObject({
     code: 'GUARD',

@@ -237,7 +237,7 @@ test('a read-only log stops an apply before any request', async () => {
   expect(house.cloud.calls).toEqual([]);
 });
 
-test('the guard is checked live before the first write, over every parent that the plan touches', async () => {
+test('the guard is checked live in the plan, over every parent that the plan touches', async () => {
   const house = new House();
   const top = house.cloud.addBox('top', { parent: 'organizations/2' });
   const guard = {
@@ -247,9 +247,11 @@ test('the guard is checked live before the first write, over every parent that t
     requireCloudId: null,
     requireFolder: null,
   };
-  const refusal = refusalOf(await house.apply(playbookOf([box('child', { parent: top.id }, { guard }), box('free')])));
-  expect(codesOf(refusal.diagnostics)).toEqual(['GUARD']);
-  expect(refusal.diagnostics).toMatchObject([{ address: 'child', source: { file: expect.any(String) } }]);
+  await expect(
+    house.plan(playbookOf([box('child', { parent: top.id }, { guard }), box('free')])),
+  ).rejects.toMatchObject({
+    diagnostics: [{ code: 'GUARD', address: 'child', source: { file: expect.any(String) } }],
+  });
   expect(house.cloud.writes).toEqual([]);
   expect(house.cloud.calls.flatMap((call) => (call.kind === 'guard' ? call.what : []))).toEqual([top.id]);
 });
@@ -265,22 +267,23 @@ test('the guard also checks the source of a move', async () => {
     requireCloudId: null,
     requireFolder: null,
   };
-  refusalOf(await house.apply(playbookOf([box('child', {}, { guard })])));
+  await thrownBy(house.plan(playbookOf([box('child', {}, { guard })])), 'GUARD');
   expect(house.cloud.writes).toEqual([]);
 });
 
-test('an organisation of another name than the pinned one is refused', async () => {
+test('an apply sends nothing if the organisation has got another name than the pinned one', async () => {
   const house = new House();
   const guard = {
     requireOrg: '1',
-    requireOrgDisplayName: 'other.example',
+    requireOrgDisplayName: 'acme.example',
     requireBillingAccount: null,
     requireCloudId: null,
     requireFolder: null,
   };
-  expect(codesOf(refusalOf(await house.apply(playbookOf([box('child', {}, { guard })]))).diagnostics)).toEqual([
-    'GUARD',
-  ]);
+  const playbook = playbookOf([box('child', {}, { guard }), box('free')]);
+  const confirm = digestOf(await house.plan(playbook));
+  house.cloud.organizations.set('organizations/1', 'other.example');
+  expect(codesOf(refusalOf(await house.apply(playbook, { confirm })).diagnostics)).toEqual(['GUARD']);
   expect(house.cloud.writes).toEqual([]);
 });
 

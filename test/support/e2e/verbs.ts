@@ -32,7 +32,7 @@ export async function deviations(cloud: Cloud): Promise<readonly string[]> {
 /** Expects that a guard on our organisation keeps the step from writing. */
 export async function expectGuarded(cloud: Cloud, step: Step): Promise<void> {
   cloud.write({ steps: [step], defaults: { guard: { require_org: ORG } } });
-  const { failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', (await cloud.plan()).plan.digest ?? '']);
+  const { failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect(failure.diagnostics).toMatchObject([{ code: 'GUARD', detail: expect.stringContaining('belongs to') }]);
   expect(cloud.writes).toEqual([]);
 }

@@ -167,11 +167,13 @@ function placesOf(resource: Resource | null): Record<string, string> {
     return Object.fromEntries(pinnable);
   const [own, alias] = [name || collectionName, resource.rules.service.projectCollection];
   const path = alias !== undefined && own.startsWith(alias) ? own.replace(alias, 'projects') : own;
-  const isPlacedByOwner =
-    owner !== '' &&
-    (name === '' || resource.rules.naming.context !== undefined) &&
-    !collection.parentPattern.includes('*');
-  return { ...Object.fromEntries(pinnable), [name === '' ? 'parent' : 'name']: isPlacedByOwner ? owner : path };
+  const hasOwner = owner !== '' && !collection.parentPattern.includes('*');
+  const isPlacedByOwner = hasOwner && (name === '' || resource.rules.naming.context !== undefined);
+  return {
+    ...Object.fromEntries(pinnable),
+    ...(hasOwner && !isPlacedByOwner && { parent: owner }),
+    [name === '' ? 'parent' : 'name']: isPlacedByOwner ? owner : path,
+  };
 }
 
 function containersOf({ parent, owner }: Resource): string[] {

@@ -56,10 +56,9 @@ const STRAYS: readonly Step[] = [
   link('billed', { project_id: 'acme-dns', billing_account: THEIR_ACCOUNT }),
 ];
 
-async function applied(cloud: Cloud, step: Step, guard: object): Promise<readonly unknown[]> {
+async function planned(cloud: Cloud, step: Step, guard: object): Promise<readonly unknown[]> {
   cloud.write({ steps: [step], defaults: { guard } });
-  const { plan } = await cloud.plan();
-  const { code, failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+  const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
   return [code, codesOf(failure.diagnostics)[0]];
 }
 
@@ -73,10 +72,10 @@ async function executed(cloud: Cloud, steps: readonly Step[], guard: object): Pr
 const refusals = (steps: readonly Step[]) => [5, ...steps.map(({ step }) => `${step} GUARD`)];
 
 describe.concurrent('a guard that pins a display name alone', () => {
-  it("refuses another organisation's resources in apply", async () => {
+  it("refuses another organisation's resources in the plan", async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     for (const step of STRAYS.filter(({ step }) => ['inside', 'folder_gone'].includes(step)))
-      expect(await applied(cloud, step, BY_NAME), step.step).toEqual([5, 'GUARD']);
+      expect(await planned(cloud, step, BY_NAME), step.step).toEqual([5, 'GUARD']);
     expect(cloud.writes).toEqual([]);
   });
 
@@ -91,7 +90,10 @@ describe.concurrent('a guard that pins a display name alone', () => {
     const cloud = await openCloudInside({ seed: WORLD });
     cloud.deny(`^/v3/${ORG}$`);
     const step = folder('inside', { parent: 'folders/700', display_name: 'more' });
-    expect(await applied(cloud, step, BY_NAME)).toEqual([5, 'GUARD']);
+    cloud.write({ steps: [step], defaults: { guard: BY_NAME } });
+    const { plan } = await cloud.plan();
+    const { code, failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+    expect([code, codesOf(failure.diagnostics)]).toEqual([5, ['GUARD']]);
     expect(await executed(cloud, [step], BY_NAME)).toEqual(refusals([step]));
     expect(cloud.writes).toEqual([]);
   });
@@ -140,9 +142,8 @@ describe.concurrent('a guard that cannot verify a resource', () => {
         ),
       ],
     });
-    const { code, report } = await cloud.converge();
-    expect([code, report.steps.map((step) => step.outcome)]).toEqual([5, ['changed', 'refused']]);
-    expect(cloud.writes.filter((request) => request.includes('services'))).toEqual([]);
+    const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
+    expect([code, failure.diagnostics]).toMatchObject([5, [{ code: 'GUARD', address: 'on' }]]);
   });
 });
 
@@ -154,17 +155,17 @@ describe.concurrent('reads and removals outside the guard', () => {
     google('services', 'serviceusage.services.list_enabled', { project_id: 'their-web' }),
   ];
 
-  it('reads are refused in apply and exec alike', async () => {
+  it('reads are refused in plan and exec alike', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     for (const guard of guards) expect(await executed(cloud, reads, guard)).toEqual(refusals(reads));
-    for (const step of reads) expect(await applied(cloud, step, { require_org: ORG }), step.step).toEqual([5, 'GUARD']);
+    for (const step of reads) expect(await planned(cloud, step, { require_org: ORG }), step.step).toEqual([5, 'GUARD']);
   });
 
   it('an organisation read by number is checked against the pinned name', async () => {
     const cloud = await openCloudInside({ seed: WORLD });
     const step = google('who', 'cloudresourcemanager.organizations.get', { organization: OTHER });
     expect(await executed(cloud, [step], BY_NAME)).toEqual(refusals([step]));
-    expect(await applied(cloud, step, BY_NAME)).toEqual([5, 'GUARD']);
+    expect(await planned(cloud, step, BY_NAME)).toEqual([5, 'GUARD']);
   });
 
   it('removing an absent resource is refused when its project is outside the guard', async () => {
@@ -174,7 +175,7 @@ describe.concurrent('reads and removals outside the guard', () => {
       google('off', 'serviceusage.services.disable', { project_id: 'their-web', service: 'dns.googleapis.com' }),
     ];
     for (const step of removals)
-      expect(await applied(cloud, step, { require_org: ORG }), step.step).toEqual([5, 'GUARD']);
+      expect(await planned(cloud, step, { require_org: ORG }), step.step).toEqual([5, 'GUARD']);
   });
 });
 
@@ -183,7 +184,7 @@ it('held, report and dry steps show nothing from outside the guard', async () =>
   const step = (tool: object) => project('theirs', { project_id: 'their-web', parent: ORG }, { ...tool });
   const guard = { require_org: ORG };
   for (const tool of [{ dry_run: true }, { reconcile: 'report' }])
-    expect(await applied(cloud, step(tool), guard)).toEqual([5, 'GUARD']);
+    expect(await planned(cloud, step(tool), guard)).toEqual([5, 'GUARD']);
   const gone = google('gone', 'cloudresourcemanager.projects.delete', { project_id: 'their-web' }, { dry_run: true });
   cloud.write({ steps: [step({ reconcile: 'report' }), gone], defaults: { guard } });
   const { code, lines } = await cloud.exec();

@@ -97,9 +97,7 @@ it.concurrent('with or without the collection prefix, from the flag and from inf
 });
 
 async function refusedLive(cloud: Cloud): Promise<string> {
-  const { plan } = await cloud.plan();
-  cloud.resetRequests();
-  const { code, failure } = await cloud.fail(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+  const { code, failure } = await cloud.fail(['plan', 'playbook.yaml']);
   expect([code, new Set(codesOf(failure.diagnostics))]).toEqual([5, new Set(['GUARD'])]);
   expect(cloud.writes).toEqual([]);
   return failure.diagnostics.map(({ detail }) => detail).join('\n');

@@ -5,7 +5,10 @@ import { type CallsFor, elementAt, elementChanges, type MethodCall } from '../..
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
-export const service = describeService('cloudidentity', { product: 'Cloud Identity' });
+export const service = describeService('cloudidentity', {
+  product: 'Cloud Identity',
+  roots: { names: /^groups\//, version: 'v1' },
+});
 
 /** One request adds and removes roles. Google takes a role's new expiry only in another. */
 const roleCalls: CallsFor = (edit) => {

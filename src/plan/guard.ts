@@ -1,0 +1,83 @@
+// The live check of a playbook's `guard`, which pins a run to an organisation or billing account. A place is a
+// container or an account that a step acts on or refers to. The provider lists a step's places, and asks the cloud
+// whether each place is inside the pinned organisation. apply/guard.ts checks the places that the plan can't know.
+
+import { type Diagnostic, onePerCause } from '../core/diagnostics.ts';
+import { isPending } from '../core/documents/plan.ts';
+import { groupBy } from '../core/graph.ts';
+import { jsonEquals } from '../core/values/value.ts';
+import type { PlanRun } from './plan-run.ts';
+import type { StepRun } from './step-run.ts';
+
+export type NewPlaces = ReadonlyMap<string, StepRun>;
+
+/**
+ * Asks the cloud whether the places that the steps use satisfy the steps' `guard`. Returns an error for a place outside
+ * the guard, and a warning for one that could not be read. Each names the steps that it concerns. It skips the places
+ * in `created`, which this plan has yet to create.
+ */
+export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlaces): Promise<readonly Diagnostic[]> {
+  const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
+    JSON.stringify([step.provider, step.auth, step.endpoint, step.settings, step.guard]),
+  );
+  const refusals = [...groups.values()].map(async (runs) => {
+    const [provider, guard] = [runs[0]?.provider, runs[0]?.item.step.guard];
+    if (provider == null || guard == null) return [];
+    const session = sessionOf(provider);
+    const general = await session.checkGuard(guard, []);
+    const uses = runs.flatMap((run) => existingPlaces(run, created).map((place) => ({ place, run })));
+    // Each place is checked alone, so that its errors go to the right steps. The session caches its reads, so this
+    // costs no more requests than checking all places at once.
+    const specific = [...groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
+      (await session.checkGuard(guard, [place]))
+        .filter(({ detail }) => !general.some((found) => found.detail === detail))
+        .flatMap((found) => users.map(({ run }) => run.locate(found))),
+    );
+    return [general.flatMap((found) => runs.map((run) => run.locate(found))), ...(await Promise.all(specific))].flat();
+  });
+  return onePerCause((await Promise.all(refusals)).flat());
+}
+
+/**
+ * The containers and accounts that the plan creates, each with the step that creates it. They can't be read yet, so the
+ * guard checks their parents instead. Empty if no step has a `guard`.
+ */
+export function newPlaces(runs: readonly StepRun[]): NewPlaces {
+  const places = new Map<string, StepRun>();
+  // If any step has a guard, the new places of all steps matter: a guarded step may act in a place that an unguarded
+  // step creates.
+  if (runs.every(({ item }) => item.step.guard === null)) return places;
+  for (const run of runs) {
+    const place = run.change === 'create' ? run.item.catalogue.createdPlace?.(run.item.declaration, run.desired) : null;
+    if (place != null) places.set(place, run);
+  }
+  return places;
+}
+
+/**
+ * The places of the step, and of the resource that it replaces, that exist already. If a step under another guard
+ * creates a place, the places of that step stand for it.
+ */
+export function existingPlaces(run: StepRun, created: NewPlaces, guard = run.item.step.guard): readonly string[] {
+  const { item, desired, live, deletion } = run;
+  const places = item.catalogue.placesOf?.(item.declaration, desired, live?.change.normalized ?? null) ?? [];
+  const existing = places.flatMap((place) => {
+    const creator = created.get(place);
+    if (creator === undefined) return place;
+    return creator === run || jsonEquals(creator.item.step.guard, guard) ? [] : existingPlaces(creator, created, guard);
+  });
+  return deletion === null ? existing : [...existing, ...existingPlaces(deletion, created, guard)];
+}
+
+/**
+ * Whether the plan and the apply check the step's `guard` against the cloud. False for a step without a
+ * guard, a blocked step, a step whose change is `unknown`, and the destroy of a resource that the stack does not own.
+ * Also false for an ensure step that is not held and has nothing to write or record. True for all others, including
+ * read steps, held steps, and deletes of absent resources.
+ */
+function isGuarded(run: StepRun): boolean {
+  const { item, change } = run;
+  if (item.step.guard === null || change === 'blocked' || change === 'unknown' || item.verdict?.kind === 'unowned')
+    return false;
+  return isPending(run) || run.kind !== 'ensure' || run.held !== null;
+}
