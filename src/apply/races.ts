@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { assertsOwnership, endsOwnership } from '../core/log/fold.ts';
+import { assertsOwnership, claimsOn, endsOwnership } from '../core/log/fold.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
 
@@ -23,6 +23,7 @@ export class Races {
   readonly #claims: RivalIndex;
   /** The claims again, under the names of the resources that contain them or that they depend on. */
   readonly #claimsInside: RivalIndex;
+  /** The claims that keep a container's contents too. */
   readonly #protections: RivalIndex;
   readonly #deletes: RivalIndex;
   readonly #releases: RivalIndex;
@@ -80,9 +81,9 @@ export class Races {
   }
 
   /** Whether another run has dealt with the intent, or with its resource, since the read that was to settle it. */
-  isOvertaken({ sequence, intent }: OpenIntent, facts: readonly ProviderFact[]): boolean {
+  isOvertaken({ sequence }: OpenIntent, facts: readonly ProviderFact[]): boolean {
     if (this.#intents.has(sequence) || this.#answered.has(sequence)) return true;
-    return intent.operation === 'delete' && facts.some((fact) => this.whyNotRecorded(fact) !== null);
+    return facts.some((fact) => this.whyNotRecorded(fact) !== null);
   }
 
   /** The fact, changed so that it leaves alone a claim that another stack has recorded since the plan. */
@@ -99,7 +100,7 @@ export class Races {
     return (
       stale(same, () => 'has claimed this resource since the plan') ??
       stale(inner, ({ urn }) => `has claimed ${urn} since the plan, which is inside this resource or needs it`) ??
-      stale(outer, ({ urn }) => `has protected ${urn} since the plan, which contains this resource`)
+      stale(outer, ({ urn }) => `has claimed or protected ${urn} since the plan, which contains this resource`)
     );
   }
 
@@ -132,10 +133,23 @@ export class Races {
     const references = this.#referencesTo(fact);
     this.#claims.add([...this.#namesOf(fact), ...references], rival);
     this.#claimsInside.add(this.#containersOf(fact), rival);
-    // Each fact repeats `protect`, and the plan has respected the protection that it saw.
-    const isNewlyProtected = fact.protect === true && this.#ownership.model.protection.get(fact.urn) !== true;
-    if (isNewlyProtected && this.#ownership.hasTrait(placed(fact), 'isContainer'))
-      this.#protections.add(references, rival);
+    if (this.#newlyKeepsContents(fact)) this.#protections.add(references, rival);
+  }
+
+  /**
+   * Whether the fact protects a container, or is its stack's first claim on a data store, which must not be emptied.
+   * Each fact repeats these, and the plan has respected what it saw, so only a change counts.
+   */
+  #newlyKeepsContents(fact: ProviderFact): boolean {
+    const ownership = this.#ownership;
+    const resource = placed(fact);
+    if (!ownership.hasTrait(resource, 'isContainer')) return false;
+    const before = ownership.ownedAs(fact.urn).flatMap(claimsOn);
+    return (
+      (fact.protect === true && ownership.model.protection.get(fact.urn) !== true) ||
+      (ownership.guardOf(resource) !== null && before.every((claim) => ownership.guardOf(claim) === null)) ||
+      (ownership.holdsData(resource) && before.every(({ stack }) => stack !== fact.stack))
+    );
   }
 
   /** Two facts are about one resource if they share any of these names. */

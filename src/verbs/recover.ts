@@ -5,6 +5,7 @@ import { type Diagnostic, diagnostic, throwErrors } from '../core/diagnostics.ts
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { claimsOn } from '../core/log/fold.ts';
 import { isPolicyError, type Policies } from '../core/policies/findings.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
@@ -253,16 +254,20 @@ async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIn
   return results;
 }
 
-/** Like `accessTo`, unless a policy forbids deleting the resource as it is now. */
+/** Like `accessTo`, unless another stack has claimed the resource, or a policy forbids deleting it as it is now. */
 async function accessToDelete(
   recovering: Recovering,
   fact: ProviderFact,
   address: string,
 ): ReturnType<Create['access']> {
   const { policies, ownership } = recovering;
+  const { urn, stack } = fact;
+  const claims = ownership.ownedAs(urn).flatMap(claimsOn);
+  const rival = claims.find((claim) => claim.stack !== stack);
+  if (rival !== undefined)
+    return diagnostic('CONFLICT', `Not undone: stack ${rival.stack} claims it too.`, { address, urn });
   const access = await accessTo(recovering, fact);
   if ('code' in access || policies === undefined) return access;
-  const { urn, stack } = fact;
   const seen = await access.provider.openSession().observe(access.target);
   if (seen.kind === 'unreadable') return { ...seen.why, urn };
   // A list may not show a new resource yet. The values of its create then stand for it.
@@ -331,7 +336,7 @@ function notUndone({ fact }: Create, why: Diagnostic, unresolved: readonly Inten
   return { kind: 'retained', why: { ...why, detail: `Not undone: ${why.detail}`, urn: fact.urn, ...hinted(hint) } };
 }
 
-const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'UNSUPPORTED'];
+const REFUSALS: readonly string[] = ['CONFLICT', 'NOT_OURS', 'PROTECTED', 'STALE', 'UNSUPPORTED'];
 
 function entryOf({ address, nonce, fact }: Create, undone: Undone): RecoverEntry {
   const head = { urn: fact.urn, address, operation_id: nonce, resource_id: fact.resource_id ?? null };

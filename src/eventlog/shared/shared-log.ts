@@ -199,8 +199,11 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
 
   async #markRunning(intents: readonly OpenIntent[]): Promise<readonly OpenIntent[]> {
     const running = new Set<string>();
+    // A deleter's lease that expired only after this run took its own was not broken, so its holder can still renew it.
+    const unbroken = this.#writer.leaseId === null ? [] : this.#leasesOver(intents.filter(isDelete));
     for (const lease of this.#leasesOver(intents))
-      if (!(await this.#reader.hasExpired(lease))) for (const stack of lease.stacks) running.add(stack);
+      if (unbroken.includes(lease) || !(await this.#reader.hasExpired(lease)))
+        for (const stack of lease.stacks) running.add(stack);
     return intents.map((open) => (running.has(open.intent.stack) ? { ...open, isRunning: true } : open));
   }
 
@@ -218,7 +221,7 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
   async #expiredDeleters(target: string): Promise<readonly Lease[]> {
     const { replica } = this.#reader;
     if (replica.leases.size === 0) return [];
-    const deletes = replica.stateOf(target).openIntents.filter(({ intent }) => intent.operation === 'delete');
+    const deletes = replica.stateOf(target).openIntents.filter(isDelete);
     const expired: Lease[] = [];
     for (const lease of this.#leasesOver(deletes)) if (await this.#reader.hasExpired(lease)) expired.push(lease);
     return expired;
@@ -282,4 +285,8 @@ export class SharedLog extends FileLog<SharedLogOptions> implements InspectableL
     this.#copy = copy;
     return copy;
   }
+}
+
+function isDelete({ intent }: OpenIntent): boolean {
+  return intent.operation === 'delete' || intent.also_deletes !== undefined;
 }

@@ -74,6 +74,7 @@ export function whyOnlyFound({ settlement, item, change }: StepRun, includeFound
   if (settlement === null || !item.isPruned || change !== 'delete' || includeFound) return [];
   const { open, facts } = settlement;
   if (open.intent.operation !== 'create' || !facts.some(({ origin }) => origin === 'found')) return [];
+  if (open.isRunning) return [diagnostic('NOT_OURS', `${runningRequest(open)}.`, { hint: WAIT_FOR_RUN })];
   const detail = `${earlierRequest(open)}, and nothing shows that it made the live resource.`;
   return [diagnostic('NOT_OURS', detail, { hint: advice`Run ${infra('recover')}, then plan again.` })];
 }

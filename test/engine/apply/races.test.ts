@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { startRace } from '../../support/race.ts';
-import { BUCKET, PROJECT, topic } from '../../support/team-project.ts';
+import { BUCKET, PROJECT, SEED, topic } from '../../support/team-project.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const step = (name: string, action: string, input: object) => ({
@@ -26,6 +26,12 @@ const PAGE = step('page', 'storage.buckets.objects.ensure', {
   name: 'index.html',
   content: 'hi',
 });
+
+/** Creates or deletes the topic `shared` behind the log's back. */
+function byHand({ url }: { readonly url: string }, method: 'PUT' | 'DELETE') {
+  const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'pubsub.googleapis.com' };
+  return fetch(`${url}/v1/${SHARED.tool.input.name}`, { method, headers, ...(method === 'PUT' && { body: '{}' }) });
+}
 
 interface Result {
   readonly json: { steps: { address: string; outcome: string; diagnostics: { code: string }[] }[] };
@@ -88,12 +94,91 @@ describe.each([
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', page: 'STALE', files: 'blocked' });
   });
 
+  test('a data store is not emptied after another stack has claimed it', async () => {
+    const { stack, finish } = await duringDestroy([FILES, PAGE]);
+    expect(await stack('prod', [step('files', 'storage.buckets.ensure', FILES.tool.input)]).apply()).toMatchObject({
+      code: 0,
+    });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', page: 'STALE', files: 'blocked' });
+  });
+
+  test('claims on other resources stop no delete', async () => {
+    const { stack, finish } = await duringDestroy([FILES, PAGE, SHARED, grant('ann')]);
+    const project = step('project', 'cloudresourcemanager.projects.ensure', {
+      project_id: PROJECT,
+      parent: SEED.projects[0]?.parent,
+    });
+    expect(await stack('prod', [project, protecting(topic('other'), true), grant('eve')]).apply()).toMatchObject({
+      code: 0,
+    });
+    expect((await finish()).code).toBe(0);
+  });
+
+  test('a replacement does not delete what another stack has claimed since the plan', async () => {
+    const { gate, stack } = await startRace(log);
+    await stack('dev', [SHARED]).apply();
+    const dev = stack('dev', [topic('first'), behind(['first'], SHARED)]);
+    const digest = await dev.plan('--replace', 'shared');
+    const held = gate.hold('PUT', '/topics/first');
+    const replacing = dev.run('apply', '--confirm', digest);
+    await held.reached;
+    expect((await stack('prod', [SHARED]).apply()).code).toBe(0);
+    held.open();
+    expect(outcomes(await replacing)).toEqual({ first: 'changed', shared: 'STALE' });
+  });
+
+  test('an authoritative step does not revoke a grant that another stack has claimed since the plan', async () => {
+    const { cloud, gate, stack } = await startRace(log);
+    const first = stack('old', [grant('ann')]);
+    await first.apply();
+    const { urn } = (await first.run('log', 'owned')).json.owned[0];
+    await first.run('forget', urn, '--confirm', (await first.run('forget', urn)).json.digest);
+    const { action, input } = grant('bob').tool;
+    const only = { step: 'bob', tool: { kind: 'provider', action, input: { ...input, authoritative: 'roles' } } };
+    const held = gate.hold('PUT', '/topics/first');
+    const dev = stack('dev', [topic('first'), behind(['first'], only)]);
+    const applying = dev.run('apply', '--confirm', await dev.plan('--prune'));
+    await held.reached;
+    expect((await stack('prod', [grant('ann')]).apply()).code).toBe(0);
+    held.open();
+    expect(Object.values(outcomes(await applying))).toContain('STALE');
+    expect(JSON.stringify(cloud.snapshot())).toContain('user:ann@');
+  });
+
+  test('neither adopt nor exec claims a resource while a delete step deletes it', async () => {
+    const { cloud, gate, stack } = await startRace(log);
+    await byHand(cloud, 'PUT');
+    const held = gate.hold('DELETE', '/topics/shared');
+    const deleting = stack('dev', [step('shared', 'pubsub.topics.delete', SHARED.tool.input)]).apply();
+    await held.reached;
+    const prod = stack('prod', [{ ...SHARED, tool: { ...SHARED.tool, dry_run: false } }]);
+    const { digest } = (await prod.run('adopt', 'p.yaml')).json;
+    expect(outcomes(await prod.run('adopt', 'p.yaml', '--confirm', digest))).toEqual({ shared: 'STALE' });
+    expect(await prod.run('exec', 'p.yaml')).toMatchObject({ code: 5, text: expect.stringContaining('is deleting') });
+    held.open();
+    expect((await deleting).code).toBe(0);
+    expect((await prod.run('log', 'owned')).json.owned).toEqual([]);
+  });
+
+  test('a create in flight is not called interrupted', async () => {
+    const { gate, stack } = await startRace(log);
+    const dev = stack('dev', [SHARED]);
+    const held = gate.hold('PUT', '/topics/shared');
+    const applying = dev.apply();
+    await held.reached;
+    const [emptied, prod] = [stack('dev', [topic('other')]), stack('prod', [SHARED])];
+    for (const one of [dev, emptied, prod])
+      for (const argv of [['plan', 'p.yaml', '--prune'], ['destroy', 'p.yaml'], ['drift', 'p.yaml'], ['doctor']])
+        expect((await one.run(...argv)).text).not.toMatch(/interrupted|infra recover/i);
+    held.open();
+    expect((await applying).code).toBe(0);
+  });
+
   test('the record that a resource is gone does not end the claim on its successor', async () => {
     const { cloud, gate, stack } = await startRace(log);
     const dev = stack('dev', [SHARED, behind(['shared'], topic('slow'))]);
     await dev.apply();
-    const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'pubsub.googleapis.com' };
-    await fetch(`${cloud.url}/v1/${SHARED.tool.input.name}`, { method: 'DELETE', headers });
+    await byHand(cloud, 'DELETE');
     const held = gate.hold('DELETE', '/topics/slow');
     const destroying = dev.destroy();
     await held.reached;
@@ -105,8 +190,7 @@ describe.each([
 
   test('a delete step is refused if another stack claims its resource after the review', async () => {
     const { cloud, stack } = await startRace(log);
-    const headers = { authorization: 'Bearer test', 'x-forwarded-host': 'pubsub.googleapis.com' };
-    await fetch(`${cloud.url}/v1/${SHARED.tool.input.name}`, { method: 'PUT', headers, body: '{}' });
+    await byHand(cloud, 'PUT');
     const dev = stack('dev', [step('shared', 'pubsub.topics.delete', SHARED.tool.input)]);
     const digest = await dev.plan();
     expect(outcomes(await stack('prod', [SHARED]).apply())).toEqual({ shared: 'noop' });

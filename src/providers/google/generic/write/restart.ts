@@ -28,7 +28,7 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   const isAllowed = resource.desired['@allow_restart'] === true;
   const warned = (warning: Diagnostic) => ({ ...seen, warnings: [...seen.warnings, warning] });
   if (wasRestarting && hasStatus(live, [...STOPPED, ...STOPPING])) {
-    const detail = 'An earlier run stopped the machine and did not start it. `apply` starts it.';
+    const detail = 'Another run stopped the machine, and has not started it. `apply` starts it.';
     return {
       ...warned(diagnostic('MACHINE_STOPPED', detail, { hint: startCommand(resource) })),
       restart: 'interrupted',
