@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Cloud, codesOf, expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { ACCOUNT, type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
 import {
   account,
   declare,
@@ -13,6 +13,7 @@ import {
 } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import {
   cloudWith,
   declare as declareYandex,
@@ -54,6 +55,24 @@ describe("Google's old key", () => {
     cloud.resetRequests();
     expectExit(await cloud.apply(plan.digest), 0);
     expect(cloud.writes.map((write) => write.split(' ')[0])).toEqual(['PATCH', 'DELETE']);
+    await expectSettled(cloud);
+  });
+
+  it('goes only once the new key is a minute old', async () => {
+    const services = ['iam', 'secretmanager'].map((api) => `${api}.googleapis.com`);
+    const projects = [{ projectId: 'acme-logs', parent: ORG, billingAccountName: ACCOUNT, services }];
+    const cloud = await openRealisticCloud({ seed: { projects } });
+    const secondsToApply = async (revision: number) => {
+      cloud.write({ steps: storedKey(revision), defaults: { stack: 'prod' } });
+      const start = cloud.clock.now();
+      expectExit(await cloud.converge(), 0);
+      return (cloud.clock.now() - start) / 1000;
+    };
+    await secondsToApply(1);
+    await cloud.clock.timing.sleep(3_600_000);
+    const seconds = await secondsToApply(2);
+    expect(seconds).toBeGreaterThanOrEqual(60);
+    expect(seconds).toBeLessThan(90);
     await expectSettled(cloud);
   });
 

@@ -35,6 +35,11 @@ async function prune(cloud: Cloud, steps: readonly Step[] = []) {
   return await cloud.converge('--prune');
 }
 
+function destroyPruned(cloud: Cloud) {
+  declare(cloud, []);
+  return destroy(cloud, '--prune');
+}
+
 const writesOf = ({ writes }: Cloud) => writes.map((write) => write.replace(/ .*\//, ' '));
 const owned = async (cloud: Cloud) => JSON.parse((await cloud.run(['log', 'owned', '--format', 'json'])).stdout).owned;
 
@@ -53,7 +58,7 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
     return cloud.converge();
   };
 
-  it.each([destroy, prune, cleanUp, byDeleteSteps].map((way) => [way.name, way] as const))(
+  it.each([destroy, prune, destroyPruned, cleanUp, byDeleteSteps].map((way) => [way.name, way] as const))(
     'goes after the policy, which is unbound first: %s',
     async (_, way) => {
       const cloud = await cloudWith([network, bound('network')]);
@@ -83,6 +88,26 @@ describe.each(['policies', 'responsePolicies'])('a network with one of the DNS %
     cloud.resetRequests();
     expectExit(await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']), 5);
     expect(cloud.writes).toEqual([]);
+  });
+
+  it('stays if the delete of the unbound policy fails, and the report says what was sent', async () => {
+    const cloud = await cloudWith([network, bound('network')]);
+    const body = { error: { code: 400, message: 'no' } };
+    cloud.emulator.addFault({ method: 'DELETE', path: '/dns', action: { kind: 'respond', status: 400, body } });
+    expect((await destroy(cloud)).stdout).toContain('PARTLY_DONE');
+    cloud.emulator.clearFaults();
+    expectExit(await destroy(cloud), 0);
+    expect(writesOf(cloud)).toEqual(['PATCH dns', 'DELETE dns', 'DELETE dns', 'DELETE hub']);
+  });
+
+  it('lets the policy be replaced, and pruned for one of another name', async () => {
+    const cloud = await cloudWith([network, bound('network')]);
+    expectExit(await cloud.converge('--replace', 'policy'), 0);
+    const networks = [{ networkUrl: '{{ steps.network.resource.selfLink }}' }];
+    const renamed = google('policy', `dns.${kind}.ensure`, { name: `${POLICY}2`, networks });
+    expectExit(await prune(cloud, [network, renamed]), 0);
+    const cycle = ['PATCH dns', 'DELETE dns', `POST ${kind}`];
+    expect(writesOf(cloud)).toEqual([...cycle, ...cycle]);
   });
 
   it('keeps the policy for a machine that is kept', async () => {
@@ -117,6 +142,7 @@ describe("a record of a zone's apex", () => {
       ttl: 300,
       ...more,
     });
+  const NS = `${PROJECT}/managedZones/acme/rrsets/acme.example./NS`;
   const apex = [record('ns', 'NS'), record('soa', 'SOA')];
   const delegation = record('eu', 'NS', 'eu.acme.example.', { rrdatas: ['ns.example.net.'] });
 
@@ -140,7 +166,7 @@ describe("a record of a zone's apex", () => {
   ])('that was declared %s', (_, stages) => {
     const withFound = (cloud: Cloud) => destroy(cloud, '--include-found');
 
-    it.each([destroy, withFound, prune, cleanUp].map((way) => [way.name, way] as const))(
+    it.each([destroy, withFound, prune, destroyPruned, cleanUp].map((way) => [way.name, way] as const))(
       'goes with the zone, unlike a delegation: %s',
       async (_name, way) => {
         const cloud = await cloudWith(...stages);
@@ -172,11 +198,36 @@ describe("a record of a zone's apex", () => {
     expect(JSON.stringify(stepAt(plan, 'eu'))).toContain('POST');
   });
 
+  it('keeps its zone if it is protected', async () => {
+    const cloud = await cloudWith([
+      zone,
+      google('ns', 'dns.managedZones.rrsets.ensure', { name: NS, ttl: 300 }, { protect: true }),
+    ]);
+    expectExit(await destroy(cloud), 2);
+    expect(cloud.writes).toEqual([]);
+  });
+
   it('is refused by the plan of a delete step or a replacement', async () => {
     const cloud = await cloudWith([zone, ...apex]);
     expect(stepAt((await cloud.plan('--replace', 'ns')).plan, 'ns').change).toBe('blocked');
-    const name = `${PROJECT}/managedZones/acme/rrsets/acme.example./NS`;
-    declare(cloud, [google('ns', 'dns.managedZones.rrsets.delete', { name })]);
+    declare(cloud, [google('ns', 'dns.managedZones.rrsets.delete', { name: NS })]);
     expect(codesOf(stepAt((await cloud.plan()).plan, 'ns').diagnostics)).toEqual(['UNSUPPORTED']);
   });
+});
+
+it("a folder's built-in log bucket goes with the folder, as the records of an apex go with their zone", async () => {
+  const folder = google(
+    'folder',
+    'cloudresourcemanager.folders.ensure',
+    { parent: ORG, display_name: 'team' },
+    { protect: false },
+  );
+  const name = '{{ steps.folder.resource.name }}/locations/global/buckets/_Default';
+  const cloud = await cloudWith(
+    [folder],
+    [folder, google('logs', 'logging.buckets.ensure', { name, retentionDays: 60 }, { protect: false })],
+  );
+  expectExit(await destroy(cloud), 0);
+  expect(cloud.writes).toHaveLength(1);
+  expect(await owned(cloud)).toEqual([]);
 });
