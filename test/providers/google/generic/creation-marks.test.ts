@@ -21,6 +21,8 @@ test.each<[JsonObject, JsonObject, boolean | undefined]>([
   [{ response: { uid: 'a' } }, { uid: 'a', createTime: LATER }, true],
   [{ response: { uid: 'a' } }, { uid: 'b' }, false],
   [{ response: { createTime: '2026-01-31T12:00:00.000000Z' } }, { createTime: NOON }, true],
+  [{ response: { createTime: '2026-01-31T12:00:00.734Z' } }, { createTime: NOON }, true],
+  [{ response: { createTime: '2026-01-31T12:00:00.734Z' } }, { createTime: '2026-01-31T12:00:00.9Z' }, false],
   [{ targetId: '17' }, { id: '18' }, false],
   [{ targetId: 'db', endTime: NOON }, { createTime: LATER }, false],
   [{ metadata: { endTime: LATER } }, { createTime: NOON }, true],

@@ -38,15 +38,16 @@ export function answeredMark(live: JsonObject): CreationMark | undefined {
 
 /**
  * Whether `live` is the resource that a create's `response` describes. Undefined if they have no mark in common. Two
- * spellings of one creation time are the same.
+ * spellings of one creation time are the same, also if one has only whole seconds.
  */
 export function isAnsweredBy(response: JsonObject, live: JsonObject): boolean | undefined {
   const [made, found] = [answeredMark(response), answeredMark(live)];
   if (!isOtherMark(made, found)) return made !== undefined && made === found ? true : undefined;
-  return instantOf(made) === instantOf(found);
+  const precisionMs = [made, found].every((mark) => mark?.includes('.')) ? 1 : 1000;
+  return Math.abs(instantOf(made) - instantOf(found)) < precisionMs;
 }
 
-/** NaN, which equals nothing, for a mark that is no timestamp. */
+/** NaN, which is near to nothing, for a mark that is no timestamp. */
 function instantOf(mark = ''): number {
   return Date.parse(/=(\d{4}-\d\d-\d\dT.*)/.exec(mark)?.[1] ?? '');
 }
