@@ -3,6 +3,7 @@ import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { assertsOwnership, claimsOn, endsOwnership } from '../core/log/fold.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
+import { type Uses, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
 
 // Locks are by stack, so two runs can reach for one resource. The log orders their rows, and the earlier row wins.
@@ -21,12 +22,13 @@ export class Races {
   /** The intents that were open when this run read the log, and have got an outcome since. */
   readonly #answered = new Set<number>();
   readonly #claims: RivalIndex;
-  /** The claims again, under the names of the resources that contain them or that they depend on. */
+  /** The claims again, under the names of the resources that contain them or that they need. */
   readonly #claimsInside: RivalIndex;
   /** The claims that keep a container's contents too. */
   readonly #protections: RivalIndex;
   readonly #deletes: RivalIndex;
   readonly #releases: RivalIndex;
+  #uses: Uses | undefined;
 
   /** `open` has the intents that were open when the run read the log. Only those of running stacks are rivals. */
   constructor(ownership: Ownership, open: readonly OpenIntent[]) {
@@ -132,8 +134,17 @@ export class Races {
   #addClaim(fact: ProviderFact, rival: Rival): void {
     const references = this.#referencesTo(fact);
     this.#claims.add([...this.#namesOf(fact), ...references], rival);
-    this.#claimsInside.add(this.#containersOf(fact), rival);
+    this.#claimsInside.add([...this.#containersOf(fact), ...this.#usedByNewlyProtected(fact)], rival);
     if (this.#newlyKeepsContents(fact)) this.#protections.add(references, rival);
+  }
+
+  /** A plan keeps what any stack's protected resource uses, such as its API or its service account. */
+  #usedByNewlyProtected(fact: ProviderFact): readonly string[] {
+    const ownership = this.#ownership;
+    const wasProtected = ownership.ownedAs(fact.urn).some((owned) => ownership.isProtected(owned));
+    if (wasProtected || !(fact.protect ?? (!fact.ephemeral && ownership.isProtected(placed(fact))))) return [];
+    this.#uses ??= usesAmong(ownership, [...ownership.model.owned.values()]);
+    return this.#uses(placed(fact)).flatMap((key) => ownership.urnsOf(key));
   }
 
   /**

@@ -102,6 +102,16 @@ describe.each([
     expect(outcomes(await finish())).toEqual({ slow: 'deleted', page: 'STALE', files: 'blocked' });
   });
 
+  test('an API stays if another stack has protected a resource that uses it', async () => {
+    const api = step('api', 'serviceusage.services.enable', {
+      project_id: PROJECT,
+      service_name: 'storage.googleapis.com',
+    });
+    const { stack, finish } = await duringDestroy([api]);
+    expect(await stack('prod', [protecting(FILES, true)]).apply()).toMatchObject({ code: 0 });
+    expect(outcomes(await finish())).toEqual({ slow: 'deleted', api: 'STALE' });
+  });
+
   test('claims on other resources stop no delete', async () => {
     const { stack, finish } = await duringDestroy([FILES, PAGE, SHARED, grant('ann')]);
     const project = step('project', 'cloudresourcemanager.projects.ensure', {
