@@ -3,7 +3,10 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { phrase, phraseText } from '../core/steps/phrases.ts';
-import { Retention } from '../ownership/retention.ts';
+import type { Dependant } from '../ownership/deletion.ts';
+import type { Ownership } from '../ownership/identity.ts';
+import type { Reason } from '../ownership/retention.ts';
+import { planDeletions } from '../plan/deletion/plan-deletions.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
@@ -35,10 +38,11 @@ export async function rollBack(execution: Execution): Promise<readonly Diagnosti
 async function undoSteps(execution: Execution, created: readonly StepRun[]): Promise<void> {
   const runs = [...execution.steps.values()];
   const edges = new Map(runs.map(({ address, item }) => [address, item.dependsOn]));
+  const needsOf = (address: string) =>
+    [...closureOf(edges.get(address) ?? [], edges)].flatMap((one) => execution.steps.get(one)?.end?.fact?.urn ?? []);
   const creates = created.flatMap((run) => {
     const { address, item, end, intent, provider, target } = run;
     if (end?.fact == null || intent === null || provider === null) return [];
-    const isProtected = item.step.protect ?? run.ownership.isProtected({ ...item.spec, urn: end.fact.urn });
     const made = {
       declaration: item.declaration,
       desired: run.desired,
@@ -54,12 +58,13 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
         target,
         timeoutMs: item.step.timeoutMs,
       };
-    return [{ run, end, key: address, address, fact: end.fact, nonce: intent.nonce, isProtected, access }];
+    return [{ run, end, address, fact: end.fact, nonce: intent.nonce, needs: needsOf(address), access }];
   });
   const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));
-  const uncertain = unsettled.map(({ address }) => ({ key: address, address }));
-  const needsOf = (address: string) => closureOf(edges.get(address) ?? [], edges);
-  for await (const [{ run, end }, undone] of undoCreates(execution, { creates, uncertain, needsOf })) {
+  const uncertain = unsettled.map(({ address }) => ({ address, needs: needsOf(address) }));
+  const ownership = created[0]?.ownership.withFacts(runs.flatMap(({ end }) => end?.fact ?? []));
+  if (ownership === undefined) return;
+  for await (const [{ run, end }, undone] of undoCreates(execution, { ownership, creates, uncertain })) {
     if ('fact' in undone) finish(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
     else {
       const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
@@ -80,12 +85,11 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
 
 /** A successful create that a rollback may undo. It belongs to this run or to an interrupted run. */
 export interface Create {
-  /** Identifies this resource in the arguments and results of `Rollback.needsOf`. */
-  readonly key: string;
   readonly address: string;
   readonly fact: ProviderFact;
   readonly nonce: string;
-  readonly isProtected: boolean;
+  /** The URNs of the resources that it needs, directly or indirectly. */
+  readonly needs: readonly string[];
   /**
    * The provider and the `Target` with which to delete the resource, or a diagnostic that says why it can't be deleted.
    */
@@ -93,12 +97,12 @@ export interface Create {
 }
 
 interface Rollback<T extends Create> {
+  /** It has the facts of the creates. */
+  readonly ownership: Ownership;
   /** The creates to undo, newest first. */
   readonly creates: readonly T[];
   /** The creates and updates whose outcome is unknown. Their resources may exist, so the rollback keeps their needs. */
-  readonly uncertain: readonly Pick<Create, 'key' | 'address'>[];
-  /** The keys of all resources that this resource needs, directly or indirectly. */
-  needsOf(key: string): Iterable<string>;
+  readonly uncertain: readonly Pick<Create, 'address' | 'needs'>[];
 }
 
 export type Undone =
@@ -115,20 +119,36 @@ type Recorder = Pick<Execution, 'ports' | 'journal'>;
  * Deletes the created resources one by one, and yields each create with its result. A rollback keeps protected
  * resources. It also keeps every resource that a kept resource, or a write with an uncertain outcome, depends on.
  */
-export async function* undoCreates<T extends Create>(recorder: Recorder, { creates, uncertain, needsOf }: Rollback<T>) {
-  const retention = new Retention(new Map(creates.map(({ key, address }) => [key, address])), needsOf);
-  for (const { key } of creates.filter((one) => one.isProtected))
-    retention.keep(key, 'protected', phrase('verbatim', 'protected (protect: true)'));
-  for (const { key, address } of uncertain)
-    retention.keepNeedsOf(key, phrase('verbatim', `${address}, whose outcome is uncertain`));
+export async function* undoCreates<T extends Create>(recorder: Recorder, rollback: Rollback<T>) {
+  const { ownership, creates, uncertain } = rollback;
+  const keysOf = (urns: readonly string[]) => urns.map((urn) => ownership.keyOf(urn));
+  const candidates = creates.flatMap(({ address, fact, needs }) => {
+    const owned = ownership.entryOf(fact.urn);
+    return owned === null ? [] : { owned, name: address, step: { isProtected: false, needs: keysOf(needs) } };
+  });
+  const users = uncertain.map(
+    ({ address, needs }): Dependant => ({
+      name: phrase('verbatim', `${address}, whose outcome is uncertain`),
+      needs: keysOf(needs),
+    }),
+  );
+  const judge = () => planDeletions({ way: 'rollback', ownership, candidates, staying: { users } });
+  let { outcomes } = await judge();
   for (const create of creates) {
-    const reason = retention.reasons.get(create.key);
-    const why =
-      reason && diagnostic(reason.kind === 'protected' ? 'PROTECTED' : 'CONFLICT', `it is ${phraseText(reason.why)}.`);
-    const undone: Undone = why === undefined ? await undoCreate(recorder, create) : { kind: 'retained', why };
-    if ('why' in undone) retention.keepNeedsOf(create.key, phrase('user_kept', create.address));
+    const outcome = outcomes.get(create.address);
+    const undone = outcome?.kind === 'keep' ? retained(outcome.reason) : await undoCreate(recorder, create);
+    if (undone.kind === 'failed' || undone.kind === 'uncertain') {
+      users.push({ name: phrase('user_kept', create.address), needs: keysOf(create.needs) });
+      ({ outcomes } = await judge());
+    }
     yield [create, undone] as const;
   }
+}
+
+function retained({ kind, why }: Reason): Undone {
+  const isProtected = kind === 'protected';
+  const detail = isProtected ? 'it is protected (protect: true).' : `it is ${phraseText(why)}.`;
+  return { kind: 'retained', why: diagnostic(isProtected ? 'PROTECTED' : 'CONFLICT', detail) };
 }
 
 /**

@@ -93,7 +93,7 @@ function findCycle(edges: Edges): readonly string[] {
 }
 
 /** The given nodes with everything they depend on, directly or not. */
-export function closureOf(nodes: Iterable<string>, edges: Edges): ReadonlySet<string> {
+export function closureOf(nodes: Iterable<string>, edges: Pick<Edges, 'get'>): ReadonlySet<string> {
   const reached = new Set<string>(nodes);
   const open = [...reached];
   for (let node = open.pop(); node !== undefined; node = open.pop()) {

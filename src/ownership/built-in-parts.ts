@@ -1,13 +1,13 @@
 // A built-in part, such as the NS record of a zone's apex, comes and goes with its container. The cloud refuses to
 // delete it alone. So it goes with a container that is deleted, however the stack came to own it, and otherwise stays.
+import type { Related } from './deletion.ts';
 import type { ResourceKey } from './identity.ts';
-import type { Deletion } from './retention.ts';
 
 /**
  * For each owned built-in part, the candidates whose delete would take it along. One that takes all its contents along
  * comes first, because the others then send no request.
  */
-export function holdersOfParts({ ownership, containment, candidates }: Deletion): Map<ResourceKey, ResourceKey[]> {
+export function holdersOfParts({ ownership, containment, candidates }: Related): Map<ResourceKey, ResourceKey[]> {
   const byKey = new Map(candidates.map((one) => [ownership.keyOf(one.owned.urn), one]));
   const holders = new Map<ResourceKey, ResourceKey[]>();
   for (const part of ownership.model.owned.values()) {

@@ -9,17 +9,22 @@ import type { Ownership, Placed, ResourceKey } from './identity.ts';
  */
 export class Containment {
   readonly #ownership: Ownership;
+  readonly #leaving: ReadonlySet<ResourceKey>;
   readonly #parents = new Map<ResourceKey, readonly ResourceKey[]>();
 
   /** `leaving` has the resources that the run moves or deletes. They count as having no parents. */
   constructor(ownership: Ownership, leaving: ReadonlySet<ResourceKey> = new Set()) {
     this.#ownership = ownership;
-    for (const [key, entries] of ownership.resources)
-      this.#parents.set(key, leaving.has(key) ? [] : entries.flatMap((entry) => this.#namedParents(entry)));
+    this.#leaving = leaving;
   }
 
   parentsOf(key: ResourceKey): readonly ResourceKey[] {
-    return this.#parents.get(key) ?? [];
+    const known = this.#parents.get(key);
+    if (known !== undefined) return known;
+    const entries = this.#leaving.has(key) ? [] : (this.#ownership.resources.get(key) ?? []);
+    const parents = entries.flatMap((entry) => this.#namedParents(entry));
+    this.#parents.set(key, parents);
+    return parents;
   }
 
   ancestorsOf(key: ResourceKey): readonly ResourceKey[] {
@@ -43,14 +48,6 @@ export class Containment {
     return reversed(new Map(resources.map((owned) => [owned.urn, needsOf(owned)])));
   }
 
-  /** Maps each resource's URN to the URNs of the other `resources` that are inside it, at any depth. */
-  contentsAmong(resources: readonly Owned[]): Edges {
-    const urns = new Map(resources.map(({ urn }) => [this.#ownership.keyOf(urn), urn]));
-    return reversed(
-      new Map([...urns].map(([key, urn]) => [urn, this.ancestorsOf(key).flatMap((outer) => urns.get(outer) ?? [])])),
-    );
-  }
-
   /**
    * For a resource whose facts name no owned parent: every owned resource that might contain it. For example, any
    * folder might contain a project whose parent is unknown. Empty if the facts do name an owned parent.
@@ -65,7 +62,7 @@ export class Containment {
   }
 
   #withAncestors(keys: readonly ResourceKey[]): readonly ResourceKey[] {
-    return [...closureOf(keys, this.#parents)] as ResourceKey[];
+    return [...closureOf(keys, { get: (key) => this.parentsOf(key as ResourceKey) })] as ResourceKey[];
   }
 
   #namedParents(placed: Placed): readonly ResourceKey[] {

@@ -1,10 +1,10 @@
 import type { Owned } from '../core/log/fold.ts';
 import { isOtherMark, markInside } from '../core/steps/creation-mark.ts';
 import type { Observation } from '../core/steps/resource.ts';
+import type { Related } from './deletion.ts';
 import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './identity.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';
-import type { Deletion } from './retention.ts';
 import { type Fates, fatesOf } from './riders.ts';
 
 /** Reads an owned resource from the cloud. Answers null if this run can't or must not read that resource. */
@@ -42,7 +42,7 @@ export interface Remaining extends Fates {
  * deleted by hand does not keep its project. Another stack's resource, or one that can't be deleted at all, is not
  * read.
  */
-export async function retainedUnlessGone(deletion: Deletion, read: ReadOwned): Promise<Remaining> {
+export async function retainedUnlessGone(deletion: Related, read: ReadOwned = async () => null): Promise<Remaining> {
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
   const { retained, riders } = fatesOf(deletion);

@@ -5,9 +5,9 @@ import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
 import { rivalsOf } from './claims.ts';
-import type { Containment, Uses } from './containment.ts';
-import type { Ownership, Placed, ResourceKey } from './identity.ts';
-import type { LiveResources } from './live-guards.ts';
+import type { Candidate, Leftover, Related } from './deletion.ts';
+import type { Placed, ResourceKey } from './identity.ts';
+import { type Rule, waives } from './waivers.ts';
 
 /** Why a resource is kept from deletion. */
 export interface Reason {
@@ -15,7 +15,7 @@ export interface Reason {
    * The class of the reason. `shared` means that the resource stays only because another stack claims it, so this stack
    * may give up its own claim.
    */
-  readonly kind: 'shared' | 'protected' | 'found' | 'undeletable' | 'contained' | 'part' | 'needed';
+  readonly kind: 'shared' | 'protected' | 'found' | 'declared' | 'undeletable' | 'contained' | 'part' | 'needed';
   /** The reason as data. The plan shows it as the step's `held`, and the plan's digest covers it. */
   readonly why: Phrase;
   /** Tells the user how to get the resource deleted, in cases where applying `protect: false` to it would not do. */
@@ -23,10 +23,9 @@ export interface Reason {
 }
 
 /**
- * Collects the resources that a destroy, prune, clean-up or rollback must keep, each with its reason. A kept resource
- * also keeps every resource that it needs, directly or indirectly.
+ * Collects the candidates that must stay, each with its reason.
  */
-export class Retention<Key> {
+class Retention<Key> {
   readonly reasons = new Map<Key, Reason>();
   readonly #blocked = new Set<Key>();
   readonly #names: ReadonlyMap<Key, string>;
@@ -73,101 +72,51 @@ export class Retention<Key> {
   }
 }
 
-/** An owned resource that the run deletes, unless a rule of retention keeps it. */
-export interface Candidate {
-  readonly owned: Owned;
-  /** The resource's name in messages: its step's address, or its URN if it has no step. */
-  readonly name: string;
-  /** The resource's owner is another stack than the step's. */
-  readonly isForeign?: boolean;
-  /** The step's stack has already given up its claim, and another stack still owns the resource. */
-  readonly isLeft?: boolean;
-  /** The resource's step says `protect: true`. */
-  readonly isProtected?: boolean;
-  /** Why the resource can't be deleted at all. Undefined if it can be deleted. */
-  readonly whyUndeletable?: Phrase | undefined;
-  /** The resources that the candidate's step needs, in addition to the containers and dependencies in its facts. */
-  readonly needs?: readonly ResourceKey[];
-}
-
-interface Dependant {
-  readonly name: Phrase;
-  readonly needs: readonly ResourceKey[];
-}
-
-/** An owned resource that a destroy leaves behind, because the destroy has no step for it. */
-interface Leftover extends Dependant {
-  readonly resource: Placed;
-  /** The candidates that the cloud refuses to delete while this leftover exists. */
-  readonly blocks: readonly ResourceKey[];
-}
-
-export interface Deletion {
-  readonly ownership: Ownership;
-  readonly containment: Containment;
-  readonly candidates: readonly Candidate[];
-  /** Resources that stay because a playbook still declares them. `excluded` stay because the run leaves them out. */
-  readonly declared?: readonly Placed[];
-  readonly excluded?: readonly Placed[];
-  /** Says why the `excluded` resources stay, if `--exclude` is not the only cause. */
-  readonly whyExcluded?: 'user_not_pruned';
-  /**
-   * Lists the resources that a given resource uses, such as its API. A resource that stays keeps those resources too.
-   */
-  readonly uses?: Uses;
-  /**
-   * Lists the resources that a given resource needs without naming them, such as the NAT of its network. A kept
-   * candidate or an excluded resource keeps those resources too.
-   */
-  readonly needs?: Uses;
-  /** Further resources that stay. Each keeps its `needs`, with the reason "needed by <name>". */
-  readonly users?: readonly Dependant[];
-  /**
-   * Owned resources without a step. Each keeps its `needs`, as `users` do, unless it will be deleted together with its
-   * container. A leftover that blocks its container's delete does keep its needs.
-   */
-  readonly leftovers?: readonly Leftover[];
-  readonly live?: LiveResources;
-  readonly includeFound: boolean;
-  /**
-   * Found grants and APIs that are treated as if the stack had made them, because they go with a resource that it made.
-   */
-  readonly riders?: ReadonlyMap<ResourceKey, unknown>;
-  /**
-   * Whether this container keeps its own stack's contents from deletion. Asked only for a container that is not being
-   * deleted, and that is protected by default and not by `protect: true`.
-   */
-  shieldsByDefault(container: Owned): boolean;
-}
-
 const FOUND = phrase('found');
 const PROTECTED = phrase('protected');
 
-export function guardHint(field: string): string {
+function guardHint(field: string): string {
   return `The cloud's deletion protection is on. Turn ${field} off in its ensure step and apply that first.`;
 }
 
 /**
- * The resources that a destroy, prune or clean-up keeps, with their reasons. The first rule to apply gives the reason.
+ * The rules that keep a candidate, each with the waiver that turns it off. The first rule to apply gives the reason, and
+ * the digests of stored plans cover the reasons. So a new rule goes last.
  */
-export function retainedFrom(deletion: Deletion): ReadonlyMap<ResourceKey, Reason> {
-  const rules = new DeletionRules(deletion);
-  rules.keepProtectedAndFound();
-  rules.keepContentsOfProtected();
-  rules.keepHoldersOfProtected();
-  rules.keepNeedsOfKept();
-  rules.keepNeedsOfBystanders();
-  rules.keepUsedByUnlisted();
-  rules.keepContentsOfKeptStores();
-  rules.keepPossibleParents();
-  rules.keepPartsOfNeeded();
-  // This rule comes after the others so that their reasons win: the digests of stored plans cover those reasons.
-  while (rules.keepUnnamedNeeds()) {
-    rules.keepContentsOfKeptStores();
-    rules.keepPartsOfNeeded();
-  }
+const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule?])[] = [
+  ['keepProtectedAndFound'],
+  ['keepContentsOfProtected', 'containerProtection'],
+  ['keepHoldersOfProtected'],
+  ['keepNeedsOfKept', 'needs'],
+  ['keepNeedsOfBystanders', 'needs'],
+  ['keepUsedByUnlisted', 'needs'],
+  ['keepContentsOfKeptStores', 'containerProtection'],
+  ['keepPossibleParents', 'needs'],
+  ['keepPartsOfNeeded', 'needs'],
+  ['keepUnnamedNeeds', 'needs'],
+  ['keepContainersOfProtected'],
+  ['keepDeclaredElsewhere', 'otherPlaybooks'],
+  ['keepUpkeepOfKept', 'needs'],
+];
+
+/**
+ * The candidates that stay, with their reasons. The found grants and APIs in `riders` count as made by the stack. A kept
+ * resource may keep others by any rule, so the rules run until they keep nothing more.
+ */
+export function retainedFrom(
+  deletion: Related,
+  riders: ReadonlyMap<ResourceKey, unknown>,
+): ReadonlyMap<ResourceKey, Reason> {
+  const rules = new DeletionRules(deletion, riders);
+  const { reasons } = rules.retention;
+  const inForce = RULES.filter(([, waiver]) => waiver === undefined || !waives(deletion.way, waiver));
+  let before: number;
+  do {
+    before = reasons.size;
+    for (const [rule] of inForce) rules[rule]();
+  } while (reasons.size > before);
   rules.leaveSharedToRivals();
-  return rules.retention.reasons;
+  return reasons;
 }
 
 /**
@@ -188,12 +137,14 @@ function claimedBy(claims: readonly Owned[]): Phrase {
 
 class DeletionRules {
   readonly retention: Retention<ResourceKey>;
-  readonly #deletion: Deletion;
+  readonly #deletion: Related;
+  readonly #riders: ReadonlyMap<ResourceKey, unknown>;
   readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
 
-  constructor(deletion: Deletion) {
+  constructor(deletion: Related, riders: ReadonlyMap<ResourceKey, unknown>) {
     const { ownership, containment, candidates } = deletion;
     this.#deletion = deletion;
+    this.#riders = riders;
     this.#candidates = new Map(candidates.map((candidate) => [ownership.keyOf(candidate.owned.urn), candidate]));
     const names = new Map([...this.#candidates].map(([key, { name }]) => [key, name]));
     this.retention = new Retention(names, (key) => [
@@ -206,11 +157,11 @@ class DeletionRules {
   keepProtectedAndFound(): void {
     const { ownership, candidates } = this.#deletion;
     for (const candidate of candidates.filter(({ isForeign }) => !isForeign)) {
-      const { owned, isProtected, whyUndeletable } = candidate;
+      const { owned, step, whyUndeletable } = candidate;
       const key = ownership.keyOf(owned.urn);
       const guard = this.#guardOf(owned);
       if (guard !== null) this.retention.keep(key, 'protected', PROTECTED, guardHint(guard));
-      else if (isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', PROTECTED);
+      else if (step?.isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', PROTECTED);
       else if (this.#rivalsOf(candidate).length > 0)
         this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#rivalsOf(candidate)));
       else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
@@ -229,8 +180,7 @@ class DeletionRules {
   /** Keeps a resource whose delete would take a protected resource along, such as a machine with a protected disk. */
   keepHoldersOfProtected(): void {
     for (const [key, { owned }] of this.#candidates) {
-      const taken = this.#deletion.ownership.takenAlongBy(owned, this.#liveOf(owned));
-      const data = taken.find((one) => this.#isProtected(one));
+      const data = this.#takenAlongBy(owned).find((one) => this.#isProtected(one));
       if (data === undefined) continue;
       const hint = `Apply protect: false to ${data.urn}, or detach it.`;
       this.retention.keep(key, 'needed', phrase('takes_protected_along', data.urn), hint);
@@ -267,7 +217,7 @@ class DeletionRules {
    * only found or share with another stack, or a resource that is still declared or is excluded from the run.
    */
   keepNeedsOfBystanders(): void {
-    const { ownership, containment, candidates, declared = [], excluded = [] } = this.#deletion;
+    const { ownership, containment, candidates, staying: { declared = [], excluded = [] } = {} } = this.#deletion;
     const ours = new Set(candidates.flatMap(({ isForeign, owned }) => (isForeign ? [] : [owned])));
     const stacks = new Set([...ours].map(({ stack }) => stack));
     for (const owned of [...ownership.model.owned.values()].filter((item) => !ours.has(item))) {
@@ -279,7 +229,8 @@ class DeletionRules {
         this.retention.keepNeedsOf(key, phrase('user_is', this.#nameOf(key), claimedBy(claimsOn(owned))));
     }
     const needsOf = (placed: Placed) => [...containment.around(placed), ...this.#usedBy(placed)];
-    for (const placed of declared) this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn));
+    for (const placed of [...this.#strangers(), ...declared])
+      this.retention.keepNeeded(needsOf(placed), phrase('user_declared', placed.urn));
     for (const placed of excluded) this.retention.keepNeeded(needsOf(placed), this.#excludedName(placed));
   }
 
@@ -325,13 +276,11 @@ class DeletionRules {
 
   /**
    * Keeps from deletion the resources that kept or excluded resources need without naming them, such as routes and NAT.
-   * It also keeps the needs of the deletion's `users` and `leftovers`, which are further resources that stay. Returns
-   * whether it kept any resource that was not kept before.
+   * It also keeps the needs of the deletion's `users` and `leftovers`, which are further resources that stay.
    */
-  keepUnnamedNeeds(): boolean {
-    const { needs = () => [], users = [], leftovers = [], excluded = [] } = this.#deletion;
+  keepUnnamedNeeds(): void {
+    const { needs, staying: { users = [], leftovers = [], excluded = [] } = {} } = this.#deletion;
     const { reasons } = this.retention;
-    const before = reasons.size;
     for (const user of users) this.retention.keepNeeded(user.needs, user.name);
     this.retention.passOver(leftovers.flatMap((one) => this.#blockedBy(one)));
     for (const one of leftovers) if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name);
@@ -341,7 +290,50 @@ class DeletionRules {
       const kept = this.#candidates.get(key);
       if (kept !== undefined) this.retention.keepNeeded(needs(kept.owned), phrase('user_kept', kept.name));
     }
-    return reasons.size > before;
+  }
+
+  /** Keeps a container whose delete would take along a resource with `protect: true` or the cloud's own protection. */
+  keepContainersOfProtected(): void {
+    for (const [key, { owned }] of this.#candidates) {
+      const inner = this.#contentsOf(owned).find((one) => this.#guardOf(one) !== null || this.#saysProtect(one));
+      if (inner === undefined) continue;
+      const hint = `It contains ${inner.urn}, which is protected. Release that resource first.`;
+      this.retention.keep(key, 'needed', phrase('takes_protected_along', inner.urn), hint);
+    }
+  }
+
+  /** Keeps a resource that another playbook of the stack declares, or whose delete would take such a resource along. */
+  keepDeclaredElsewhere(): void {
+    const { elsewhere } = this.#deletion.staying ?? {};
+    if (elsewhere === undefined) return;
+    const hint = 'Destroy that playbook first, or remove the step from it.';
+    for (const [key, { owned, isForeign }] of this.#candidates) {
+      if (isForeign || this.retention.reasons.has(key)) continue;
+      const why = elsewhere(owned);
+      if (why !== undefined) this.retention.keep(key, 'declared', why, 'Remove its step from that playbook first.');
+      for (const inner of why === undefined ? [...this.#contentsOf(owned), ...this.#takenAlongBy(owned)] : []) {
+        const declared = elsewhere(inner);
+        if (declared !== undefined)
+          this.retention.keep(key, 'declared', phrase('takes_declared_along', inner.urn, declared), hint);
+      }
+    }
+  }
+
+  /**
+   * Keeps the billing link and the enabled APIs of a project that is kept for any reason, even if they have
+   * `protect: false`. A project that the stack gives up keeps none.
+   */
+  keepUpkeepOfKept(): void {
+    const { containment, found } = this.#deletion;
+    const isKept = (key: ResourceKey) => {
+      const candidate = this.#candidates.get(key);
+      if (candidate === undefined || !this.retention.reasons.has(key)) return false;
+      return this.#rivalsOf(candidate).length === 0 && (found !== 'release' || isMade(candidate.owned));
+    };
+    for (const key of [...this.#candidates.keys()].filter((one) => this.#has(one, 'isUpkeep'))) {
+      const project = containment.parentsOf(key).find(isKept);
+      if (project !== undefined) this.retention.keep(key, 'part', phrase('kept_with', this.#nameOf(project)));
+    }
   }
 
   /**
@@ -364,8 +356,34 @@ class DeletionRules {
   }
 
   #staysAsFound(owned: Owned): boolean {
-    const { ownership, includeFound, riders } = this.#deletion;
-    return !includeFound && !isMade(owned) && !riders?.has(ownership.keyOf(owned.urn));
+    const { way, ownership, found } = this.#deletion;
+    if (found === 'delete' || waives(way, 'claim')) return false;
+    return !isMade(owned) && !this.#riders.has(ownership.keyOf(owned.urn));
+  }
+
+  /** The owned resources that are neither candidates nor excluded, and that no step of the run moves or deletes. */
+  #strangers(): readonly Owned[] {
+    const { way, ownership, candidates, leaving, staying: { excluded = [] } = {} } = this.#deletion;
+    if (waives(way, 'needsOfStrangers')) return [];
+    const known = new Set([...candidates.map(({ owned }) => owned), ...excluded]);
+    return [...ownership.model.owned.values()].filter(
+      (one) => !known.has(one) && !leaving?.has(ownership.keyOf(one.urn)),
+    );
+  }
+
+  /** The owned resources inside `owned`, at any depth, that the cloud deletes together with it. */
+  #contentsOf(owned: Owned): readonly Owned[] {
+    const { ownership, absent } = this.#deletion;
+    const all = new Set([owned]);
+    for (const { urn, resourceId } of all)
+      for (const inner of [urn, resourceId ?? ''].flatMap((name) => ownership.deletedWith(name)))
+        if (!absent?.has(ownership.keyOf(inner.urn))) all.add(inner);
+    return [...all].slice(1);
+  }
+
+  #takenAlongBy(owned: Owned): readonly Owned[] {
+    const { ownership, absent } = this.#deletion;
+    return ownership.takenAlongBy(owned, this.#liveOf(owned)).filter(({ urn }) => !absent?.has(ownership.keyOf(urn)));
   }
 
   #blockedBy({ blocks }: Leftover): readonly ResourceKey[] {
@@ -373,8 +391,9 @@ class DeletionRules {
   }
 
   #goesAlong(leftover: Leftover): boolean {
-    const { ownership, containment } = this.#deletion;
+    const { ownership, containment, staying } = this.#deletion;
     const { resource } = leftover;
+    if (staying?.elsewhere?.(resource) !== undefined) return false;
     const blocked = this.#blockedBy(leftover);
     if (containment.around(resource).some((key) => blocked.includes(key))) return false;
     const isDeleted = (key: ResourceKey) =>
@@ -383,11 +402,12 @@ class DeletionRules {
   }
 
   #rivalsOf({ owned, isLeft }: Candidate): readonly Owned[] {
+    if (waives(this.#deletion.way, 'claim')) return [];
     return isLeft ? claimsOn(owned) : rivalsOf(this.#deletion.ownership, owned);
   }
 
   #excludedName({ urn }: Placed): Phrase {
-    return phrase(this.#deletion.whyExcluded ?? 'user_excluded', urn);
+    return phrase(this.#deletion.staying?.whyExcluded ?? 'user_excluded', urn);
   }
 
   /**
@@ -419,7 +439,9 @@ class DeletionRules {
 
   #shields(container: ResourceKey, inner: Owned): boolean {
     if (this.#candidates.has(container)) return this.retention.reasons.get(container)?.kind === 'protected';
-    const { ownership, shieldsByDefault } = this.#deletion;
+    const { way, ownership, staying: { excluded = [] } = {} } = this.#deletion;
+    const shieldsByDefault = (outer: Owned) =>
+      !waives(way, excluded.includes(outer) ? 'defaultOfExcludedContainer' : 'defaultOfDeclaredContainer');
     return this.#entriesOf(container).some((outer) => {
       // The cloud's deletion protection on a container keeps the contents, as `protect: true` does. Grants are the
       // exception: they must always be revocable.
@@ -430,7 +452,15 @@ class DeletionRules {
   }
 
   #isProtected(owned: Owned): boolean {
-    return this.#deletion.ownership.isProtected(owned, this.#liveOf(owned));
+    const { way, ownership } = this.#deletion;
+    if (waives(way, 'defaultProtection')) return this.#guardOf(owned) !== null || this.#saysProtect(owned);
+    return ownership.isProtected(owned, this.#liveOf(owned));
+  }
+
+  /** Whether the log has `protect: true` for the resource, under any of its URNs. */
+  #saysProtect({ urn }: Owned): boolean {
+    const { ownership } = this.#deletion;
+    return [{ urn }, ...ownership.ownedAs(urn)].some((one) => ownership.model.protection.get(one.urn) === true);
   }
 
   #guardOf(owned: Owned): string | null {
@@ -454,10 +484,10 @@ class DeletionRules {
   }
 
   #usedBy(placed: Placed | undefined): readonly ResourceKey[] {
-    return (placed && this.#deletion.uses?.(placed)) ?? [];
+    return (placed && this.#deletion.uses(placed)) ?? [];
   }
 
   #stepNeeds(key: ResourceKey): readonly ResourceKey[] {
-    return this.#candidates.get(key)?.needs ?? [];
+    return this.#candidates.get(key)?.step?.needs ?? [];
   }
 }

@@ -4,8 +4,10 @@
 import { isMade, type Owned } from '../core/log/fold.ts';
 import { phrase } from '../core/steps/phrases.ts';
 import { holdersOfParts } from './built-in-parts.ts';
+import type { Related } from './deletion.ts';
 import type { ResourceKey } from './identity.ts';
-import { type Deletion, type Reason, retainedFrom } from './retention.ts';
+import { type Reason, retainedFrom } from './retention.ts';
+import { waives } from './waivers.ts';
 
 export interface Fates {
   readonly retained: ReadonlyMap<ResourceKey, Reason>;
@@ -20,26 +22,31 @@ export interface Fates {
  * removed from `riders`, so that it stays as found, and the decision is made again. A built-in part is a rider too,
  * and is kept if none of its holders goes.
  */
-export function fatesOf(deletion: Deletion, found = possibleRiders(deletion), parts = holdersOfParts(deletion)): Fates {
+export function fatesOf(deletion: Related): Fates {
+  if (waives(deletion.way, 'riders')) return { retained: retainedFrom(deletion, new Map()), riders: new Map() };
+  return fatesWith(deletion, possibleRiders(deletion), holdersOfParts(deletion));
+}
+
+function fatesWith(deletion: Related, found: Fates['riders'], parts: ReturnType<typeof holdersOfParts>): Fates {
   const riders = new Map(found);
   for (const [part, [holder]] of parts) if (holder !== undefined) riders.set(part, holder);
   const candidates = deletion.candidates.map((one) => {
     const isAlone = parts.get(deletion.ownership.keyOf(one.owned.urn))?.length === 0;
     return isAlone ? { ...one, whyUndeletable: one.whyUndeletable ?? phrase('built_in_part') } : one;
   });
-  const retained = retainedFrom({ ...deletion, candidates, riders });
+  const retained = retainedFrom({ ...deletion, candidates }, riders);
   const goes = (rider: ResourceKey, holder: ResourceKey) => !retained.has(rider) && !retained.has(holder);
   if ([...riders].every(([rider, holder]) => goes(rider, holder))) return { retained, riders };
-  return fatesOf(
+  return fatesWith(
     deletion,
     new Map([...found].filter(([rider, holder]) => goes(rider, holder))),
     new Map([...parts].map(([part, holders]) => [part, holders.filter((holder) => goes(part, holder))])),
   );
 }
 
-function possibleRiders({ ownership, containment, candidates, includeFound }: Deletion): Fates['riders'] {
+function possibleRiders({ ownership, containment, candidates, found }: Related): Fates['riders'] {
   const riders = new Map<ResourceKey, ResourceKey>();
-  if (includeFound) return riders;
+  if (found === 'delete') return riders;
   const created = candidates.filter(
     ({ owned, isForeign }) => !isForeign && isMade(owned) && owned.origin !== 'adopted',
   );

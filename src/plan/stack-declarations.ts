@@ -4,9 +4,11 @@
 import { type Diagnostic, DiagnosticError, diagnostic, isError } from '../core/diagnostics.ts';
 import { UNSCOPED } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
-import { localAddress, type Playbook, playbooksIn } from '../core/steps/step.ts';
-import { displayObject, lazily } from '../core/values/value.ts';
-import type { Ownership, Placed } from '../ownership/identity.ts';
+import { phrase } from '../core/steps/phrases.ts';
+import { type Playbook, playbooksIn } from '../core/steps/step.ts';
+import { lazily } from '../core/values/value.ts';
+import type { Staying } from '../ownership/deletion.ts';
+import type { Ownership } from '../ownership/identity.ts';
 import {
   Declarations,
   type Declarer,
@@ -23,18 +25,6 @@ export type StackPorts = Pick<EnginePorts, 'catalogues' | 'otherPlaybooks'>;
 export interface GivenPlaybooks extends Linking {
   /** The resource that each step's read found, by step address. A step that was not read has no entry. */
   readonly resolved?: ReadonlyMap<string, Resolved>;
-}
-
-/** The declarations of the listed playbooks that the run was not given. */
-export interface DeclaredElsewhere {
-  /** The step that ensures the resource, under any of its URNs, in a stack of this run that claims it. */
-  declarerOf(
-    urn: string,
-  ): { readonly playbook: string; readonly address: string; readonly isProtected: boolean } | undefined;
-  /** The resources that those playbooks ensure. Their containers, and the resources that they use, must stay. */
-  readonly resources: readonly Placed[];
-  /** The errors of the playbooks that do not load. Such a playbook may declare anything. */
-  readonly errors: readonly Diagnostic[];
 }
 
 /** Some claims, split by whether a playbook of the stack still declares their resources. */
@@ -104,7 +94,7 @@ export class StackDeclarations {
    * The steps of the other playbooks that ensure the resource in a stack of this run. If some of those stacks claim the
    * resource, only they count. A step without a stack may be applied in any stack.
    */
-  async ensurers(): Promise<(urn: string) => readonly Declarer[]> {
+  readonly ensurers = lazily(async (): Promise<(urn: string) => readonly Declarer[]> => {
     const { declarations } = await this.others();
     const ofRun = stacksOfPlaybooks(this.#run.playbooks, this.#run.options);
     return (urn) => {
@@ -120,7 +110,7 @@ export class StackDeclarations {
             item?.spec.kind !== 'delete' && !isDoubtful && isOfStack(item?.stack ?? step.stack),
         );
     };
-  }
+  });
 }
 
 /** The part of `Planning` that says which stack a run is in. */
@@ -141,30 +131,22 @@ export function stackOf({ ports, ownership, prepared: { playbook, declared, opti
   return stack;
 }
 
-/** Loads the playbooks that infra.yaml lists for the run's stacks, and that the run was not given. */
-export async function declaredElsewhere(run: StackRun): Promise<DeclaredElsewhere> {
+/**
+ * Loads the playbooks that infra.yaml lists and that the run was not given, and says why a resource stays for one of
+ * them. A playbook that does not load keeps the resources that a playbook of unknown name has recorded.
+ */
+export async function declaredElsewhere(run: StackRun): Promise<Staying['elsewhere']> {
+  if (run.ports.otherPlaybooks === undefined) return undefined;
   const stack = stackOf(run);
-  const [{ declarations, errors }, ensurersOf] = await Promise.all([stack.others(), stack.ensurers()]);
-  const ensuring = declarations.declarers.filter(({ item }) => item.spec.kind === 'ensure');
-  return {
-    declarerOf(urn) {
-      const all = ensurersOf(urn);
-      const found = all.find(({ step }) => step.protect === true) ?? all[0];
-      return (
-        found && {
-          playbook: found.playbook.path,
-          address: localAddress(found.step),
-          isProtected: found.step.protect === true,
-        }
-      );
-    },
-    resources: ensuring.map(({ item: { spec, declaration }, step, urn }) => ({
-      provider: spec.provider,
-      resourceType: spec.resourceType,
-      urn: urn ?? step.address,
-      lastDesired: displayObject(declaration.desired),
-    })),
-    errors,
+  const [{ names, errors }, ensurersOf] = await Promise.all([stack.others(), stack.ensurers()]);
+  const isKnown = (name: string | null) =>
+    name === null || names.has(name) || playbooksIn(run.prepared.playbook).some((one) => one.name === name);
+  return ({ urn }) => {
+    const [declarer] = ensurersOf(urn);
+    if (declarer !== undefined) return phrase('declared_by', declarer.playbook.name);
+    const claims = errors.length === 0 ? [] : run.ownership.ownedAs(urn);
+    const authors = claims.flatMap(({ playbook, formerPlaybooks = [] }) => [playbook, ...formerPlaybooks]);
+    return authors.every(isKnown) ? undefined : phrase('maybe_declared');
   };
 }
 

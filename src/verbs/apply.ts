@@ -14,7 +14,7 @@ import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
 import { startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
-import { stacksOfPlaybooks } from '../plan/deletion/undeclared.ts';
+import { stacksOfPlaybooks } from '../plan/declarations.ts';
 import { planAsConfirmed } from '../plan/digest/older-plans.ts';
 import { newPlaces } from '../plan/guard.ts';
 import { staysOpen } from '../plan/intents/unanswered-creates.ts';

@@ -10,29 +10,28 @@ import {
   isKnown,
   type Json,
   jsonEquals,
-  objectOf,
   type Reference,
   referencesIn,
   undecidedIn,
 } from '../core/values/value.ts';
-import { underEachUrn } from '../ownership/claims.ts';
-import { Containment, usesAmong } from '../ownership/containment.ts';
-import { ownedReader, type ReadOwned, retainedUnlessGone } from '../ownership/gone.ts';
+import { Containment } from '../ownership/containment.ts';
+import type { Candidate, Container, Deletion } from '../ownership/deletion.ts';
+import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
-import { keptNeedsAmong } from '../ownership/needs.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Reason } from '../ownership/retention.ts';
 import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
 import { readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
+import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/plan-deletions.ts';
 import { notPruned } from '../plan/deletion/removals.ts';
 import { followsEphemeralStack } from '../plan/ephemeral.ts';
 import type { IntendedVerdict, PreparedStep } from '../plan/prepare/link.ts';
 import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { Settlement } from '../plan/step-run.ts';
-import { findLeftovers, type Leftovers, needsOfTheRest, takePrunedAlong } from './destroy/leftovers.ts';
+import { findLeftovers, type Leftovers, needsOfTheRest } from './destroy/leftovers.ts';
 import { asDeleteSteps, ownedOnes, type Teardown, type Teardowns } from './destroy/steps.ts';
 
 /**
@@ -47,20 +46,19 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
   const leftovers = await findLeftovers({ ...planning, ownership: logged, settledBefore: settled }, ensured);
   const { ownership } = leftovers;
   const all: Teardowns = new Map([...ensured, ...leftovers.pruned]);
-  const containment = new Containment(ownership);
-  const gone = await holdRetained({ ...planning, ownership }, all, leftovers, containment);
-  blockForeign(all, ownership, containment);
-  takePrunedAlong(all, ownership, containment);
+  const within = { ...planning, ownership };
+  const plan = await planTeardowns(within, all, leftovers);
+  const blocked = blockedByForeign(all, ownership);
   const taking = new Map<string, Teardown>();
   for (const [address, one] of all) {
-    const verdict = verdictFor(one, all, settled.get(address));
+    const judged = judge(within, one, { all, plan, blocked: blocked.get(address), settled: settled.get(address) });
     // A resource that the stack never owned needs no step when its container takes it along.
     const isUnrecorded = one.owned === null && one.tombstone === null && !settled.has(address);
-    if (verdict?.kind !== 'within' || !isUnrecorded)
-      taking.set(address, { ...one, item: { ...one.item, gone }, verdict });
+    if (judged.verdict?.kind !== 'within' || !isUnrecorded)
+      taking.set(address, { ...one, item: { ...one.item, gone: plan.gone }, ...judged });
   }
   const diagnostics = [...base.diagnostics, ...formerResources(base, all, ownership), ...leftovers.diagnostics];
-  const prepared = asDeleteSteps({ ...base, diagnostics }, taking, ownership, containment);
+  const prepared = asDeleteSteps({ ...base, diagnostics }, taking, plan.order);
   return { ...planning, ownership, settledBefore: settled, undeclared: leftovers.undeclared, prepared };
 }
 
@@ -77,7 +75,7 @@ async function ensuredResources(planning: Planning, ownership: Ownership): Promi
     const owned = recorded === null ? byIds : ownership.entryOf(recorded);
     const tombstone = owned === null ? (ownership.model.tombstones.get(urn ?? '') ?? null) : null;
     const why = shiftedPosition(item, owned);
-    all.set(address, { item, urn, owned, tombstone, held: null, verdict: why && { kind: 'blocked', why } });
+    all.set(address, { item, urn, owned, tombstone, verdict: why && { kind: 'blocked', why } });
   }
   return all;
 }
@@ -159,57 +157,80 @@ function formerResources({ declared, playbook }: Prepared, all: Teardowns, owner
   );
 }
 
-/** Returns the resources that would be held, but are gone. */
-async function holdRetained(planning: Planning, all: Teardowns, leftovers: Leftovers, containment: Containment) {
-  const { ownership, sessionOf } = planning;
-  const { includeFound } = planning.prepared.options;
+async function planTeardowns(planning: Planning, all: Teardowns, leftovers: Leftovers): Promise<DeletionPlan> {
+  const { ownership, sessionOf, openIntents, prepared } = planning;
   const readers = ownedOnes(all).map(({ owned, item }) => ({ owned, open: () => planning.open(item) }));
-  const live = await readLiveGuards(ownership, readers, sessionOf);
-  const candidates = ownedOnes(all).map((one) => ({
-    owned: one.owned,
-    name: one.item.step.address,
-    isForeign: isForeign(one),
-    isLeft: isLeft(one),
-    isProtected: declaresProtection(one.item, one.owned, ownership),
-    whyUndeletable: one.whyUndeletable,
-    needs: ownedNeeds(one, all, ownership),
-  }));
-  const resources = candidates.map(({ owned }) => owned);
-  const uses = usesAmong(ownership, resources);
-  const rest = await needsOfTheRest(planning, leftovers, all, containment);
-  const rules = {
-    uses,
-    needs: keptNeedsAmong(ownership, resources),
-    ...rest,
-    includeFound,
-    shieldsByDefault: () => true,
+  const deletion: Deletion = {
+    way: 'destroy',
+    ownership,
+    candidates: ownedOnes(all).map((one) => candidateOf(one, all, ownership)),
+    live: await readLiveGuards(ownership, readers, sessionOf),
+    staying: await needsOfTheRest(planning, leftovers, all),
+    found: prepared.options.includeFound ? 'delete' : 'keep',
   };
-  const read = underBothNames(planning, all, ownedReader(ownership, readers, sessionOf, planning.openIntents));
-  const deletion = { ownership, containment, candidates, live, ...rules };
-  const { retained, riders, gone } = await retainedUnlessGone(deletion, read);
-  const addresses = new Map(candidates.map(({ owned, name }) => [ownership.keyOf(owned.urn), name]));
-  for (const one of ownedOnes(all)) {
-    const key = ownership.keyOf(one.owned.urn);
-    const [kept, holder] = [retained.get(key), riders.get(key)];
-    if (kept?.kind === 'shared')
-      one.verdict ??= {
-        kind: 'shared',
-        claims: isLeft(one) ? [] : underEachUrn(ownership, one.owned),
-        text: phraseText(kept.why),
-      };
-    else if (kept !== undefined)
-      one.held = { reason: 'retained', why: kept.why, isProtected: kept.kind === 'protected' };
-    one.remark = kept && one.held !== null ? remarkOn(planning, one, kept) : undefined;
-    if (gone.has(key)) one.verdict ??= { kind: 'gone' };
-    const container = holder && addresses.get(holder);
-    if (container !== undefined) one.verdict ??= { kind: 'within', container };
+  const read = ownedReader(ownership, readers, sessionOf, openIntents);
+  return await planDeletions(deletion, underBothNames(planning, all, read));
+}
+
+function candidateOf(one: Teardown & { readonly owned: Owned }, all: Teardowns, ownership: Ownership): Candidate {
+  const { owned, item, whyUndeletable } = one;
+  const candidate = { owned, name: item.step.address, isForeign: isForeign(one), isLeft: isLeft(one), whyUndeletable };
+  if (item.isPruned) return candidate;
+  const step = {
+    isProtected: declaresProtection(item, owned, ownership),
+    isAuthoritative: item.declaration.authority !== undefined,
+    needs: ownedNeeds(one, all, ownership),
+    containers: containersOf(one, all),
+  };
+  return { ...candidate, step };
+}
+
+/** The stack's resources among those that a step needs, including those that an interrupted destroy has deleted. */
+function containersOf({ item }: Teardown, all: Teardowns): readonly Container[] {
+  return item.declaration.needs.flatMap((name) => {
+    const outer = all.get(name);
+    const entry = outer?.owned ?? outer?.tombstone;
+    if (outer === undefined || entry?.stack !== stackName(outer.item.stack)) return [];
+    const resourceId = outer.owned?.resourceId ?? outer.tombstone?.resource_id ?? null;
+    const { provider, resourceType } = outer.item.spec;
+    return { name, urn: entry.urn, provider, resourceType, resourceId };
+  });
+}
+
+interface Findings {
+  readonly all: Teardowns;
+  readonly plan: DeletionPlan;
+  /** Set if the resource is another stack's, or contains such a resource. */
+  readonly blocked: IntendedVerdict | undefined;
+  readonly settled: Settlement | undefined;
+}
+
+/** Turns a resource's outcome into its step's verdict. A null verdict has the planner read the resource and delete it. */
+function judge(planning: Planning, one: Teardown, findings: Findings): Pick<Teardown, 'held' | 'verdict'> {
+  const { all, plan, blocked, settled } = findings;
+  const outcome = plan.outcomes.get(one.item.step.address);
+  if (blocked !== undefined && isForeign(one)) return { verdict: blocked };
+  if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return { verdict: unowned(one) };
+  if (outcome?.kind === 'keep') {
+    const { why, kind } = outcome.reason;
+    const remark = remarkOn(planning, one, outcome.reason);
+    const held = { reason: 'retained', why, isProtected: kind === 'protected' } as const;
+    return { held, verdict: { kind: 'kept', ...(remark && { why: remark }) } };
   }
-  return gone;
+  if (one.verdict !== null) return { verdict: one.verdict };
+  if (outcome === undefined) {
+    const container = plan.carrierAmong(containersOf(one, all), one.item.spec);
+    return { verdict: container === undefined ? unowned(one) : { kind: 'within', container } };
+  }
+  const isRemoved = outcome.kind === 'delete' || outcome.kind === 'within';
+  return { verdict: isRemoved && blocked !== undefined ? blocked : verdictOf(outcome) };
 }
 
 function remarkOn(planning: Planning, { item, whyUndeletable }: Teardown, kept: Reason): Diagnostic | undefined {
   if (item.isPruned) return notPruned(planning, item, kept, whyUndeletable);
-  return kept.hint === undefined ? undefined : diagnostic('PROTECTED', hintText(kept.hint), { severity: 'warning' });
+  if (kept.hint === undefined) return undefined;
+  if (kept.kind !== 'declared') return diagnostic('PROTECTED', hintText(kept.hint), { severity: 'warning' });
+  return diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(kept.why)}.`, { severity: 'warning', hint: kept.hint });
 }
 
 /** A resource that the playbook spells in another way than the log is absent only if both spellings find nothing. */
@@ -231,52 +252,26 @@ function declaresProtection(item: PreparedStep, owned: Owned, ownership: Ownersh
   return step.protect === true || ownership.guardOf(spec, displayObject(declaration.desired)) !== null;
 }
 
-/** A declared resource of another stack is blocked, and so is everything that it needs. */
-function blockForeign(all: Teardowns, ownership: Ownership, containment: Containment): void {
+/** By address. A declared resource of another stack is blocked, and so is everything that it needs. */
+function blockedByForeign(all: Teardowns, ownership: Ownership): ReadonlyMap<string, IntendedVerdict> {
+  const containment = new Containment(ownership);
+  const blocked = new Map<string, IntendedVerdict>();
   const needed = new Map<ResourceKey, { readonly address: string; readonly owner: string }>();
   for (const one of ownedOnes(all).filter(isForeign)) {
     const owner = `stack ${JSON.stringify(one.owned.stack)} owns it`;
-    one.verdict = { kind: 'blocked', why: notOurs(one.item, owner, 'Destroy it in that stack.') };
+    blocked.set(one.item.step.address, { kind: 'blocked', why: notOurs(one.item, owner, 'Destroy it in that stack.') });
     const keys = [...ownedNeeds(one, all, ownership), ownership.keyOf(one.owned.urn)];
     for (const key of keys.flatMap((inner) => [inner, ...containment.ancestorsOf(inner)]))
       if (!needed.has(key)) needed.set(key, { address: one.item.step.address, owner });
   }
   for (const one of ownedOnes(all)) {
     const user = needed.get(ownership.keyOf(one.owned.urn));
-    if (user === undefined) continue;
+    if (user === undefined || isForeign(one)) continue;
     const detail = `it contains ${user.address}, which is not ours: ${user.owner}. Neither is deleted.`;
-    one.verdict ??= { kind: 'blocked', why: diagnostic('BLOCKED', detail, at(one.item, `See ${user.address} first.`)) };
+    const why = diagnostic('BLOCKED', detail, at(one.item, `See ${user.address} first.`));
+    blocked.set(one.item.step.address, { kind: 'blocked', why });
   }
-}
-
-/** Null: the planner reads the resource and deletes it. */
-function verdictFor(one: Teardown, all: Teardowns, settled: Settlement | undefined): IntendedVerdict | null {
-  if (isForeign(one)) return one.verdict;
-  if (settled?.verdict === 'unresolved' || settled?.verdict === 'pending') return unowned(one);
-  if (one.remark !== undefined) return { kind: 'kept', why: one.remark };
-  if (one.held !== null) return { kind: 'kept' };
-  if (one.verdict !== null) return one.verdict;
-  const container = one.item.declaration.needs.find((address) => takesAlong(all.get(address), one));
-  if (container !== undefined) return { kind: 'within', container };
-  return one.owned === null ? unowned(one) : null;
-}
-
-/** Also true of a container that an interrupted destroy has deleted already. */
-function takesAlong(outer: Teardown | undefined, inner: Teardown): boolean {
-  if (outer === undefined || outer.held !== null || outer.verdict?.kind === 'shared') return false;
-  const { item, owned, tombstone } = outer;
-  const isOurs = (owned ?? tombstone)?.stack === stackName(item.stack);
-  // A lien or a Shared VPC host is in its project's way, so it needs a delete of its own.
-  if (!inner.item.catalogue.traitsOf(inner.item.spec.resourceType).endsWithContainer) return false;
-  const { takesContents, isContainer } = item.catalogue.traitsOf(item.spec.resourceType);
-  return isOurs && (takesContents || (isContainer && isAuthorityOver(inner, outer)));
-}
-
-/** An authoritative step has removed the creator's role, so without its grants nobody might be able to delete a folder. */
-function isAuthorityOver(grant: Teardown, { owned, tombstone }: Teardown): boolean {
-  const { resource } = objectOf(grant.owned?.lastDesired);
-  const id = owned?.resourceId ?? tombstone?.resource_id;
-  return grant.item.declaration.authority !== undefined && id !== undefined && resource === id;
+  return blocked;
 }
 
 /** The owned resources that a step needs, looking through steps whose resources are not owned. */

@@ -234,20 +234,18 @@ async function rollBackInterrupted(recovering: Recovering, open: readonly OpenIn
   const containment = new Containment(ownership);
   const needsOf = (urn: string) =>
     containment.ancestorsOf(ownership.keyOf(urn)).flatMap((key) => ownership.urnsOf(key));
-  const creates = logged.toReversed().map(({ intent: { address, operation_id: nonce }, fact }): Create => {
-    const isProtected = ownership.isProtected({ ...fact, resourceType: fact.resource_type });
-    return {
-      key: fact.urn,
+  const creates = logged.toReversed().map(
+    ({ intent: { address, operation_id: nonce }, fact }): Create => ({
       address,
       fact,
       nonce,
-      isProtected,
+      needs: needsOf(fact.urn),
       access: () => accessToDelete(recovering, fact, address),
-    };
-  });
-  const uncertain = writes.map(({ urn, address }) => ({ key: urn, address }));
+    }),
+  );
+  const uncertain = writes.map(({ urn, address }) => ({ address, needs: needsOf(urn) }));
   const results = [];
-  for await (const [create, result] of undoCreates(recovering, { creates, uncertain, needsOf })) {
+  for await (const [create, result] of undoCreates(recovering, { ownership, creates, uncertain })) {
     const undone = result.kind === 'retained' ? notUndone(create, result.why, unresolved) : result;
     results.push({ kind: undone.kind, why: 'why' in undone ? undone.why : null, entry: entryOf(create, undone) });
   }

@@ -36,6 +36,8 @@ export interface Owned {
   /** The step's address and the playbook's name, as the newest fact has them. Null if that fact lacks them. */
   readonly step: string | null;
   readonly playbook: string | null;
+  /** The other playbooks that have recorded this claim, and so may still declare the resource. */
+  readonly formerPlaybooks?: readonly string[] | undefined;
   readonly dependsOn?: readonly string[] | undefined;
   readonly memory?: FieldMemory | undefined;
   /** The newest fact of this claim is an adoption. */
@@ -319,6 +321,7 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     credential: fact.credential ?? before?.credential ?? null,
     step: fact.step ?? null,
     playbook: fact.playbook ?? null,
+    formerPlaybooks: formerPlaybooksOf(fact, before),
     dependsOn: fact.depends_on,
     memory: fact.memory,
     isAdoption: fact.verb === 'adopt' || undefined,
@@ -326,6 +329,11 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     creationMark: fact.creation_mark,
     authoritative: fact.authoritative,
   };
+}
+
+function formerPlaybooksOf({ playbook }: ProviderFact, before: Owned | undefined): Owned['formerPlaybooks'] {
+  if (before?.playbook == null || before.playbook === playbook) return before?.formerPlaybooks;
+  return [...new Set([...(before.formerPlaybooks ?? []), before.playbook])];
 }
 
 function beganBy({ origin, verb, outcome }: ProviderFact, before: Owned | undefined): Owned['began'] {

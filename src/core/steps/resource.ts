@@ -413,6 +413,8 @@ export interface ResourceTraits {
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */
   readonly isProjectWide?: boolean;
+  /** The resource keeps its project working, so it stays if the project is kept: a billing link, or an enabled API. */
+  readonly isUpkeep?: boolean;
   /**
    * Set for a kind whose URN is a hash of the fields that the resource was first applied with: the fields that really
    * identify it within its parent, such as the member of a group membership.

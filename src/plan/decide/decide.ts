@@ -12,7 +12,7 @@ import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
 import type { OpenedProvider } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
-import { refusedByLogGap, whyProtected, whyTakesLogAlong } from '../deletion/deletion-guards.ts';
+import { refusedByLogGap, whyDeleteIsHeld, whyTakesLogAlong } from '../deletion/deletion-guards.ts';
 import { whyOccupied } from '../deletion/occupants.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { whyTouchesOtherStack } from '../ephemeral.ts';
@@ -54,7 +54,7 @@ export interface Revision {
 export async function decideStep(context: PlanContext, run: Deciding, reading: Reading): Promise<void> {
   switch (reading.kind) {
     case 'observed':
-      decideFromEvidence(context, run, reading.evidence);
+      await decideFromEvidence(context, run, reading.evidence);
       return run.item.verdict === null ? await guardWrite(context, run) : passBlockOn(run);
     case 'judged':
       await followVerdict(context, run, reading.opened);
@@ -216,8 +216,8 @@ function passBlockOn(run: Deciding): void {
  * resource without an outcome, it first works out whether that request took effect, and blocks the step if it can't go
  * on without knowing.
  */
-function decideFromEvidence(context: PlanContext, run: Deciding, evidence: IntentEvidence): void {
-  const { prepared, openIntents, ownershipAfter, logGap } = context;
+async function decideFromEvidence(context: PlanContext, run: Deciding, evidence: IntentEvidence): Promise<void> {
+  const { prepared, openIntents, ownershipAfter } = context;
   const { item } = run;
   const { seen } = evidence;
   const open = openIntents.get(run.urn ?? '');
@@ -241,24 +241,21 @@ function decideFromEvidence(context: PlanContext, run: Deciding, evidence: Inten
   blockIfAny(run, whyOtherOperation(run));
   blockIfAny(run, whyOnlyFound(run, prepared.options.includeFound));
   noteOpenIntent(run);
-  if (run.change === 'delete') guardDeletion(run, logGap);
+  if (run.change === 'delete') await guardDeletion(context, run);
   releaseIdleHold(run);
   publishLive(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
     run.result = { ...run.result, stable: stableResults(run) };
 }
 
-/**
- * Holds the delete of a protected resource. If `logGap` is set, part of the log is unreadable, and a delete that is not
- * held is blocked.
- */
-function guardDeletion(run: Deciding, logGap: Diagnostic | null): void {
-  const protection = whyProtected(run);
-  if (protection !== null) {
-    decide(run, 'delete', diagnostic('PROTECTED', protection, { severity: 'warning' }), ...run.diagnostics);
-    run.held ??= { reason: 'protected' };
+/** Holds the delete of a resource that must stay. While part of the log is unreadable, any other delete is blocked. */
+async function guardDeletion(context: PlanContext, run: Deciding): Promise<void> {
+  const kept = await whyDeleteIsHeld(context, run);
+  if (kept !== null) {
+    decide(run, 'delete', kept.warning, ...run.diagnostics);
+    run.held ??= kept.held;
   }
-  if (run.held === null && logGap !== null) block(run, refusedByLogGap(logGap));
+  if (run.held === null && context.logGap !== null) block(run, refusedByLogGap(context.logGap));
 }
 
 /**

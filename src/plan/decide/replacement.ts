@@ -7,13 +7,15 @@ import { displayObject, isJsonObject, type Json, jsonEquals, objectOf, reference
 import { Containment } from '../../ownership/containment.ts';
 import { namesakeOf, type Placed } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
-import { retainedFrom } from '../../ownership/retention.ts';
+import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { PlanContext } from '../context.ts';
+import { planDeletions } from '../deletion/plan-deletions.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { fullStepName, linkSteps, type PreparedStep } from '../prepare/link.ts';
 import { isConverging, type Prepared } from '../prepare/prepare.ts';
 import { isNamed, unknownTargets } from '../prepare/selection.ts';
+import { declaredElsewhere } from '../stack-declarations.ts';
 import { StepRun } from '../step-run.ts';
 import type { Replacement } from './decide.ts';
 import { whyNotStored } from './keys.ts';
@@ -156,20 +158,24 @@ function isGrantOn({ spec, declaration }: PreparedStep, { address }: StepRun): b
  * claims it too, or the stack never created or adopted it. As under `--prune`, a container that is protected only by
  * default does not protect the resources inside it.
  */
-async function whyRetained({ prepared, open, sessionOf }: PlanContext, run: StepRun, owned: Owned) {
+async function whyRetained(context: PlanContext, run: StepRun, owned: Owned) {
+  const { prepared, open, sessionOf } = context;
   const { ownership, address, item } = run;
-  const reason = retainedFrom({
+  const { outcomes } = await planDeletions({
+    way: 'replacement',
     ownership,
+    candidates: [{ owned, name: address, step: { isProtected: item.step.protect === true } }],
+    staying: { elsewhere: await declaredElsewhere(context) },
     live: await readLiveGuards(ownership, [{ owned, open: () => open(item) }], sessionOf),
-    containment: new Containment(ownership),
-    candidates: [{ owned, name: address, isProtected: item.step.protect === true }],
-    includeFound: prepared.options.includeFound,
-    shieldsByDefault: () => false,
-  }).get(ownership.keyOf(owned.urn));
-  if (reason === undefined) return [];
+    found: prepared.options.includeFound ? 'delete' : 'keep',
+  });
+  const outcome = outcomes.get(address);
+  if (outcome?.kind !== 'keep' && outcome?.kind !== 'release') return [];
+  const reason: Reason = outcome.kind === 'keep' ? outcome.reason : { kind: 'shared', why: outcome.why };
   const text = phraseText(reason.why);
   const detail = `A replacement deletes the resource, but destroy would keep it: ${text}.`;
-  if (reason.hint !== undefined) return [diagnostic('PROTECTED', detail, { hint: reason.hint })];
+  if (reason.hint !== undefined)
+    return [diagnostic(reason.kind === 'declared' ? 'OTHER_PLAYBOOK' : 'PROTECTED', detail, { hint: reason.hint })];
   if (reason.kind === 'shared')
     return [diagnostic('NOT_OURS', detail, { hint: 'Apply with --take-over for that stack first. Then replace it.' })];
   if (reason.kind === 'found') return [diagnostic('NOT_OURS', detail, { hint: 'Adopt it, or pass --include-found.' })];

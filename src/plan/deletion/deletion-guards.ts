@@ -1,8 +1,14 @@
-import { hintOf } from '../../core/advice.ts';
+import { hintOf, hintText } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Hold } from '../../core/steps/hold.ts';
+import { phraseText } from '../../core/steps/phrases.ts';
 import type { EventLog } from '../../eventlog/event-log.ts';
-import { guardHint } from '../../ownership/retention.ts';
+import type { ResourceKey } from '../../ownership/identity.ts';
+import type { PlanContext } from '../context.ts';
+import { declaredElsewhere } from '../stack-declarations.ts';
 import type { StepRun } from '../step-run.ts';
+import { planDeletions } from './plan-deletions.ts';
 
 /** The error for a planned delete that would delete the event log too, such as the delete of the log's bucket. */
 export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<readonly Diagnostic[]> {
@@ -26,23 +32,44 @@ export function refusedByLogGap(gap: Diagnostic): Diagnostic {
 }
 
 /**
- * Says why a delete step must be held as protected, or returns null. A resource is protected by `protect: true` in the
- * step or the log, and by the cloud's own deletion protection. It is also protected if its delete would take along an
- * owned resource that has the cloud's protection, or a data store that has `protect: true`. A kind's default protection
- * does not count here: that applies only to `destroy` and `--prune`.
+ * The hold of a delete step, with its warning, or null. Each delete is judged so after its read, also one that `destroy`
+ * or `--prune` has chosen, because the live resource may have changed since.
  */
-export function whyProtected(run: StepRun): string | null {
-  const { urn, ownership, item, live } = run;
-  const isStated = (name: string) => ownership.model.protection.get(name) === true;
-  const urns = urn === null ? [] : [urn, ...ownership.ownedAs(urn).map((owned) => owned.urn)];
-  if (item.step.protect === true || urns.some(isStated))
-    return 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
-  const guard = ownership.guardOf(item.spec, live?.resource);
-  if (guard !== null) return guardHint(guard);
-  const data = contentsOf(run).find(
-    (owned) => ownership.guardOf(owned) !== null || (ownership.holdsData(owned) && isStated(owned.urn)),
-  );
-  return data === undefined ? null : `it contains ${data.urn}, which is protected. Release that resource first.`;
+export async function whyDeleteIsHeld(context: PlanContext, run: StepRun): Promise<HeldDelete | null> {
+  const { ownership, address, item, live } = run;
+  const owned = asClaimed(run);
+  const isWritten = !item.isPruned && context.prepared.verb !== 'destroy' && item.declaration.replacedBy === undefined;
+  const { outcomes } = await planDeletions({
+    way: 'delete step',
+    ownership,
+    candidates: [{ owned, name: address, step: { isProtected: item.step.protect === true } }],
+    staying: { elsewhere: isWritten ? await declaredElsewhere(context) : undefined },
+    live: new Map(live === null ? [] : [[ownership.keyOf(owned.urn), live.resource]]),
+    absent: absentBefore(run),
+  });
+  const outcome = outcomes.get(address);
+  if (outcome?.kind !== 'keep') return null;
+  const { kind, why, hint = null } = outcome.reason;
+  if (kind === 'declared') {
+    const warning = diagnostic('OTHER_PLAYBOOK', `It stays: ${phraseText(why)}.`, { severity: 'warning', hint });
+    return { held: { reason: 'retained', why }, warning };
+  }
+  const stated = 'a fact or the step says protect: true. Set protect: false on its ensure step and apply that first.';
+  const warning = diagnostic('PROTECTED', hint === null ? stated : hintText(hint), { severity: 'warning' });
+  return { held: { reason: 'protected' }, warning };
+}
+
+interface HeldDelete {
+  readonly held: Hold;
+  readonly warning: Diagnostic;
+}
+
+/** A delete step needs no claim. Its resource is judged as if the stack had one, and by its live values alone. */
+function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: StepRun): Owned {
+  const { provider, service, resourceType } = spec;
+  const claim = { stack, playbook, step: address, origin: null, began: 'changed', credential: null } as const;
+  const resource = { urn: urn ?? address, provider, service, resourceType, resourceId: liveId, lastDesired: {} };
+  return { ...resource, ...claim, lastExecutionId: '' };
 }
 
 /**
@@ -50,10 +77,16 @@ export function whyProtected(run: StepRun): string | null {
  * project or the disks that go with a machine. Only resources that the log owns are listed, and none that is known to
  * be gone already.
  */
-export function contentsOf({ urn, live, ownership, dependencies, item: { spec, gone } }: StepRun) {
+export function contentsOf(run: StepRun): readonly Owned[] {
+  const { urn, live, ownership, item } = run;
   const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
-  const all = new Set([...inside, ...ownership.takenAlongBy(spec, live?.resource)]);
+  const all = new Set([...inside, ...ownership.takenAlongBy(item.spec, live?.resource)]);
+  const absent = absentBefore(run);
+  return [...all].filter((owned) => !absent.has(ownership.keyOf(owned.urn)));
+}
+
+/** The resources that the reads before this step have shown to be gone. */
+function absentBefore({ ownership, dependencies, item: { gone = new Set() } }: StepRun): ReadonlySet<ResourceKey> {
   const absent = dependencies.filter(({ kind, present }) => kind === 'delete' && present === false);
-  const keys = new Set([...(gone ?? []), ...absent.map((other) => ownership.keyOf(other.urn ?? ''))]);
-  return [...all].filter((owned) => !keys.has(ownership.keyOf(owned.urn)));
+  return absent.length === 0 ? gone : new Set([...gone, ...absent.map((other) => ownership.keyOf(other.urn ?? ''))]);
 }

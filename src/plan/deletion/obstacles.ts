@@ -1,7 +1,7 @@
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
-import { closureOf, groupBy, topologicalOrder } from '../../core/graph.ts';
+import { closureOf, topologicalOrder } from '../../core/graph.ts';
 import { claimsOn, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
-import { displayObject, textAt } from '../../core/values/value.ts';
+import { displayObject } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
@@ -87,22 +87,6 @@ function removesObstacle(other: StepRun, run: StepRun): boolean {
   if (other.change === 'delete' || (other.change === 'move' && run.item.isPruned)) return true;
   if (run.kind !== 'ensure' || other.change !== 'update') return false;
   return uniqueName(other.item, other.desired) !== uniqueName(run.item);
-}
-
-/**
- * Gives each of the `deletions` that will send the removal of a grant the list `leavingWith`: all the grants that those
- * steps remove from the same resource, including its own. The provider needs the list to detect a lockout that no
- * single removal would cause. Other steps are returned unchanged.
- */
-export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly PreparedStep[] {
-  const isSent = ({ spec, held, verdict }: PreparedStep) => spec.isGrant === true && held === null && verdict === null;
-  const grants = deletions.filter(isSent).map(({ declaration }) => declaration.desired);
-  const byResource = groupBy(grants, (desired) => textAt(desired, 'resource'));
-  return deletions.map((item) => {
-    if (!isSent(item)) return item;
-    const leavingWith = byResource.get(textAt(item.declaration.desired, 'resource')) ?? [];
-    return { ...item, declaration: { ...item.declaration, leavingWith } };
-  });
 }
 
 /**

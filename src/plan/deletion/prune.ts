@@ -1,34 +1,30 @@
 import { advice } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
-import { append, closureOf, groupBy } from '../../core/graph.ts';
+import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
-import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { displayObject, isKnown, objectOf, textAt } from '../../core/values/value.ts';
-import { underEachUrn } from '../../ownership/claims.ts';
-import { Containment, type Uses, usesAmong } from '../../ownership/containment.ts';
-import { ownedReader, type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
+import { usesAmong } from '../../ownership/containment.ts';
+import type { Deletion, Leaving, Staying } from '../../ownership/deletion.ts';
+import { ownedReader, type ReadOwned } from '../../ownership/gone.ts';
 import type { Ownership, Placed, ResourceKey } from '../../ownership/identity.ts';
 import { readLiveGuards } from '../../ownership/live-guards.ts';
-import { keptNeedsAmong, needsAmong } from '../../ownership/needs.ts';
-import type { Deletion, Reason } from '../../ownership/retention.ts';
-import type { Fates } from '../../ownership/riders.ts';
+import { needsAmong } from '../../ownership/needs.ts';
+import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
-import type { Removal } from '../prepare/delete-steps.ts';
-import { fullStepName, graphOf, orderOf, type PreparedStep } from '../prepare/link.ts';
+import { fullStepName, orderOf, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
-import { withSoftDependencies } from '../prepare/soft-dependencies.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
 import { leftoversOf, outdatedUsers, pinnedUsers } from './former-users.ts';
-import { uniqueName, withLeavingGrants } from './obstacles.ts';
+import { uniqueName } from './obstacles.ts';
+import { type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
 import { grantsByPolicy } from './prune-schedule.ts';
-import { carrierOf, notPruned, removalsOf } from './removals.ts';
+import { notPruned, removalsOf } from './removals.ts';
 import { playbookOf, type Undeclared } from './undeclared.ts';
-
-const GONE = { kind: 'gone' } as const;
 
 /**
  * Makes the steps of `--prune`: a delete step for each resource in `undeclared.selected`, with users and contents
@@ -42,66 +38,82 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
     undeclared,
     unsafeToPrune(context, undeclared.selected, planned),
   );
-  const leaving = stepsThatMoveOrDelete(ownership, planned);
-  const unlisted = new Set(undeclared.all);
-  const selected = new Set(undeclared.selected);
-  const uses = usesAmong(ownership, undeclared.selected);
-  // The fact of a resource that this plan updates is out of date. What that resource uses is taken from its step
-  // instead.
-  const updated = new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn));
-  const staysPut = (owned: Owned) => !unlisted.has(owned) && !leaving.has(ownership.keyOf(owned.urn));
   const readers = pruned.map(({ owned, item }) => ({ owned, open: () => context.open(item) }));
   const read = ownedReader(ownership, readers, context.sessionOf, context.openIntents);
-  const leftovers = planned
-    .flatMap(leftoversOf)
-    .map((user) => ({ name: phrase('user_by_live_value', user.urn), needs: uses(user) }));
-  const deletion: Deletion = {
-    ownership,
-    live: await readLiveGuards(ownership, readers, context.sessionOf),
-    containment: new Containment(ownership, new Set(leaving.keys())),
-    candidates: [...selected].map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
-    declared: [...[...ownership.model.owned.values()].filter(staysPut), ...planned.flatMap(placeAfterApply)],
-    excluded: undeclared.all.filter((owned) => !selected.has(owned)),
-    whyExcluded: 'user_not_pruned',
-    uses: (user) => (updated.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses(user)),
-    needs: keptNeedsAmong(ownership, undeclared.selected),
-    users: [
-      ...(await outdatedNeeds({ ...context, ownership }, planned, undeclared.selected, read)),
-      ...leftovers,
-      ...(await pinnedUsers({ ...context, ownership }, planned, undeclared.selected)),
-    ],
-    includeFound: context.prepared.options.includeFound,
-    shieldsByDefault: (container) => unlisted.has(container),
-  };
-  const { retained, riders, gone } = await retainedUnlessGone(deletion, read);
+  const within = { ...context, ownership };
+  const { outcomes, gone, order } = await planDeletions(
+    {
+      way: 'prune',
+      ownership,
+      candidates: undeclared.selected.map((owned) => ({
+        owned,
+        name: owned.urn,
+        whyUndeletable: undeletable.get(owned.urn),
+      })),
+      live: await readLiveGuards(ownership, readers, context.sessionOf),
+      staying: await stayingBeside(within, undeclared, planned, read),
+      leaving: stepsThatMoveOrDelete(ownership, planned),
+      found: wayWithFound(context.prepared),
+    },
+    read,
+  );
   const stuck = stuckSuccessors(context.prepared, undeclared.selected, planned);
-  const withRemedy = ({ urn }: Owned, reason: Reason): Reason => {
+  const withRemedy = (urn: string, reason: Reason): Reason => {
     const successor = stuck.get(urn);
     if (reason.kind !== 'undeletable' || successor?.change !== 'blocked' || successor.held !== null) return reason;
     const hint = advice`Fix ${successor.address}. If this resource is in its way, delete it first: ${pruneAlone([urn], context.prepared.options)}`;
     return { ...reason, hint };
   };
-  const kept = pruned.flatMap(({ owned, item }) => {
-    const reason = retained.get(ownership.keyOf(owned.urn));
-    if (reason?.kind === 'shared' && item.held === null)
-      return [
-        {
-          ...item,
-          verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text: phraseText(reason.why) },
-        } as const,
-      ];
-    if (reason === undefined) return [];
-    const why = notPruned({ ...context, ownership }, item, withRemedy(owned, reason), undeletable.get(owned.urn));
-    return [keptStep(item, reason, why)];
-  });
-  const going = pruned
-    .filter(({ owned }) => !retained.has(ownership.keyOf(owned.urn)))
-    .map((one) => {
-      const verdict = gone.has(ownership.keyOf(one.owned.urn)) ? GONE : null;
-      return { ...one, item: { ...one.item, gone, verdict } };
-    });
-  const deletions = withSuccessors(dependantsFirst(ownership, going, { leaving, riders }, uses), planned);
-  return { steps: [...deletions, ...kept], diagnostics };
+  const going: PreparedStep[] = [];
+  const staying: PreparedStep[] = [];
+  for (const { owned, item } of pruned) {
+    const outcome = heldToKeep(outcomes.get(owned.urn) ?? { kind: 'delete' }, item);
+    if (outcome.kind === 'keep') {
+      const why = notPruned(within, item, withRemedy(owned.urn, outcome.reason), undeletable.get(owned.urn));
+      staying.push(keptStep(item, outcome.reason, why));
+    } else if (outcome.kind === 'release') staying.push({ ...item, verdict: verdictOf(outcome) });
+    else going.push({ ...item, gone, verdict: verdictOf(outcome) });
+  }
+  const ordered = order(withStatedOrder(going, planned));
+  const byAddress = new Map(ordered.map((item) => [item.step.address, item]));
+  const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
+  return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
+}
+
+/** A destroy from the log gives up what the stack only found, so that nothing of the stack is left in the log. */
+function wayWithFound({ playbook, options }: Prepared): NonNullable<Deletion['found']> {
+  if (options.includeFound) return 'delete';
+  return playbook.isFromLog && options.reconcile !== 'report' ? 'release' : 'keep';
+}
+
+/** A held step changes nothing, so it gives up no claim either. */
+function heldToKeep(outcome: Outcome, item: PreparedStep): Outcome {
+  if (outcome.kind !== 'release' || item.held === null) return outcome;
+  return { kind: 'keep', reason: { kind: 'shared', why: outcome.why } };
+}
+
+async function stayingBeside(
+  context: Planning,
+  { all, selected }: Undeclared,
+  planned: readonly StepRun[],
+  read: ReadOwned,
+): Promise<Staying> {
+  const pruned = new Set(selected);
+  const uses = usesAmong(context.ownership, selected);
+  const byLiveValue = planned
+    .flatMap(leftoversOf)
+    .map((user) => ({ name: phrase('user_by_live_value', user.urn), needs: uses(user) }));
+  return {
+    declared: planned.flatMap(placeAfterApply),
+    excluded: all.filter((owned) => !pruned.has(owned)),
+    whyExcluded: 'user_not_pruned',
+    updated: new Set(planned.filter((run) => run.change === 'update' && run.held === null).map(({ urn }) => urn)),
+    users: [
+      ...(await outdatedNeeds(context, planned, selected, read)),
+      ...byLiveValue,
+      ...(await pinnedUsers(context, planned, selected)),
+    ],
+  };
 }
 
 /**
@@ -207,13 +219,10 @@ function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planne
  * The planned steps that will move or delete a resource, and so take it out of its container, by the key of that
  * resource. Held steps are left out.
  */
-function stepsThatMoveOrDelete(
-  ownership: Ownership,
-  planned: readonly StepRun[],
-): ReadonlyMap<ResourceKey, PreparedStep> {
+function stepsThatMoveOrDelete(ownership: Ownership, planned: readonly StepRun[]): ReadonlyMap<ResourceKey, Leaving> {
   const leaving = planned.filter((run) => hasPendingWrite(run) && ['move', 'delete'].includes(run.change));
   const keyOf = ({ liveId, urn }: StepRun) => ownership.keyOf(ownership.withId(liveId)[0]?.urn ?? urn ?? '');
-  return new Map(leaving.map((run) => [keyOf(run), run.item]));
+  return new Map(leaving.map((run) => [keyOf(run), { name: run.address, isDelete: run.kind === 'delete' }]));
 }
 
 /**
@@ -231,57 +240,22 @@ function keptStep(item: PreparedStep, reason: Reason, why: Diagnostic): Prepared
   return { ...item, held: { reason: 'retained', why: reason.why }, verdict: { kind: 'kept', why } };
 }
 
-function dependantsFirst(
-  ownership: Ownership,
-  going: readonly Removal[],
-  { leaving, riders }: Pick<Fates, 'riders'> & { readonly leaving: ReadonlyMap<ResourceKey, PreparedStep> },
-  uses: Uses,
-): readonly PreparedStep[] {
-  const containment = new Containment(ownership);
-  const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), item]));
-  for (const [key, item] of leaving) removers.set(key, item);
-  const holderOf = ({ owned }: Removal) => {
-    const holder = riders.get(ownership.keyOf(owned.urn));
-    return (holder && removers.get(holder)?.step.address) ?? null;
-  };
-  const carriers = new Map(
-    going.map((one) => [one.owned.urn, carrierOf(one, ownership, containment, removers) ?? holderOf(one)]),
-  );
-  const isSent = (address: string) => carriers.get(address) === null;
-  const contents = new Map<ResourceKey, string[]>();
-  for (const [key, { step }] of removers)
-    if (leaving.has(key) || isSent(step.address))
-      for (const outer of containment.ancestorsOf(key)) append(contents, outer, step.address);
-  const addresses = new Set([...removers.values()].map(({ step }) => step.address));
-  const steps = going.map(({ owned, item }): PreparedStep => {
-    const container = carriers.get(owned.urn) ?? null;
-    if (container !== null) {
-      const dependsOn = addresses.has(container) ? [container] : [];
-      return { ...item, verdict: { kind: 'within', container }, dependsOn };
-    }
-    if (item.spec.isGrant) return item;
-    const { dependsOn, after = [] } = item.declaration;
-    const first = new Set([...dependsOn.filter(isSent), ...(contents.get(ownership.keyOf(owned.urn)) ?? [])]);
-    return { ...item, dependsOn: [...first].sort(), after: after.filter((one) => isSent(one) && !first.has(one)) };
+/**
+ * Gives each step the order that its provider states among the deletes that are sent. A grant waits for none of them,
+ * and a resource that goes with its container waits only for that container's step.
+ */
+function withStatedOrder(going: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
+  const sent = new Set(going.flatMap(({ step, verdict }) => (verdict?.kind === 'within' ? [] : step.address)));
+  const addresses = new Set([...going, ...planned.map(({ item }) => item)].map(({ step }) => step.address));
+  return going.map((item) => {
+    const { verdict, spec, declaration } = item;
+    if (verdict?.kind === 'within')
+      return { ...item, dependsOn: addresses.has(verdict.container) ? [verdict.container] : [] };
+    if (spec.isGrant) return item;
+    const dependsOn = [...new Set(declaration.dependsOn)].filter((one) => sent.has(one)).sort();
+    const after = (declaration.after ?? []).filter((one) => sent.has(one) && !dependsOn.includes(one));
+    return { ...item, dependsOn, after };
   });
-  const byAddress = new Map(steps.map((item) => [item.step.address, item]));
-  const edges = graphOf(steps);
-  // A delete step declares only its resource's name. The facts also tell which resources use each other, so add that
-  // order: a user is deleted first.
-  for (const { owned } of going.filter(({ owned }) => isSent(owned.urn)))
-    for (const address of uses(owned).flatMap((key) => removers.get(key)?.step.address ?? [])) {
-      const used = byAddress.get(address);
-      if (used === undefined || !isSent(address) || used.dependsOn.includes(owned.urn)) continue;
-      if (used.declaration.softDependsOn?.includes(owned.urn) || closureOf([owned.urn], edges).has(address)) continue;
-      edges.get(address)?.push(owned.urn);
-      byAddress.set(address, { ...used, dependsOn: [...used.dependsOn, owned.urn].sort() });
-    }
-  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
-  const ordered = withSoftDependencies([...byAddress.values()], ({ step, declaration: { softDependsOn = [] } }) =>
-    isSent(step.address) ? [...softDependsOn, ...(dependants.get(step.address) ?? [])].filter(isSent) : [],
-  );
-  for (const item of ordered) byAddress.set(item.step.address, item);
-  return orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
 }
 
 /**
@@ -294,7 +268,7 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
   const byStep = groupBy(creates, (run) => fullStepName(run.item));
   const byPolicy = grantsByPolicy(creates);
-  return withLeavingGrants(deletions).map((item) => {
+  return deletions.map((item) => {
     const gains = item.spec.isGrant ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
     const near = gains.filter((run) => fullStepName(run.item) === fullStepName(item));
     const successors = (near.length > 0 ? near : (byStep.get(fullStepName(item)) ?? [])).map((run) => run.address);

@@ -10,8 +10,7 @@ import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
 import { rivalsOf } from '../../ownership/claims.ts';
-import type { Containment } from '../../ownership/containment.ts';
-import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
+import type { Ownership } from '../../ownership/identity.ts';
 import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
@@ -164,30 +163,4 @@ function whyNotDisposable(ownership: Ownership, { stack, step: { address } }: Pr
   const isEphemeral = stack !== null && ownership.model.isEphemeral?.(stack) === true;
   const why = isEphemeral && !ownership.model.protection.get(address) ? ownership.whyLasting(address, stack) : null;
   return why === null ? '' : ` It is not disposable, because ${why}.`;
-}
-
-/**
- * Finds another delete that also deletes `owned`, so that its step `item` needs no request. That is the delete of the
- * same resource under another URN, or of a container that takes all its contents along, as a project does and a folder
- * does not. `removers` has this plan's steps by resource. Returns the other step's address, or the container's URN if
- * an earlier run deleted it, else null.
- */
-export function carrierOf(
-  { owned, item }: Pick<Removal, 'owned' | 'item'>,
-  ownership: Ownership,
-  containment: Containment,
-  removers: ReadonlyMap<ResourceKey, PreparedStep>,
-): string | null {
-  const { catalogue } = item;
-  const key = ownership.keyOf(owned.urn);
-  const alias = removers.get(key) ?? item;
-  if (alias !== item) return alias.step.address;
-  if (!catalogue.traitsOf(owned.resourceType).endsWithContainer) return null;
-  for (const { spec, step } of containment.ancestorsOf(key).flatMap((outer) => removers.get(outer) ?? []))
-    if (spec.kind === 'delete' && catalogue.traitsOf(spec.resourceType).takesContents) return step.address;
-  const deleted = catalogue.containersOf(owned.resourceType, owned.urn, owned.lastDesired).find((urn) => {
-    const fact = ownership.model.tombstones.get(urn);
-    return fact?.outcome === 'deleted' && catalogue.traitsOf(fact.resource_type).takesContents;
-  });
-  return deleted ?? null;
 }

@@ -12,8 +12,6 @@ import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
 
-export { stacksOfPlaybooks };
-
 export interface Undeclared {
   /** All the undeclared resources: grants first, then sorted by URN. */
   readonly all: readonly Owned[];

@@ -2,10 +2,8 @@
 
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { foldFacts, isMade, type Owned } from '../../core/log/fold.ts';
+import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { underEachUrn } from '../../ownership/claims.ts';
-import type { Ownership } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
 import { readSessions } from '../../ownership/readers.ts';
 import type { Planning } from '../../plan/context.ts';
@@ -15,7 +13,6 @@ import { searchWrite } from '../../plan/intents/evidence.ts';
 import { earlierRequest, runningRequest, WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
 import { fulfilledFact, settleIntent } from '../../plan/intents/settlement.ts';
 import { linkRemovals } from '../../plan/prepare/delete-steps.ts';
-import type { PreparedStep } from '../../plan/prepare/link.ts';
 import { type Settlement, StepRun } from '../../plan/step-run.ts';
 
 export async function intendDestroyFromLog(base: Planning, stack: string): Promise<Planning> {
@@ -29,7 +26,7 @@ export async function intendDestroyFromLog(base: Planning, stack: string): Promi
   const all = await findUndeclared({ catalogues: ports.catalogues }, ownership, query);
   const planning = { ...base, ownership, settledBefore };
   const { steps, diagnostics } = await pruneSteps(planning, all, []);
-  const items = new Map(steps.map((item) => [item.step.address, releasedIfFound(item, ownership, planning)]));
+  const items = new Map(steps.map((item) => [item.step.address, item]));
   const notes = [...diagnostics.map(asError), ...(await ownedElsewhere(base, stack))];
   return {
     ...planning,
@@ -47,17 +44,6 @@ export async function intendDestroyFromLog(base: Planning, stack: string): Promi
 /** A resource without a step would stay behind a destroy that reports success. */
 function asError(found: Diagnostic): Diagnostic {
   return { ...found, severity: 'error' };
-}
-
-/** A resource that the stack only found stays as it is. The stack gives it up, so that nothing of it is left in the log. */
-function releasedIfFound(item: PreparedStep, ownership: Ownership, { prepared }: Planning): PreparedStep {
-  const owned = ownership.entryOf(item.step.address);
-  const { includeFound, reconcile } = prepared.options;
-  if (owned === null || isMade(owned) || includeFound || reconcile === 'report') return item;
-  if (item.verdict?.kind !== 'kept' || item.step.protect === true || ownership.model.protection.get(owned.urn))
-    return item;
-  const text = 'one that the stack found, and did not make';
-  return { ...item, held: null, verdict: { kind: 'shared', claims: underEachUrn(ownership, owned), text } };
 }
 
 /** A cancelled job may have made a resource without recording it. Returns settlements by URN. */

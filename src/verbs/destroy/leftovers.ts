@@ -8,19 +8,20 @@ import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { localAddress } from '../../core/steps/step.ts';
 import { displayObject, once, textAt } from '../../core/values/value.ts';
-import { type Containment, usesAmong } from '../../ownership/containment.ts';
+import { Containment, usesAmong } from '../../ownership/containment.ts';
+import type { Staying } from '../../ownership/deletion.ts';
 import type { Ownership, ResourceKey } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
 import { keptNeedsAmong } from '../../ownership/needs.ts';
-import type { Deletion } from '../../ownership/retention.ts';
 import { isTargeted } from '../../ownership/selection.ts';
 import type { Planning } from '../../plan/context.ts';
-import { carrierOf, removalsOf } from '../../plan/deletion/removals.ts';
-import { findUndeclared, recordedBy, stacksOfPlaybooks, type Undeclared } from '../../plan/deletion/undeclared.ts';
+import { stacksOfPlaybooks } from '../../plan/declarations.ts';
+import { removalsOf } from '../../plan/deletion/removals.ts';
+import { findUndeclared, recordedBy, type Undeclared } from '../../plan/deletion/undeclared.ts';
 import { WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
 import { fulfilledFact } from '../../plan/intents/settlement.ts';
-import type { PreparedStep } from '../../plan/prepare/link.ts';
 import { type Prepared, prunesUndeclared } from '../../plan/prepare/prepare.ts';
+import { declaredElsewhere, invalidPlaybook, stackOf } from '../../plan/stack-declarations.ts';
 import { ownedOnes, type Teardown, type Teardowns } from './steps.ts';
 
 export interface Leftovers {
@@ -30,6 +31,7 @@ export interface Leftovers {
   readonly pruned: Teardowns;
   /** The owned resources that get no step, each with a phrase that names it and says why it stays. */
   readonly staying: readonly { readonly resource: Owned; readonly name: Phrase }[];
+  readonly elsewhere: Staying['elsewhere'];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -49,6 +51,10 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
   const warnings = isTargeted(options)
     ? []
     : [...inactive.map(skippedWarning), ...interrupted.map((one) => interruptedWarning(planning, one))];
+  const elsewhere = withStep.size + pruned.size === 0 ? undefined : await declaredElsewhere(planning);
+  const [unloaded] = elsewhere === undefined ? [] : (await stackOf(planning).others()).errors;
+  if (unloaded !== undefined && undeclared.errors.length === 0) warnings.push(invalidPlaybook(unloaded));
+  const others = ofOtherPlaybooks(planning, undeclared).filter(hasNoStep);
   const unpruned = undeclared.all.filter(({ urn }) => !pruned.has(urn));
   return {
     ownership,
@@ -58,10 +64,15 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
       ...unpruned.map((resource) => ({ resource, name: phrase('user_undeclared', resource.urn) })),
       ...inactive.map((resource) => ({ resource, name: phrase('user_skipped', resource.urn) })),
       ...interrupted.map((resource) => ({ resource, name: phrase('user_interrupted', resource.urn) })),
-      ...protectedElsewhere(planning, undeclared)
-        .filter(hasNoStep)
+      ...others
+        .filter((resource) => planning.ownership.isProtected(resource))
         .map((resource) => ({ resource, name: phrase('user_is', resource.urn, phrase('protected')) })),
+      ...others.flatMap((resource) => {
+        const why = elsewhere?.(resource);
+        return why === undefined ? [] : { resource, name: phrase('user_is', resource.urn, why) };
+      }),
     ],
+    elsewhere,
     diagnostics: [...diagnostics, ...warnings],
   };
 }
@@ -81,7 +92,7 @@ async function prunedResources(planning: Planning, undeclared: Undeclared) {
   for (const { owned, item } of removals.pruned) {
     const { urn } = owned;
     const whyUndeletable = item.held === null ? removals.undeletable.get(urn) : reasonPhrase(item.held);
-    pruned.set(urn, { item, urn, owned, tombstone: null, held: null, verdict: null, whyUndeletable });
+    pruned.set(urn, { item, urn, owned, tombstone: null, verdict: null, whyUndeletable });
   }
   return { ...removals, pruned };
 }
@@ -108,13 +119,11 @@ function interruptedCreates({ prepared, ownership, openIntents, settledBefore }:
   return [...foldFacts(facts).owned.values()].filter(recordedBy([prepared.playbook], prepared.options));
 }
 
-/** The protected resources that the stacks have from their other playbooks. */
-function protectedElsewhere({ prepared, ownership }: Planning, { all, declared }: Undeclared): readonly Owned[] {
+/** The resources that the stacks have from their other playbooks. */
+function ofOtherPlaybooks({ prepared, ownership }: Planning, { all, declared }: Undeclared): readonly Owned[] {
   const stacks = stacksOfPlaybooks([prepared.playbook], prepared.options);
   const here = new Set([...all, ...declared].map(({ urn }) => urn));
-  return [...ownership.model.owned.values()].filter(
-    (owned) => stacks.has(owned.stack) && !here.has(owned.urn) && ownership.isProtected(owned),
-  );
+  return [...ownership.model.owned.values()].filter((owned) => stacks.has(owned.stack) && !here.has(owned.urn));
 }
 
 function skippedWarning({ urn }: Owned): Diagnostic {
@@ -134,29 +143,29 @@ function interruptedWarning({ openIntents }: Planning, { urn }: Owned): Diagnost
 }
 
 /**
- * The needs of the resources without a step. A leftover keeps all that it needs, unless it is a grant. Any other resource
- * in the log keeps the pruned resources that it lies in or uses, as in every prune.
+ * The needs of the resources without a step. A leftover keeps all that it needs, unless it is a grant that no
+ * playbook declares. Any other resource in the log keeps the pruned resources that it lies in or uses, as in every prune.
  */
 export async function needsOfTheRest(
   planning: Planning,
-  { ownership, staying, pruned }: Leftovers,
+  { ownership, staying, pruned, elsewhere }: Leftovers,
   all: Teardowns,
-  containment: Containment,
-): Promise<Pick<Deletion, 'leftovers' | 'users'>> {
+): Promise<Staying> {
+  const containment = new Containment(ownership);
   const resources = ownedOnes(all).map(({ owned }) => owned);
   const [uses, needs] = [usesAmong(ownership, resources), keptNeedsAmong(ownership, resources)];
   const named = (resource: Owned) => [...containment.around(resource), ...uses(resource)];
   const blocks = obstacleTest({ ...planning, ownership }, all);
   const leftovers = await Promise.all(
     staying
-      .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant'))
+      .filter(({ resource }) => !ownership.hasTrait(resource, 'isGrant') || elsewhere?.(resource) !== undefined)
       .map(async ({ resource, name }) => {
         const needed = [...named(resource), ...needs(resource)];
         const blocked = await Promise.all(needed.map(async (key) => ((await blocks(resource, key)) ? [key] : [])));
         return { resource, name, needs: needed, blocks: blocked.flat() };
       }),
   );
-  if (pruned.size === 0) return { leftovers };
+  if (pruned.size === 0) return { leftovers, elsewhere };
   const keyOf = ({ urn }: Owned) => ownership.keyOf(urn);
   const withStep = new Set(resources.map(keyOf));
   const prunedKeys = new Set(ownedOnes(pruned).map(({ owned }) => keyOf(owned)));
@@ -166,7 +175,7 @@ export async function needsOfTheRest(
       name: phrase('user_stays', owned.urn),
       needs: named(owned).filter((key) => prunedKeys.has(key)),
     }));
-  return { leftovers, users };
+  return { leftovers, users, elsewhere };
 }
 
 /** Tells whether the cloud names a resource among the obstacles to another one's delete. */
@@ -181,16 +190,4 @@ function obstacleTest({ ownership, sessionOf, open }: Planning, all: Teardowns) 
   });
   return async ({ urn, resourceId }: Owned, key: ResourceKey) =>
     (await obstaclesTo(key)).some((one) => one.urn === urn || (one.id !== null && one.id === resourceId));
-}
-
-/** A pruned resource needs no request if the delete of its container takes it along, in this run or an earlier one. */
-export function takePrunedAlong(all: Teardowns, ownership: Ownership, containment: Containment): void {
-  const going = ownedOnes(all).filter(({ held, verdict }) => held === null && verdict === null);
-  const asDelete = (item: PreparedStep): PreparedStep =>
-    item.isPruned ? item : { ...item, spec: { ...item.spec, kind: 'delete' } };
-  const removers = new Map(going.map(({ owned, item }) => [ownership.keyOf(owned.urn), asDelete(item)]));
-  for (const one of going.filter(({ item }) => item.isPruned)) {
-    const container = carrierOf(one, ownership, containment, removers);
-    if (container !== null) one.verdict = { kind: 'within', container };
-  }
 }

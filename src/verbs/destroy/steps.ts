@@ -1,5 +1,5 @@
-import { type Diagnostic, throwErrors } from '../../core/diagnostics.ts';
-import { append, type Edges, reversed } from '../../core/graph.ts';
+import { throwErrors } from '../../core/diagnostics.ts';
+import { type Edges, reversed } from '../../core/graph.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { hideLike } from '../../core/secrets/secret-places.ts';
@@ -9,10 +9,8 @@ import type { Phrase } from '../../core/steps/phrases.ts';
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, isKnown } from '../../core/values/value.ts';
-import { type Containment, usesAmong } from '../../ownership/containment.ts';
-import { isRenamable, type Ownership } from '../../ownership/identity.ts';
-import { needsAmong } from '../../ownership/needs.ts';
-import { withLeavingGrants } from '../../plan/deletion/obstacles.ts';
+import { isRenamable } from '../../ownership/identity.ts';
+import type { DeletionPlan } from '../../plan/deletion/plan-deletions.ts';
 import {
   type IntendedVerdict,
   type Linked,
@@ -22,20 +20,18 @@ import {
   type PreparedStep,
 } from '../../plan/prepare/link.ts';
 import type { Prepared } from '../../plan/prepare/prepare.ts';
-import { firmDependencies, withSoftDependencies } from '../../plan/prepare/soft-dependencies.ts';
+import { firmDependencies } from '../../plan/prepare/soft-dependencies.ts';
 
-/** An ensure step or a pruned resource's step, the resource in the log, and destroy's decision about it. */
+/** An ensure step or a pruned resource's step, and its resource in the log. */
 export interface Teardown {
   readonly item: PreparedStep;
   readonly urn: string | null;
   readonly owned: Owned | null;
   /** The fact that ended an earlier ownership. */
   readonly tombstone: ProviderFact | null;
-  held: Hold | null;
-  /** Why it stays, where the reason alone does not say how to release it. */
-  remark?: Diagnostic | undefined;
   readonly whyUndeletable?: Phrase | undefined;
-  verdict: IntendedVerdict | null;
+  readonly held?: Hold;
+  readonly verdict: IntendedVerdict | null;
 }
 
 /** Keyed by step address. */
@@ -46,12 +42,7 @@ export function ownedOnes(all: Teardowns) {
 }
 
 /** Mirrors ensure steps as delete steps under the same addresses, dependants first. */
-export function asDeleteSteps(
-  base: Prepared,
-  all: Teardowns,
-  ownership: Ownership,
-  containment: Containment,
-): Prepared {
+export function asDeleteSteps(base: Prepared, all: Teardowns, order: DeletionPlan['order']): Prepared {
   const dependantsBy = (dependencies: (item: PreparedStep) => readonly string[]) =>
     reversed(new Map([...base.steps].map(([address, item]) => [address, dependencies(item)])));
   const firmDependants = dependantsBy(firmDependencies);
@@ -63,7 +54,7 @@ export function asDeleteSteps(
   const { items, diagnostics } = linkOwned(base, mirrored);
   const addresses = new Set(all.keys());
   const firm = mirrored.map((one): PreparedStep => {
-    const { item, step, urn, held, verdict } = one;
+    const { item, step, urn, held = null, verdict } = one;
     const linked = items.get(step.address)?.declaration;
     const deletion = linked ?? unownedDeclaration(item, step);
     const softDependsOn = [...waitsFor(one, all, allDependants), ...(linked?.softDependsOn ?? [])];
@@ -74,10 +65,7 @@ export function asDeleteSteps(
     const { catalogue } = items.get(step.address) ?? item;
     return { ...named, ...node, catalogue, spec: declaration.action, declaration, reconcile: null, held, verdict };
   });
-  const deletes = [dependantsInLog(all, containment), usersBesidePruned(all, ownership, containment)].reduce(
-    (steps, first) => withSoftDependencies(steps, ({ step }) => first.get(step.address) ?? []),
-    withSoftDependencies(withLeavingGrants(firm)),
-  );
+  const deletes = order(firm);
   const left = [...base.steps.values()].filter(({ step }) => !all.has(step.address));
   return {
     ...base,
@@ -96,33 +84,6 @@ function dependenciesThroughReads({ dependsOn }: PreparedStep, { steps }: Prepar
     if (other?.spec.kind === 'read') for (const next of other.dependsOn) all.add(next);
   }
   return [...all];
-}
-
-/** By address. A step may name its container by an id, which only the log ties to the container's step. */
-function dependantsInLog(all: Teardowns, containment: Containment): Edges {
-  const going = ownedOnes(all).filter(({ verdict }) => verdict === null);
-  const addresses = new Map(going.map(({ owned, item }) => [owned.urn, item.step.address]));
-  const dependants = containment.dependantsAmong(going.map(({ owned }) => owned));
-  const stepsOf = (urns: readonly string[] = []) => urns.flatMap((urn) => addresses.get(urn) ?? []);
-  return new Map([...addresses].map(([urn, address]) => [address, stepsOf(dependants.get(urn))]));
-}
-
-/** By address. No playbook ties a pruned resource to the others, so the facts must say which uses which. */
-function usersBesidePruned(all: Teardowns, ownership: Ownership, containment: Containment): Edges {
-  const going = ownedOnes(all).filter(({ verdict }) => verdict === null || verdict.kind === 'within');
-  const users = new Map<string, string[]>();
-  if (!going.some(({ item }) => item.isPruned)) return users;
-  const resources = going.map(({ owned }) => owned);
-  const [uses, needs] = [usesAmong(ownership, resources), needsAmong(ownership, resources)];
-  const byKey = new Map(going.map((one) => [ownership.keyOf(one.owned.urn), one]));
-  const senderOf = ({ item, verdict }: Teardown) =>
-    verdict?.kind === 'within' ? verdict.container : item.step.address;
-  for (const [key, user] of byKey) {
-    const keys = [...containment.ancestorsOf(key), ...uses(user.owned), ...needs(user.owned)];
-    for (const used of keys.flatMap((one) => byKey.get(one) ?? []))
-      if (user.item.isPruned || used.item.isPruned) append(users, senderOf(used), senderOf(user));
-  }
-  return users;
 }
 
 /** A resource that is deleted with its container is linked alone. Otherwise the provider would order it first. */

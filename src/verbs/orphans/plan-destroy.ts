@@ -1,18 +1,18 @@
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
-import { closureOf, type Edges, topologicalOrder } from '../../core/graph.ts';
+import { type Edges, topologicalOrder } from '../../core/graph.ts';
 import { isMade, type Owned } from '../../core/log/fold.ts';
 import { textsIn } from '../../core/paths.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
 import type { JsonObject } from '../../core/values/value.ts';
-import { Containment, usesAmong } from '../../ownership/containment.ts';
-import { type ReadOwned, retainedUnlessGone } from '../../ownership/gone.ts';
+import type { ReadOwned } from '../../ownership/gone.ts';
 import type { Ownership, Placed } from '../../ownership/identity.ts';
 import type { LiveResources } from '../../ownership/live-guards.ts';
-import { keptNeedsAmong, needsAmong } from '../../ownership/needs.ts';
+import { needsAmong } from '../../ownership/needs.ts';
 import { refusedByLogGap } from '../../plan/deletion/deletion-guards.ts';
 import type { OutdatedUser } from '../../plan/deletion/former-users.ts';
+import { type Outcome, planDeletions } from '../../plan/deletion/plan-deletions.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { linkRemovals, type Removal } from '../../plan/prepare/delete-steps.ts';
 import { graphOf, type LinkRequest } from '../../plan/prepare/link.ts';
@@ -56,30 +56,42 @@ export async function planCleanUp(request: CleanUpRequest): Promise<CleanUp> {
   if (logGap !== null && orphans.length > 0) throw new DiagnosticError([refusedByLogGap(logGap)]);
   const linking: LinkRequest = { catalogues, options: DEFAULT_OPTIONS, verb: 'plan' };
   const { removals, undeletable } = linkRemovals(linking, orphans, (one) => ({ endpoint: endpointOf(one.provider) }));
-  const containment = new Containment(ownership);
-  const candidates = orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) }));
   const needs = needsAmong(ownership, orphans);
-  const rules = {
-    uses: usesAmong(ownership, orphans),
-    needs: keptNeedsAmong(ownership, orphans),
-    users: request.outdated.map(({ user, name }) => ({ name, needs: needs(user) })),
-    shieldsByDefault: () => false,
-  };
-  const deletion = { ...request, containment, candidates, ...rules };
-  const { retained, riders } = await retainedUnlessGone(deletion, request.read);
-  const withoutStep = new Map([...retained].map(([key, { why }]) => [key, phraseText(why)]));
-  for (const owned of orphans.filter(({ urn }) => riders.has(ownership.keyOf(urn))))
-    withoutStep.set(ownership.keyOf(owned.urn), isMade(owned) ? RIDER : `found as declared; ${RIDER}`);
-  const going = removals.filter(({ owned }) => !withoutStep.has(ownership.keyOf(owned.urn)));
+  const users = request.outdated.map(({ user, name }) => ({ name, needs: needs(user) }));
+  const { outcomes, order } = await planDeletions(
+    {
+      way: 'clean-up',
+      ownership,
+      candidates: orphans.map((owned) => ({ owned, name: owned.urn, whyUndeletable: undeletable.get(owned.urn) })),
+      staying: { declared: request.declared, excluded: request.excluded, users },
+      live: request.live,
+      found: request.includeFound ? 'delete' : 'keep',
+    },
+    request.read,
+  );
+  const kept = new Map<string, string>();
+  for (const [name, outcome] of outcomes) {
+    const why = whyWithoutStep(outcome, ownership.entryOf(name));
+    if (why !== null) for (const urn of ownership.urnsOf(ownership.keyOf(name))) kept.set(urn, why);
+  }
+  const going = removals.filter(({ owned }) => !kept.has(owned.urn));
   return {
-    steps: namedInOrder(going, containment),
-    kept: [...withoutStep].flatMap(([key, why]) => ownership.urnsOf(key).map((urn) => ({ urn, why }))),
+    steps: namedInOrder(going, graphOf(order(going.map(({ item }) => item)))),
+    kept: [...kept].map(([urn, why]) => ({ urn, why })),
   };
 }
 
-function namedInOrder(removals: readonly Removal[], containment: Containment): readonly CleanUpStep[] {
+/** Null for a resource that gets a delete step. If it is gone, that step records so. */
+function whyWithoutStep(outcome: Outcome, owned: Owned | null): string | null {
+  if (outcome.kind === 'keep') return phraseText(outcome.reason.why);
+  if (outcome.kind === 'release') return phraseText(outcome.why);
+  if (outcome.kind !== 'within') return null;
+  return owned === null || isMade(owned) ? RIDER : `found as declared; ${RIDER}`;
+}
+
+/** `earlier` has, by URN, the resources that must be deleted first. */
+function namedInOrder(removals: readonly Removal[], earlier: Edges): readonly CleanUpStep[] {
   const providerOrder = graphOf(removals.map(({ item }) => item));
-  const earlier = deletedEarlier(removals, containment, providerOrder);
   const names = nameSteps(
     removals.map(({ owned, tool }) => ({
       key: owned.urn,
@@ -99,18 +111,4 @@ function namedInOrder(removals: readonly Removal[], containment: Containment): r
   const ordering = topologicalOrder(edges);
   // Facts that contain each other give a cycle, which the plan of the written playbook reports.
   return ordering.kind === 'ordered' ? ordering.order.flatMap((name) => steps.get(name) ?? []) : [...steps.values()];
-}
-
-/** By URN. Facts of different ages can depend on each other in a circle, so such a dependant is left out. */
-function deletedEarlier(removals: readonly Removal[], containment: Containment, providerOrder: Edges): Edges {
-  const resources = removals.map(({ owned }) => owned);
-  const contents = containment.contentsAmong(resources);
-  const edges = new Map(
-    [...providerOrder].map(([urn, first]) => [urn, [...new Set([...first, ...(contents.get(urn) ?? [])])]]),
-  );
-  const dependants = containment.dependantsAmong(resources);
-  for (const [urn, first] of edges)
-    for (const dependant of dependants.get(urn) ?? [])
-      if (!first.includes(dependant) && !closureOf([dependant], edges).has(urn)) first.push(dependant);
-  return edges;
 }

@@ -53,6 +53,7 @@ export const kind: ResourceDefinition = {
   requests,
   fromForeign,
   containers: IN_PROJECT.containers,
+  traits: { isUpkeep: true },
   permissions: {
     create: ['resourcemanager.projects.createBillingAssignment'],
     update: ['resourcemanager.projects.createBillingAssignment'],

@@ -1,0 +1,41 @@
+// All the ways of deleting follow the same rules, except for the waivers in this table. docs/reference/deletion.md
+// shows it to users. No way waives `protect: true` or the cloud's own deletion protection, on a resource or inside it.
+
+export type Way = 'destroy' | 'prune' | 'clean-up' | 'delete step' | 'replacement' | 'rollback';
+
+/** The rules that a way of deleting may waive. */
+export type Rule =
+  /** A resource stays unless the stack has created or adopted it, and no other stack claims it. */
+  | 'claim'
+  /** Projects, folders and data stores are protected unless they have `protect: false`. */
+  | 'defaultProtection'
+  /** A protected container, and a data store that is kept, keep their contents. */
+  | 'containerProtection'
+  /** So does a container with only its default protection, if a playbook still declares it. */
+  | 'defaultOfDeclaredContainer'
+  /** So does a container with only its default protection, if it has left the playbook but is no candidate. */
+  | 'defaultOfExcludedContainer'
+  /** A resource that stays keeps what it needs. */
+  | 'needs'
+  /** So does each owned resource that the run knows only from the log, such as another stack's. */
+  | 'needsOfStrangers'
+  /** A resource stays if another playbook of the stack declares it. */
+  | 'otherPlaybooks'
+  /** A resource that can't or must not be removed alone goes with its container: see riders.ts. */
+  | 'riders'
+  /** The contents of a project need no request if the project is deleted. */
+  | 'contentsGoAlong';
+
+const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
+  destroy: ['needsOfStrangers'],
+  prune: ['defaultOfDeclaredContainer'],
+  'clean-up': ['defaultOfDeclaredContainer', 'defaultOfExcludedContainer', 'needsOfStrangers', 'contentsGoAlong'],
+  // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
+  replacement: ['defaultOfDeclaredContainer', 'needsOfStrangers', 'riders', 'contentsGoAlong'],
+  rollback: ['claim', 'containerProtection', 'needsOfStrangers', 'otherPlaybooks', 'riders', 'contentsGoAlong'],
+  'delete step': ['claim', 'defaultProtection', 'containerProtection', 'needs', 'riders', 'contentsGoAlong'],
+};
+
+export function waives(way: Way, rule: Rule): boolean {
+  return WAIVERS[way].includes(rule);
+}

@@ -1,0 +1,96 @@
+// The one planner of deletions. `destroy`, `--prune`, a clean-up, a delete step, a replacement and a rollback only
+// choose its candidates. The rules that keep a candidate are in ownership/retention.ts.
+import { isMade, type Owned } from '../../core/log/fold.ts';
+import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
+import { lazily } from '../../core/values/value.ts';
+import { Carriers } from '../../ownership/carriers.ts';
+import { underEachUrn } from '../../ownership/claims.ts';
+import { Containment, usesAmong } from '../../ownership/containment.ts';
+import type { Candidate, Container, Deletion, Related } from '../../ownership/deletion.ts';
+import { type ReadOwned, type Remaining, retainedUnlessGone } from '../../ownership/gone.ts';
+import type { ResourceKey } from '../../ownership/identity.ts';
+import { keptNeedsAmong } from '../../ownership/needs.ts';
+import type { Reason } from '../../ownership/retention.ts';
+import type { IntendedVerdict, PreparedStep } from '../prepare/link.ts';
+import { orderDeletes } from './order.ts';
+
+export type Outcome =
+  | { readonly kind: 'delete' }
+  /** The resource needs no request, because the delete of `container` deletes it too. */
+  | { readonly kind: 'within'; readonly container: string }
+  | { readonly kind: 'keep'; readonly reason: Reason }
+  /** The resource stays, and the stack gives up its `claims` on it. */
+  | { readonly kind: 'release'; readonly why: Phrase; readonly claims: readonly Owned[] }
+  /** A rule would keep the resource, but a read has shown that it no longer exists. */
+  | { readonly kind: 'gone' };
+
+export interface DeletionPlan {
+  /** The outcome of each candidate, by its name. A kept candidate follows the one for whose sake it is kept. */
+  readonly outcomes: ReadonlyMap<string, Outcome>;
+  readonly gone: ReadonlySet<ResourceKey>;
+  /** The first of these containers that takes along a resource of that type, although the stack has no claim on it. */
+  carrierAmong(containers: readonly Container[], type: Pick<Owned, 'provider' | 'resourceType'>): string | undefined;
+  /** Gives the candidates' delete steps, whose addresses are their names, the order that the log asks for. */
+  order(steps: readonly PreparedStep[]): readonly PreparedStep[];
+}
+
+/** `read` is asked for the candidates that would be kept, because a resource that is gone keeps nothing. */
+export async function planDeletions(deletion: Deletion, read?: ReadOwned): Promise<DeletionPlan> {
+  const related = withRelations(deletion);
+  const remaining = await retainedUnlessGone(related, read);
+  const carriers = new Carriers(deletion, remaining);
+  const keyOf = ({ owned }: Candidate) => deletion.ownership.keyOf(owned.urn);
+  const rank = new Map([...remaining.retained.keys()].map((key, index) => [key, index]));
+  const rankOf = (candidate: Candidate) => rank.get(keyOf(candidate)) ?? rank.size;
+  const candidates = deletion.candidates.toSorted((one, other) => rankOf(one) - rankOf(other));
+  const outcomes = new Map(candidates.map((one) => [one.name, outcomeOf(one, deletion, remaining, carriers)]));
+  return {
+    outcomes,
+    gone: remaining.gone,
+    carrierAmong: (containers, type) => carriers.among(containers, type),
+    order: (steps) => orderDeletes(steps, related),
+  };
+}
+
+/** The indexes are built on first use, because the rules of a delete step need none, and a plan may have thousands. */
+function withRelations(deletion: Deletion): Related {
+  const { ownership, candidates, leaving, staying } = deletion;
+  const resources = candidates.map(({ owned }) => owned);
+  const uses = lazily(() => usesAmong(ownership, resources));
+  const needs = lazily(() => keptNeedsAmong(ownership, resources));
+  return {
+    ...deletion,
+    containment: new Containment(ownership, new Set(leaving?.keys())),
+    uses: (user) =>
+      staying?.updated?.has(user.urn) && user === ownership.model.owned.get(user.urn) ? [] : uses()(user),
+    needs: (user) => needs()(user),
+  };
+}
+
+function outcomeOf(candidate: Candidate, deletion: Deletion, remaining: Remaining, carriers: Carriers): Outcome {
+  const { way, ownership, found } = deletion;
+  const { owned, isLeft } = candidate;
+  const key = ownership.keyOf(owned.urn);
+  const reason = remaining.retained.get(key);
+  if (reason?.kind === 'shared')
+    return { kind: 'release', why: reason.why, claims: isLeft ? [] : underEachUrn(ownership, owned) };
+  if (reason !== undefined && found === 'release' && !isMade(owned) && !ownership.model.protection.get(owned.urn))
+    return { kind: 'release', why: FOUND, claims: underEachUrn(ownership, owned) };
+  if (reason !== undefined) return { kind: 'keep', reason };
+
+  const within = (container: string | undefined): Outcome | undefined =>
+    container === undefined ? undefined : { kind: 'within', container };
+  const gone = remaining.gone.has(key) ? GONE : undefined;
+  const [rides, isCarried] = [within(carriers.holderOf(candidate)), within(carriers.of(candidate))];
+  // None of these sends a request. The digests of stored plans cover which of them is named, if several are true.
+  return (way === 'destroy' ? (gone ?? rides ?? isCarried) : (isCarried ?? rides ?? gone)) ?? { kind: 'delete' };
+}
+
+const GONE: Outcome = { kind: 'gone' };
+const FOUND = phrase('verbatim', 'one that the stack found, and did not make');
+
+/** The verdict of a candidate's step. Null for a resource that the planner reads, and then deletes. */
+export function verdictOf(outcome: Exclude<Outcome, { kind: 'keep' }>): IntendedVerdict | null {
+  if (outcome.kind === 'release') return { kind: 'shared', claims: outcome.claims, text: phraseText(outcome.why) };
+  return outcome.kind === 'delete' ? null : outcome;
+}
