@@ -12,7 +12,7 @@ import { readSessions, type Sessions } from '../ownership/readers.ts';
 import { StepResources } from '../ownership/step-resources.ts';
 import type { OpenedProvider, Target } from '../providers/lifecycle-provider.ts';
 import { stacksOfPlaybooks } from './declarations.ts';
-import { logGapIn } from './deletion/deletion-guards.ts';
+import { logGapIn } from './deletion/log-gap.ts';
 import type { EnginePorts } from './ports.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import { type Prepared, withKeysOf } from './prepare/prepare.ts';

@@ -22,8 +22,8 @@ import { shiftedPosition } from '../ownership/step-resources.ts';
 import { withEarlyReads } from '../plan/decide/early-reads.ts';
 import { type DeclaredResource, declaredResources } from '../plan/decide/live-steps.ts';
 import { isOutdated } from '../plan/decide/outdated.ts';
-import { logGapIn } from '../plan/deletion/deletion-guards.ts';
 import type { OutdatedUser } from '../plan/deletion/former-users.ts';
+import { logGapIn } from '../plan/deletion/log-gap.ts';
 import type { CleanUpRequest } from './orphans/plan-destroy.ts';
 import { logGaps, type ReportRequest, refuseUnknown, reportEntry, stackNotice } from './watching/owned.ts';
 

@@ -1,4 +1,4 @@
-import { hintOf, hintText } from '../../core/advice.ts';
+import { hintText } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Hold } from '../../core/steps/hold.ts';
@@ -20,15 +20,6 @@ export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<rea
     return [diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint })];
   }
   return [];
-}
-
-export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
-  return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
-}
-
-export function refusedByLogGap(gap: Diagnostic): Diagnostic {
-  const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
-  return diagnostic('BLOCKED', detail, { hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.' });
 }
 
 /**
