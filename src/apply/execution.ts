@@ -5,6 +5,7 @@ import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import type { PlanContext } from '../plan/context.ts';
 import type { RunSettings } from '../plan/ports.ts';
+import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, WaitingStep, WriteHooks } from '../providers/lifecycle-provider.ts';
 import type { Journal } from './journal.ts';
@@ -55,6 +56,8 @@ export interface Execution extends ExecutionRequest {
    */
   readonly stoppedStacks: Map<string, Diagnostic>;
   readonly deletedUrns: Set<string>;
+  /** For each list of successors, how many at its start are known to exist. The deletes of a loop share one list. */
+  readonly existingSuccessors: Map<readonly string[], number>;
   /**
    * Deletes that the cloud refused as in use, and whose steps have not ended yet: the run has still to delete their
    * container, which takes them along.
@@ -102,6 +105,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     recent: new RecentChanges(() => ports.clock.now(), request.log),
     stoppedStacks: new Map(),
     deletedUrns: new Set(),
+    existingSuccessors: new Map(),
     postponed: new Map(),
     rotations: [],
     bulkCreates: bulkCreatesOf([...request.steps.values()]),
@@ -118,7 +122,7 @@ export function startExecution(request: ExecutionRequest): Execution {
 function bulkCreatesOf(runs: readonly StepRun[]): ReadonlySet<string> {
   const creates = runs.filter(({ change, held }) => change === 'create' && held === null);
   if (creates.length < FEWEST_BULK_CREATES) return new Set();
-  const awaited = new Set(runs.flatMap(({ item }) => [...item.dependsOn, ...item.after]));
+  const awaited = new Set([...graphOf(runs.map(({ item }) => item)).values()].flat());
   return new Set(creates.map(({ address }) => address).filter((address) => !awaited.has(address)));
 }
 

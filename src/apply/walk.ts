@@ -1,6 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
-import { closureOf, type Edges, reversed } from '../core/graph.ts';
+import { closureOf, type Edges, isJunction, reversed } from '../core/graph.ts';
 import { ownFact, stepFact } from '../plan/facts/step-facts.ts';
 import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
@@ -162,11 +162,18 @@ class Walker {
   }
 
   #release(runs: readonly StepRun[]): void {
-    for (const address of runs.flatMap((run) => this.#takeDependants(run))) {
-      const left = (this.#waiting.get(address) ?? 0) - 1;
-      this.#waiting.set(address, left);
-      const run = this.#execution.steps.get(address);
-      if (left === 0 && run !== undefined) this.#ready.push(run);
+    this.#countDown(runs.flatMap((run) => this.#takeDependants(run)));
+  }
+
+  /** Each of these nodes has one node less to wait for. A junction that waits no longer frees its dependants at once. */
+  #countDown(nodes: readonly string[]): void {
+    for (const node of nodes) {
+      const left = (this.#waiting.get(node) ?? 0) - 1;
+      this.#waiting.set(node, left);
+      if (left !== 0) continue;
+      const run = this.#execution.steps.get(node);
+      if (run !== undefined) this.#ready.push(run);
+      else if (isJunction(node)) this.#countDown(this.#dependants.get(node) ?? []);
     }
   }
 

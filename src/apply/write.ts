@@ -201,7 +201,12 @@ function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
   const together = new Set(runs.map(({ address }) => address));
   const exists = (address: string) => execution.steps.get(address)?.endedAs('changed', 'noop');
   for (const run of runs) {
-    const missing = run.item.declaration.successors?.find((address) => !together.has(address) && !exists(address));
+    const { successors } = run.item.declaration;
+    if (successors === undefined) continue;
+    let known = execution.existingSuccessors.get(successors) ?? 0;
+    while (known < successors.length && exists(successors[known] ?? '')) known += 1;
+    execution.existingSuccessors.set(successors, known);
+    const missing = successors.slice(known).find((address) => !together.has(address) && !exists(address));
     if (missing === undefined) continue;
     const why = diagnostic('BLOCKED', `it stays, because its successor ${missing} was not created.`);
     finish(execution, run, ended('blocked', why));

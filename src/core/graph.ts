@@ -10,13 +10,37 @@ export type Ordering =
 
 const MAX_CYCLES = 20;
 
+/** No step's address starts with this character. */
+const JUNCTION = '\0';
+
+export function isJunction(node: string): boolean {
+  return node.startsWith(JUNCTION);
+}
+
+/**
+ * A junction is a node that stands for a list of nodes. If 5,000 nodes depend on the same 5,000 others, it turns 25
+ * million edges into 10,000. The returned function adds a list's junction to `edges`, once for each array, and gives
+ * the edges that lead to it: one, or none if the graph has no node of the list.
+ */
+export function junctionsIn(edges: Map<string, string[]>): (nodes: readonly string[]) => readonly string[] {
+  const known = new Map<readonly string[], readonly string[]>();
+  const add = (nodes: readonly string[]) => {
+    const [junction, members] = [`${JUNCTION}${edges.size}`, nodes.filter((node) => edges.has(node))];
+    if (members.length > 0) edges.set(junction, members);
+    const leading = members.length > 0 ? [junction] : [];
+    known.set(nodes, leading);
+    return leading;
+  };
+  return (nodes) => known.get(nodes) ?? add(nodes);
+}
+
 /**
  * Orders the nodes so that each comes after its dependencies. Ties are sorted by UTF-16 code units, not by locale, so
- * the order is the same on every machine.
+ * the order is the same on every machine. Junctions are left out, and the order is the same as without them.
  */
 export function topologicalOrder(edges: Edges): Ordering {
   const order = orderedPart(edges);
-  if (order.length === edges.size) return { kind: 'ordered', order };
+  if (order.length === edges.size) return { kind: 'ordered', order: order.filter((node) => !isJunction(node)) };
   const cycles: (readonly string[])[] = [];
   let left = without(edges, order);
   while (left.size > 0 && cycles.length < MAX_CYCLES) {
@@ -65,7 +89,7 @@ function layersInOrder(
       for (const dependant of dependants.get(node) ?? []) {
         const left = (missing.get(dependant) ?? 0) - 1;
         missing.set(dependant, left);
-        if (left === 0) next.push(dependant);
+        if (left === 0) (isJunction(dependant) ? layer : next).push(dependant);
       }
     }
     layer = next;

@@ -7,6 +7,7 @@ import type { PlannedWrite, PreflightFinding, WriteCheck } from '../providers/pr
 import { comesWithContainer } from './decide/built-in-parts.ts';
 import type { PlanRun } from './plan-run.ts';
 import type { VerbOptions } from './ports.ts';
+import { graphOf } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
 /**
@@ -28,9 +29,10 @@ export async function withPreflight({ plan, steps }: PlanRun, options: VerbOptio
  * replacement has two, for its delete and its create.
  */
 async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbOptions) {
-  const edges = new Map([...steps].map(([address, { item }]) => [address, [...item.dependsOn, ...item.after]]));
+  const edges = graphOf([...steps.values()].map(({ item }) => item));
   const writing = new Map([...steps].filter(([, run]) => hasPendingWrite(run)));
-  const earlier = once((address) => closureOf(edges.get(address) ?? [], edges));
+  const reachedFrom = once((node) => closureOf([node], edges));
+  const reachesWrite = once((node) => [...reachedFrom(node)].some((other) => writing.has(other)));
   const writes = [...writing.values()].flatMap((run) =>
     (run.deletion === null ? [run] : [run.deletion, run]).map((part) => {
       const write: PlannedWrite = {
@@ -42,9 +44,9 @@ async function checkWrites(steps: PlanRun['steps'], { allowUsedServices }: VerbO
         isBuiltInPart: comesWithContainer(part),
         isReplacement: part.change === 'replace',
         waitsFor: (address) =>
-          address === undefined
-            ? [...earlier(run.address)].some((other) => writing.has(other))
-            : earlier(run.address).has(address),
+          (edges.get(run.address) ?? []).some((node) =>
+            address === undefined ? reachesWrite(node) : reachedFrom(node).has(address),
+          ),
       };
       return { run, write };
     }),

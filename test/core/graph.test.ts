@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { closureOf, compareText, type Edges, topologicalOrder } from '../../src/core/graph.ts';
+import { closureOf, compareText, type Edges, junctionsIn, topologicalOrder } from '../../src/core/graph.ts';
 
 const edgesOf = (entries: Readonly<Record<string, readonly string[]>>): Edges => new Map(Object.entries(entries));
 
@@ -29,6 +29,17 @@ test('the order does not depend on the order in which the graph was written', ()
     fc.property(acyclic, (edges) => {
       const turned = new Map([...edges].reverse().map(([node, needs]) => [node, [...needs].reverse()]));
       expect(topologicalOrder(turned)).toEqual(topologicalOrder(edges));
+    }),
+  );
+});
+
+test('a junction gives the same order as the edges that it stands for', () => {
+  fc.assert(
+    fc.property(acyclic, (edges) => {
+      const joined = new Map<string, string[]>([...edges.keys()].map((node) => [node, []]));
+      const junctionOf = junctionsIn(joined);
+      for (const [node, needs] of edges) joined.get(node)?.push(...junctionOf(needs));
+      expect(topologicalOrder(joined)).toEqual(topologicalOrder(edges));
     }),
   );
 });

@@ -148,7 +148,7 @@ export interface Declaration {
   readonly storedBy?: readonly string[];
   /**
    * For a pruned resource: the addresses of the steps that create its successors. If one of them fails, it is not
-   * deleted.
+   * deleted. The resources of one loop share one array.
    */
   readonly successors?: readonly string[];
   /** For a pruned grant: the grants that this plan adds to the same IAM policy. */

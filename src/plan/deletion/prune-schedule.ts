@@ -1,13 +1,13 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { closureOf, groupBy } from '../../core/graph.ts';
-import { displayObject, isUnknown } from '../../core/values/value.ts';
+import { closureOf, groupBy, junctionsIn } from '../../core/graph.ts';
+import { displayObject, isUnknown, once } from '../../core/values/value.ts';
 import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
  * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of
  * those writes waits for stays ahead of that write. And a removed grant that waits for no other step goes in the same
- * request that adds the new grants of its IAM policy. This changes only the steps' `after`, successors and batch keys,
+ * request that adds the new grants of its IAM policy. This changes only the steps' order, successors and batch keys,
  * which the digest does not cover.
  */
 export function schedulePruning(planned: readonly StepRun[]): void {
@@ -18,27 +18,49 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   // One of the playbook's writes may wait for a delete that makes way for it (see delete-first.ts). That delete can't
   // wait for the writes in turn.
   const awaited = closureOf(own, edges);
+  const first = [...own, ...revoking];
   for (const run of writes.filter(({ item }) => item.isPruned)) {
     const { item } = run;
     if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
-    else if (goesLast(item)) run.item = { ...item, after: [...item.after, ...own, ...revoking] };
+    else if (goesLast(item)) run.item = { ...item, sharedAfter: [...(item.sharedAfter ?? []), first] };
   }
-  for (const [batchKey, grants] of grantsByPolicy(writes.filter(({ item }) => !goesLast(item)))) {
+  writePoliciesOnce(
+    writes.filter(({ item }) => !goesLast(item)),
+    edges,
+  );
+}
+
+/**
+ * Gives all the grants of a policy that loses a grant the same `after`. They then become ready together, and the apply
+ * sends them in one request. `edges` is the plan's graph, and gets the new edges.
+ */
+function writePoliciesOnce(writes: readonly StepRun[], edges: Map<string, string[]>): void {
+  const junctionOf = junctionsIn(edges);
+  const setOf = once((list: readonly string[]) => new Set(list));
+  const awaited = new Set([...edges.values(), ...successorLists(writes)].flat());
+  for (const [batchKey, grants] of grantsByPolicy(writes)) {
     if (!grants.some(({ item }) => item.isPruned || item.declaration.authority !== undefined)) continue;
-    // Give all the grants of this policy the same `after`. They then become ready together, and the apply sends them in
-    // one request.
     const members = new Set(grants.map(({ address }) => address));
-    const successors = grants.flatMap(({ item }) => item.declaration.successors ?? []);
-    const elsewhere = successors.filter((address) => !members.has(address));
-    const after = [...new Set([...elsewhere, ...grants.flatMap(({ address }) => edges.get(address) ?? [])])];
+    const hasMember = (list: readonly string[]) => grants.some(({ address }) => setOf(list).has(address));
+    const elsewhere = successorLists(grants).map((list) =>
+      hasMember(list) ? list.filter((address) => !members.has(address)) : list,
+    );
+    const sharedAfter = [...new Set(grants.flatMap(({ item }) => item.sharedAfter ?? [])), ...elsewhere];
+    const after = [...new Set(grants.flatMap(({ item }) => [...item.dependsOn, ...item.after]))];
+    const first = [...after, ...sharedAfter.flatMap(junctionOf)];
     // A grant that another grant of the policy waits for can't be in the shared request. It is written earlier, on its
     // own.
-    const earlier = closureOf(after, edges);
+    const earlier = grants.some(({ address }) => awaited.has(address)) ? closureOf(first, edges) : new Set();
     for (const run of grants.filter(({ address }) => !earlier.has(address))) {
-      edges.set(run.address, after);
-      run.item = { ...run.item, after, declaration: { ...run.item.declaration, batchKey } };
+      edges.set(run.address, first);
+      run.item = { ...run.item, after, sharedAfter, declaration: { ...run.item.declaration, batchKey } };
     }
   }
+}
+
+/** The steps' lists of successors. Steps with the same successors share one array, which is returned once. */
+function successorLists(runs: readonly StepRun[]): readonly (readonly string[])[] {
+  return [...new Set(runs.map(({ item }) => item.declaration.successors))].filter((list) => list !== undefined);
 }
 
 /**

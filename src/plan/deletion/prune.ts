@@ -5,7 +5,7 @@ import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
-import { displayObject, isKnown, objectOf, textAt } from '../../core/values/value.ts';
+import { displayObject, isKnown, objectOf, once, textAt } from '../../core/values/value.ts';
 import { usesAmong } from '../../ownership/containment.ts';
 import type { Deletion, Leaving, Staying } from '../../ownership/deletion.ts';
 import { ownedReader, type ReadOwned } from '../../ownership/gone.ts';
@@ -268,11 +268,15 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
   const byStep = groupBy(creates, (run) => fullStepName(run.item));
   const byPolicy = grantsByPolicy(creates);
+  // The deletes of one loop share their lists. A copy for each would take memory quadratic in the loop's length.
+  const addressesOf = once((runs: readonly StepRun[] = []) => runs.map(({ address }) => address));
+  const gainsOf = once((runs: readonly StepRun[] = []) => ({
+    byStep: groupBy(runs, (run) => fullStepName(run.item)),
+    alongside: runs.map(({ desired }) => desired),
+  }));
   return deletions.map((item) => {
-    const gains = item.spec.isGrant ? (byPolicy.get(item.declaration.batchKey) ?? []) : [];
-    const near = gains.filter((run) => fullStepName(run.item) === fullStepName(item));
-    const successors = (near.length > 0 ? near : (byStep.get(fullStepName(item)) ?? [])).map((run) => run.address);
-    const alongside = gains.map(({ desired }) => desired);
-    return { ...item, declaration: { ...item.declaration, successors, alongside } };
+    const gains = gainsOf(item.spec.isGrant ? byPolicy.get(item.declaration.batchKey) : undefined);
+    const successors = addressesOf(gains.byStep.get(fullStepName(item)) ?? byStep.get(fullStepName(item)));
+    return { ...item, declaration: { ...item.declaration, successors, alongside: gains.alongside } };
   });
 }

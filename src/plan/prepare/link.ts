@@ -1,6 +1,6 @@
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
-import { type Edges, topologicalOrder } from '../../core/graph.ts';
+import { type Edges, junctionsIn, topologicalOrder } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
@@ -32,6 +32,11 @@ export interface PreparedStep extends LinkedStep {
   readonly soft?: readonly string[];
   /** The addresses of the steps that must have ended before this step runs, even if they failed, sorted. */
   readonly after: readonly string[];
+  /**
+   * More of `after`, as lists that many steps share, such as all the writes that each prune waits for. Pass the same
+   * array to each of those steps, and never copy it: the graph then stays linear in the number of steps.
+   */
+  readonly sharedAfter?: readonly (readonly string[])[];
   /**
    * For a delete: the addresses in `after` that must also have succeeded. They are the writes to the resource's users
    * and contents.
@@ -166,7 +171,7 @@ export function awaiting(item: PreparedStep, address: string): PreparedStep {
 }
 
 /** A step as a node of the dependency graph, with its edges. */
-export type StepNode = Pick<PreparedStep, 'step' | 'dependsOn' | 'after'>;
+export type StepNode = Pick<PreparedStep, 'step' | 'dependsOn' | 'after' | 'sharedAfter'>;
 
 /**
  * The step's graph node, with both the dependencies that the playbook states and those that the provider inferred.
@@ -178,11 +183,18 @@ export function nodeOf(step: Step, declaration: Declaration | undefined, address
   return { step, dependsOn: [...needed].filter((other) => addresses.has(other)).sort(), after: after.sort() };
 }
 
-/** The dependency graph of these steps: for each address, the addresses among them that the step waits for. */
+/**
+ * The dependency graph of these steps: for each address, the addresses among them that the step waits for. Each list of
+ * `sharedAfter` is a junction in it.
+ */
 export function graphOf(nodes: readonly StepNode[]): Map<string, string[]> {
   const addresses = new Set(nodes.map(({ step }) => step.address));
   const earlier = ({ dependsOn, after }: StepNode) => [...dependsOn, ...after].filter((other) => addresses.has(other));
-  return new Map(nodes.map((node) => [node.step.address, earlier(node)]));
+  const edges = new Map(nodes.map((node) => [node.step.address, earlier(node)]));
+  const junctionOf = junctionsIn(edges);
+  for (const { step, sharedAfter } of nodes)
+    if (sharedAfter !== undefined) edges.get(step.address)?.push(...sharedAfter.flatMap(junctionOf));
+  return edges;
 }
 
 /**

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { House, outcomesOf, until } from '../../support/in-memory/house.ts';
+import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { House, outcomesOf, rounds, until } from '../../support/in-memory/house.ts';
 import {
   AUTH,
   box,
@@ -160,4 +161,25 @@ test('runs the dependant of a read that the plan already made', async () => {
     ]),
   );
   expect(outcomesOf(report)).toEqual({ same: 'noop', look: 'read', leaf: 'changed', last: 'changed' });
+});
+
+test('prunes start once all the writes of the playbook have ended, even if one has failed', async () => {
+  const house = new House();
+  await house.applied(playbookOf([box('old1'), box('old2')]));
+  house.cloud.forgetCalls();
+  house.cloud.mishap(boxUrn('failing'), {
+    kind: 'fail',
+    why: diagnostic('REQUEST_REFUSED', 'The cloud refused the box.'),
+  });
+  const gate = house.cloud.hold(boxUrn('slow'));
+  const running = house.applied(playbookOf([box('failing'), box('slow'), box('quick')]), { options: { prune: true } });
+  await until(() => house.log.facts.some((fact) => fact.urn === boxUrn('quick')));
+  await rounds(20);
+  expect(house.cloud.written.toSorted()).toEqual(['failing', 'quick', 'slow'].map(boxUrn));
+  gate.open();
+  expect(outcomesOf(await running)).toMatchObject({
+    failing: 'failed',
+    [boxUrn('old1')]: 'deleted',
+    [boxUrn('old2')]: 'deleted',
+  });
 });
