@@ -1,15 +1,15 @@
-import type { Plan } from '../../types/library.d.ts';
+import type { Plan, PlannedStep } from '../../types/library.d.ts';
 import { Dice } from './dice.ts';
 import { isYandex, KINDS, kindWithId } from './kinds/catalogue.ts';
 import type { Kind } from './kinds/kind.ts';
 import { ACTS } from './people/console.ts';
-import { EDITS } from './people/editor.ts';
+import { canCopyInto, copyInto, EDITS } from './people/editor.ts';
 import { COMMANDS } from './people/operator.ts';
 import { getOn } from './people/remedies.ts';
 import { Terminal } from './people/terminal.ts';
 import { type Others, Storm } from './people/weather.ts';
 import { configuration, Playbook, PREVIEW, type Resource, STACKS, type Stack } from './playbooks.ts';
-import type { Exception } from './referee/exceptions.ts';
+import type { Tally } from './referee/exceptions.ts';
 import { Breach, type Command, stepsOf } from './referee/seen.ts';
 import { Story } from './story.ts';
 import { Machine } from './world/machine.ts';
@@ -24,14 +24,21 @@ export interface LifeEvent {
   readonly index: number;
   readonly name: EventName;
   readonly stack: Stack;
+  /** Where the stack has two playbooks: it is about the second. */
+  readonly isSecond: boolean;
   readonly seed: number;
 }
 
 const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on' | 'forestall'>, number>> = {
   add: 3,
+  'add shared': 1,
   remove: 4,
   restore: 1,
   share: 4,
+  'repeat sibling': 4,
+  'reuse step name': 2,
+  'move step': 1,
+  'delete step': 2,
   rename: 2,
   'rename step': 1,
   'edit field': 5,
@@ -66,8 +73,13 @@ const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on' | 'forestall'>, numbe
 /** The events that often follow an event in the same stack, because the two can collide. */
 const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   add: ['apply'],
+  'add shared': ['apply'],
   share: ['apply', 'adopt'],
   remove: ['prune', 'destroy'],
+  'repeat sibling': ['apply', 'apply', 'destroy'],
+  'reuse step name': ['apply', 'apply', 'destroy'],
+  'move step': ['prune', 'destroy'],
+  'delete step': ['apply'],
   rename: ['prune', 'apply'],
   'edit field': ['apply', 'apply', 'edit by hand', 'adopt --write'],
   'edit every step': ['apply', 'apply', 'apply', 'adopt --write'],
@@ -93,6 +105,8 @@ const FINALES: readonly (readonly EventName[])[] = [
   ['make again', 'edit every step', 'apply', 'destroy'],
   ['make again', 'fill', 'drift', 'destroy'],
   ['fill', 'edit every step', 'apply', 'destroy'],
+  ['add shared', 'apply', 'fill', 'destroy'],
+  ['add shared', 'add shared', 'apply', 'destroy'],
 ];
 /** The weights of the acts in the console while a plan is applied. */
 const MEDDLING = { 'edit by hand': 8, 'delete by hand': 1, 'make again': 3, forestall: 2, fill: 1, grant: 2 };
@@ -121,6 +135,11 @@ const FAVOURITES = [
   'vm',
   'entry',
   'rrset',
+  'latetopic',
+  'latevpc',
+  'channel',
+  'volume',
+  'viewer',
 ];
 
 /** A life starts with an apply in each stack, and ends with a drift check of each and the faults stopping. Each life leaves out some kinds of event. */
@@ -146,7 +165,13 @@ export function eventsOf(seed: number): LifeEvent[] {
   for (const each of STACKS) planned.push(['drift', each], ['get on', each]);
   planned.push(['drift', stack]);
   for (const name of dice.pick(FINALES)) planned.push([name, last]);
-  return planned.map(([name, actor], index) => ({ index, name, stack: actor, seed: dice.seed() }));
+  let isSecond = false;
+  return planned.map(([name, actor], index) => {
+    // An edit and the command that follows it are mostly about one playbook.
+    if (index < 3 * STACKS.length) isSecond = index % 3 === 1;
+    else if (dice.chance(name in EDITS ? 0.5 : 0.15)) isSecond = !isSecond;
+    return { index, name, stack: actor, isSecond, seed: dice.seed() };
+  });
 }
 
 export interface Outcome {
@@ -155,7 +180,7 @@ export interface Outcome {
   readonly played: readonly LifeEvent[];
   readonly story: string;
   readonly reached: ReadonlySet<Kind>;
-  readonly excused: ReadonlyMap<Exception, number>;
+  readonly tally: Tally;
   readonly commands: number;
 }
 
@@ -176,6 +201,7 @@ export async function live(seed: number, events: readonly LifeEvent[], settings:
       played.push(event);
       await life.play(event);
     }
+    await life.terminal.waitMinutes(5);
     await referee.judgeMemory('dev');
     referee.judgeFiles();
   } catch (error) {
@@ -190,7 +216,7 @@ export async function live(seed: number, events: readonly LifeEvent[], settings:
     played,
     story: life.story.text(),
     reached,
-    excused: ledger.excused,
+    tally: ledger.tally,
     commands: life.terminal.commands,
   };
 }
@@ -202,66 +228,92 @@ class Life {
   readonly story: Story;
   readonly #playbooks: readonly Playbook[];
   readonly #cast: readonly Kind[];
-  readonly #removed = new Map<Playbook, Resource[]>();
   readonly #reviewed: Command<Plan>[] = [];
   #numbers = 0;
+  /** A command waits for an answer, and others run meanwhile. */
+  #isInterlude = false;
 
   constructor(dice: Dice, story: Story, kinds: Settings['kinds']) {
     this.story = story;
     this.world = new World(dice);
     this.machine = new Machine(this.world);
-    this.#playbooks = dice.chance(0.35)
+    const firsts = dice.chance(0.35)
       ? [new Playbook('app.yaml', STACKS)]
       : STACKS.map((stack) => new Playbook(`${stack}.yaml`, [stack]));
+    const seconds = dice.chance(0.45) ? firsts.map(({ file, stacks }) => new Playbook(`more-${file}`, stacks)) : [];
+    this.#playbooks = [...firsts, ...seconds];
     this.#cast = kinds === undefined ? castOf(dice) : Array.from({ length: 2 + dice.below(3) }, () => dice.pick(kinds));
-    this.terminal = new Terminal(
-      this.world,
-      this.machine,
-      (stack) => this.#playbookOf(stack),
-      (command, isAsked) => story.tellCommand(command, isAsked),
+    this.terminal = new Terminal(this.world, this.machine, this.#playbooks, (command, isAsked) =>
+      story.tellCommand(command, isAsked),
     );
     for (const [file, text] of Object.entries(configuration(this.#playbooks))) this.machine.write(file, text);
-    for (const playbook of this.#playbooks) this.machine.write(playbook.file, playbook.text());
+    for (const playbook of this.#playbooks) this.terminal.save(playbook);
   }
 
-  async play({ name, stack, seed }: LifeEvent): Promise<void> {
+  async play({ index, name, stack, isSecond, seed }: LifeEvent): Promise<void> {
     const dice = new Dice(seed);
     const { terminal } = this;
     terminal.dice = new Dice(dice.seed());
-    terminal.waitMinutes(dice.pick([0.1, 2, 30]));
+    await terminal.waitMinutes(dice.pick([0.1, 2, 30]));
     this.world.yandex.lag(name !== 'get on' && dice.chance(0.1) ? 1 : 0);
-    if (name === 'get on') return await this.#getOn(stack);
-    if (name in EDITS) return this.#edit(name as keyof typeof EDITS, stack, dice);
+    if (name === 'get on')
+      return await getOn({ terminal, stack, story: this.story, world: this.world, dice, nextNumber: this.#nextNumber });
+    const playbook = this.#playbookOf(stack, isSecond);
+    if (name in EDITS) return this.#edit(name as keyof typeof EDITS, playbook, dice);
     if (name in ACTS)
       return this.#meddle(
         name as keyof typeof ACTS,
         dice,
         (thing) => thing.name.endsWith(stack) || thing.name.endsWith('all'),
       );
-    const playbook = this.#playbookOf(stack);
-    const weatherFor = (plan: Command<Plan> | null) => this.#weather(dice, plan);
-    await COMMANDS[name as keyof typeof COMMANDS]({
-      dice,
+    await this.#type(
+      name as keyof typeof COMMANDS,
       stack,
+      playbook,
+      dice,
+      index >= 3 * STACKS.length && dice.chance(0.7),
+    );
+  }
+
+  #type(name: keyof typeof COMMANDS, stack: Stack, playbook: Playbook, dice: Dice, isAlone: boolean): Promise<void> {
+    const { terminal } = this;
+    return COMMANDS[name]({
+      ...terminal.scopeOf(stack, playbook, isAlone),
+      dice,
       playbook,
       terminal,
       reviewed: this.#reviewed,
-      weatherFor,
+      weatherFor: (plan, isOnlyCommand = false) => this.#weather(dice, plan, isOnlyCommand ? null : stack),
     });
   }
 
-  /** A step that only reports keeps its dependants from ever being made, so the team enforces all again. */
-  async #getOn(stack: Stack): Promise<void> {
-    const playbook = this.#playbookOf(stack);
-    for (const { edits } of playbook.resources) edits['reconcile'] = undefined;
-    this.machine.write(playbook.file, playbook.text());
-    await getOn(this.terminal, stack);
-  }
-
-  #playbookOf(stack: Stack): Playbook {
-    const playbook = this.#playbooks.find(({ stacks }) => stacks.includes(stack));
+  #playbookOf(stack: Stack, isSecond: boolean): Playbook {
+    const playbook = this.terminal.playbooksOf(stack).at(isSecond ? -1 : 0);
     if (playbook === undefined) throw new RangeError(`${stack} has no playbook`);
     return playbook;
+  }
+
+  /** Somebody else types a command while one of the stack `busy` waits. Mostly it is for a resource of that one's plan. */
+  async #overlap(dice: Dice, busy: Stack, wanted: readonly Resource[], request: string): Promise<void> {
+    const stack = dice.chance(0.08) ? busy : dice.pick(STACKS.filter((other) => other !== busy));
+    const playbook = this.#playbookOf(stack, dice.chance(0.5));
+    this.story.tell(`  while ${request.slice(0, 90)} is on its way:`);
+    this.#isInterlude = true;
+    this.story.indent = '    ';
+    const model = stack === busy ? undefined : dice.maybe(wanted);
+    const canDeclare = (one: Resource) =>
+      canCopyInto(playbook, one) || playbook.resources.some(({ number }) => number === one.number);
+    if (model !== undefined && canDeclare(model)) {
+      const { edits, step } = copyInto(playbook, model);
+      if (dice.chance(0.6)) edits['protect'] = true;
+      this.terminal.save(playbook);
+      this.story.tell(`${playbook.file}: the team declares ${step}${edits['protect'] ? ' with protect: true' : ''}`);
+    }
+    const name = dice.weighted({ apply: model === undefined ? 3 : 12, adopt: 2, destroy: 2, prune: 1, recover: 1 });
+    await this.#type(name, stack, playbook, dice, true);
+    if (model !== undefined) this.#meddle('fill', dice, ({ name: own }) => own === `${model.name}all`);
+    this.story.indent = '';
+    this.#isInterlude = false;
   }
 
   readonly #nextNumber = (): number => {
@@ -269,20 +321,19 @@ class Life {
     return this.#numbers;
   };
 
-  #edit(name: keyof typeof EDITS, stack: Stack, dice: Dice): void {
-    const playbook = this.#playbookOf(stack);
-    const removed = this.#removed.get(playbook) ?? [];
-    this.#removed.set(playbook, removed);
-    const done = EDITS[name]({
+  #edit(name: keyof typeof EDITS, playbook: Playbook, dice: Dice): void {
+    const sibling = this.#playbooks.find((other) => other !== playbook && other.stacks === playbook.stacks);
+    // A playbook needs a step.
+    const done = EDITS[playbook.resources.length === 0 ? 'add' : name]({
       dice,
       playbook,
       playbooks: this.#playbooks,
       cast: this.#cast,
-      removed,
+      sibling,
       nextNumber: this.#nextNumber,
     });
     if (done === null) return;
-    this.machine.write(playbook.file, playbook.text());
+    for (const edited of [playbook, sibling ?? playbook]) this.terminal.save(edited);
     this.story.tell(`${playbook.file}: the team ${done}`);
   }
 
@@ -300,11 +351,13 @@ class Life {
     if (done !== null) this.story.tell(`${when}somebody ${done}`);
   }
 
-  /** The console and the cloud aim at the things that the plan is about to write. */
-  #weather(dice: Dice, plan: Command<Plan> | null): Weather {
-    if (dice.chance(0.35)) return CALM;
+  /** The console and the cloud aim at the things that the plan is about to write. No other command runs without a `stack`. */
+  #weather(dice: Dice, plan: Command<Plan> | null, stack: Stack | null): Weather {
     const { ledger } = this.terminal.referee;
     const steps = stepsOf(plan?.document ?? null).filter(({ change }) => change !== 'none');
+    const shared = this.#sharedIn(steps, plan);
+    const areBusy = shared.length > 0 && steps.some(({ change }) => change === 'delete');
+    if (dice.chance(this.#isInterlude ? 0.7 : areBusy ? 0.1 : 0.3)) return CALM;
     const isPlanned = (thing: Handle) => steps.some((step) => ledger.isStepOf(thing, step, plan?.declared ?? []));
     const isTeardown = steps.every(({ change }) => change === 'delete');
     const anyAct = () => dice.weighted({ ...MEDDLING, ...(isTeardown && { 'make again': 16 }) });
@@ -336,7 +389,18 @@ class Life {
       const prefersLatest = dice.chance(0.6) && [...this.world.things().values()].some(isLatest);
       this.#meddle(anyAct(), dice, prefersLatest ? isLatest : isPlanned, '  during a wait, ', plan);
     };
-    return new Storm(dice, (line) => this.story.tell(`  ${line}`), { act, occupy });
+    const overlap = (request: string) =>
+      stack === null || this.#isInterlude ? undefined : this.#overlap(dice, stack, shared, request);
+    return new Storm(dice, (line) => this.story.tell(`  ${line}`), { act, occupy, overlap, areBusy });
+  }
+
+  /** The resources of these steps that have one name for all stacks. */
+  #sharedIn(steps: readonly PlannedStep[], plan: Command<Plan> | null): Resource[] {
+    const { ledger } = this.terminal.referee;
+    const labels = steps.flatMap(({ urn }) => [...ledger.labelsOf(urn)]);
+    return (plan === null ? [] : this.terminal.playbooksOf(plan.stack))
+      .flatMap(({ resources, removed }) => [...resources, ...removed])
+      .filter(({ name }) => labels.some((label) => label.endsWith(` ${name}all`)));
   }
 }
 

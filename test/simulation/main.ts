@@ -2,6 +2,7 @@ import { parseArgs } from 'node:util';
 import { KINDS, kindWithId } from './kinds/catalogue.ts';
 import { type Kind, LOOPS } from './kinds/kind.ts';
 import { eventsOf, type LifeEvent, live, type Outcome, type Settings } from './life.ts';
+import { Tally } from './referee/exceptions.ts';
 
 const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--events 0,4,7] [--verbose] [--keep-going]
   --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
@@ -107,9 +108,7 @@ function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[], first: 
     loop,
     outcomes.filter((one) => [...one.reached].some((kind) => kind.loop === loop)).length,
   ]);
-  const excused = new Map<string, number>();
-  for (const [name, count] of outcomes.flatMap((outcome) => [...outcome.excused]))
-    excused.set(name, (excused.get(name) ?? 0) + count);
+  const tally = outcomes.reduce((sum, outcome) => sum.add(outcome.tally), new Tally());
   const counted = (counts: Iterable<readonly unknown[]>) =>
     [...counts].map(([name, count]) => `${name} (${count})`).join(', ') || 'none';
   const failed = outcomes.filter(({ breach }) => breach !== null).length;
@@ -118,7 +117,7 @@ function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[], first: 
   print(
     `Kinds written: ${actions.length - missed.length} of ${actions.length}${missed.length > 0 && missed.length <= 20 ? `; not ${missed.join(', ')}` : ''}`,
   );
-  print(`Exceptions used: ${counted(excused)}`);
+  print(['Verdicts, with the share that each excuse decided:', ...tally.lines()].join('\n'));
   print(
     `${outcomes.length - failed} of ${outcomes.length} lives passed, from seed ${first}: ${commands} commands in ${seconds.toFixed(0)} s, ${((outcomes.length / seconds) * 60).toFixed(0)} lives a minute`,
   );

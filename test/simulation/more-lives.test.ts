@@ -5,6 +5,7 @@ test('the nine rules hold in 40 lives, which reach every write loop', { timeout:
   const { exitCode, output } = await simulate('--lives', '40', '--seed', '100');
   expect(output).toContain('40 of 40 lives passed');
   expect(output).not.toContain('(0)');
+  expect(output).toMatch(/\d+ deletes\n +[\d.]+% \(\d+\): /);
   expect(exitCode).toBe(0);
 });
 

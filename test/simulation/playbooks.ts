@@ -22,6 +22,8 @@ export interface Resource {
   readonly kind: Kind;
   /** Its name is the same in every stack. */
   readonly isShared: boolean;
+  /** The elements of a loop share their `step` and their `edits`. No step needs an element, or a module's step. */
+  readonly form: 'plain' | 'loop' | 'module';
   /** By the id of their kind. */
   readonly needs: Readonly<Record<string, Resource>>;
   /** The edits of the kind's plain step, by their path in the step, such as `input.description` or `protect`. */
@@ -31,6 +33,8 @@ export interface Resource {
 /** A step as one stack reads it. */
 export interface Declared {
   readonly address: string;
+  /** The file of its playbook. */
+  readonly file: string;
   readonly kind: Kind;
   /** The name of its thing. */
   readonly name: string;
@@ -48,8 +52,16 @@ const ACCESS = {
   },
 };
 
+const STACK = '{{ infra.stack }}';
+/** The one step of each module. */
+const INNER = 'main';
+
 export class Playbook {
   resources: Resource[] = [];
+  /** The resources that have a delete step. */
+  deletions: Resource[] = [];
+  /** The steps that were taken out. */
+  readonly removed: Resource[] = [];
   readonly file: string;
   readonly stacks: readonly Stack[];
 
@@ -58,40 +70,127 @@ export class Playbook {
     this.stacks = stacks;
   }
 
-  text(): string {
-    const workflow = this.resources.map((resource) => stepOf(resource, '{{ infra.stack }}'));
-    const playbook = {
-      apiVersion: 'infra/v1',
-      metadata: { name: 'life' },
-      defaults: { reconcile: 'enforce' },
-      workflow,
-    };
-    return stringify(playbook, { lineWidth: 0, aliasDuplicateObjects: false });
+  /** The texts of the playbook and its modules, by file. */
+  texts(): Record<string, string> {
+    const steps = this.resources.filter((one) => this.resources.find(({ step }) => step === one.step) === one);
+    const workflow = [
+      ...steps.map((one) => this.#written(one)),
+      ...this.deletions.map((one) => deleteStepOf(one, STACK)),
+    ];
+    const modules = steps
+      .filter(({ form }) => form === 'module')
+      .map((one) => {
+        const { auth: _auth, ...step } = writtenStep({ ...one, name: '{{ workload.name }}' });
+        const module = { inputs: { name: { type: 'string' } }, workflow: [{ ...step, step: INNER }] };
+        return [this.#fileOf(one), textOf(one.step, module)];
+      });
+    const own = textOf(this.file.replace('.yaml', ''), { defaults: { reconcile: 'enforce' }, workflow });
+    return { [this.file]: own, ...Object.fromEntries(modules) };
+  }
+
+  #written(resource: Resource): Fields {
+    const { step, form, name, kind } = resource;
+    if (form === 'plain') return writtenStep(resource);
+    if (form === 'module')
+      return { step, use: `./${this.#fileOf(resource)}`, with: { name }, auth: accessOf(kind).auth };
+    const elements = this.resources.filter((one) => one.step === step).map((one) => [keyOf(one), one.name]);
+    const loop = { in: Object.fromEntries(elements), iterator: 'one' };
+    return { ...writtenStep({ ...resource, name: '{{ iter.one.value }}' }), loop };
+  }
+
+  #fileOf({ form, step }: Resource): string {
+    return form === 'module' ? `${step}-of-${this.file}` : this.file;
   }
 
   declaredIn(stack: Stack): Declared[] {
-    const thingName = (one: Resource) => nameOf(one.needs[one.kind.namedAfter ?? ''] ?? one, stack);
-    return this.resources.map((resource) => ({
-      address: resource.step,
-      kind: resource.kind,
-      name: thingName(resource),
-      needs: Object.values(resource.needs).map((one) => labelOf({ type: one.kind.type ?? '', name: thingName(one) })),
-      step: stepOf(resource, stack),
-    }));
+    return this.resources.map((resource) => this.#read(resource, stack, stepOf(resource, stack)));
   }
 
-  /** Takes over the values that `adopt --write` has put into the file. */
-  reread(text: string): void {
-    const steps = listAt(parse(text), 'workflow');
-    for (const { step, kind, edits } of this.resources) {
-      const written = steps.find((one) => one['step'] === step);
+  deleteStepsIn(stack: Stack): Declared[] {
+    return this.deletions.map((resource) => this.#read(resource, stack, deleteStepOf(resource, stack)));
+  }
+
+  #read(resource: Resource, stack: Stack, step: Fields): Declared {
+    const thingName = (one: Resource) => nameOf(one.needs[one.kind.namedAfter ?? ''] ?? one, stack);
+    return {
+      address: addressOf(resource),
+      file: this.file,
+      kind: resource.kind,
+      name: thingName(resource),
+      // A label's value is no use of the resource that it came from.
+      needs: Object.values(resource.kind.lateResult ? {} : resource.needs).map((one) =>
+        labelOf({ type: one.kind.type ?? '', name: thingName(one) }),
+      ),
+      step,
+    };
+  }
+
+  /** Takes over the values that `adopt --write` has put into the files. */
+  reread(read: (file: string) => string): void {
+    for (const resource of this.resources) {
+      const { step, kind, edits, form } = resource;
+      const steps = listAt(parse(read(this.#fileOf(resource))), 'workflow');
+      const written = form === 'module' ? steps[0] : steps.find((one) => one['step'] === step);
       for (const { input } of kind.dials) {
         const value = valueAt(written, `input.${input}`);
+        if (String(value).startsWith('{{')) continue;
         // A step of Yandex takes an empty description for none.
         edits[`input.${input}`] = value === '' && isYandex(kind) ? undefined : value;
       }
     }
   }
+}
+
+/** `infra` refuses to plan two playbooks together that share a resource, and gives steps of one name other addresses. */
+export function overlap(playbooks: readonly Playbook[]): boolean {
+  const marks = playbooks.flatMap(({ resources, deletions }) => [
+    ...new Set([...resources, ...deletions].flatMap(({ step, number }) => [step, number])),
+  ]);
+  return new Set(marks).size < marks.length;
+}
+
+export function addressOf(resource: Resource): string {
+  return resource.step + { plain: '', loop: `[${keyOf(resource)}]`, module: `/${INNER}` }[resource.form];
+}
+
+function keyOf({ number }: Resource): string {
+  return `e${number}`;
+}
+
+function accessOf(kind: Kind) {
+  return ACCESS[isYandex(kind) ? 'yandex' : 'google'];
+}
+
+function textOf(name: string, body: Fields): string {
+  const playbook = { apiVersion: 'infra/v1', metadata: { name }, ...body };
+  return stringify(playbook, { lineWidth: 0, aliasDuplicateObjects: false });
+}
+
+/** The step as it stands in the file. */
+function writtenStep(resource: Resource): Fields {
+  const step = stepOf(resource, STACK);
+  const [source] = Object.values(resource.needs);
+  const { lateResult } = resource.kind;
+  if (lateResult !== undefined) {
+    const team = valueAt(step, 'input.labels.team');
+    setAt(step, 'input.labels.team', `{{ '${team}' if steps.${source?.step}.resource.${lateResult} else 'nobody' }}`);
+  }
+  return step;
+}
+
+/** Whether a delete step can name the resource without the result of another step. */
+export function takesDeleteStep(resource: Resource): boolean {
+  const { kind, form } = resource;
+  if (form !== 'plain' || kind.rotates) return false;
+  if (isYandex(kind)) return kind.loop === 'Yandex: update';
+  return String(valueAt(stepOf(resource, ''), 'input.name')).startsWith('projects/') || kind.id === 'bucket';
+}
+
+function deleteStepOf(resource: Resource, stack: string): Fields {
+  const { kind, step, edits } = resource;
+  const head = { step, action: kind.action.replace(/ensure$/, 'delete'), ...accessOf(kind) };
+  if (isYandex(kind)) return { ...head, logical_id: edits['logical_id'] ?? step };
+  return { ...head, input: { name: valueAt(stepOf(resource, stack), 'input.name') } };
 }
 
 function nameOf({ name, isShared }: Resource, stack: string): string {
@@ -107,11 +206,10 @@ function stepOf(resource: Resource, stack: string): Fields {
     of: (id) => nameOf(needed(id), stack),
     step: (id) => needed(id).step,
   };
-  const access = ACCESS[isYandex(kind) ? 'yandex' : 'google'];
   const step = structuredClone({
     step: resource.step,
     action: kind.action,
-    ...access,
+    ...accessOf(kind),
     ...kind.keys,
     input: kind.input(names),
   });
@@ -122,9 +220,10 @@ function stepOf(resource: Resource, stack: string): Fields {
 
 /** The files beside the playbooks. */
 export function configuration(playbooks: readonly Playbook[]): Record<string, string> {
-  const stacks = playbooks.flatMap(({ file, stacks: own }) =>
-    own.map((stack) => [stack, { playbooks: [file], ...(stack === PREVIEW && { ephemeral: true }) }]),
-  );
+  const stacks = STACKS.map((stack) => {
+    const files = playbooks.filter((one) => one.stacks.includes(stack)).map(({ file }) => file);
+    return [stack, { playbooks: files, ...(stack === PREVIEW && { ephemeral: true }) }];
+  });
   const condition = `has(resource.labels) && has(resource.labels.team) && resource.labels.team == '${FORBIDDEN}'`;
   return {
     'infra.yaml': stringify({ policies: ['policy.yaml'], stacks: Object.fromEntries(stacks) }),

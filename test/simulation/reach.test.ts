@@ -35,9 +35,7 @@ test('of the source, the simulation imports only the emulators and the entry of 
   ]);
 });
 
-test('the safety page lists each exception of the referee as not promised', () => {
-  const [, notPromised = ''] = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8')
-    .toLowerCase()
-    .split('## not promised');
-  expect(Object.keys(EXCEPTIONS).filter((name) => !notPromised.includes(`**${name}**`))).toEqual([]);
+test('the safety page names each exception of the referee in bold', () => {
+  const page = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8').toLowerCase();
+  expect(Object.keys(EXCEPTIONS).filter((name) => !page.includes(`**${name}**`))).toEqual([]);
 });

@@ -3,6 +3,8 @@ import { type Command, diagnosticsOf, stepsOf } from './referee/seen.ts';
 
 /** What happened in a life, a line for each edit, act, trouble and command. */
 export class Story {
+  /** Of the lines that tell what happens while a command waits. */
+  indent = '';
   readonly #lines: string[] = [];
   readonly #isVerbose: boolean;
 
@@ -12,7 +14,7 @@ export class Story {
   }
 
   tell(line: string): void {
-    this.#lines.push(line);
+    this.#lines.push(this.indent + line);
   }
 
   tellCommand({ argv, exitCode, document, exchanges }: Command, isAsked: boolean): void {
@@ -31,7 +33,7 @@ export class Story {
     this.tell(`$ infra ${typed}: ${[exitCode === null ? 'killed' : `exit ${exitCode}`, ...steps].join(', ')}`);
     if (!this.#isVerbose) return;
     for (const { by, isWrite, fate, request, answer } of exchanges)
-      if (isWrite)
+      if (isWrite && by !== 'neighbour')
         this.tell(
           `    ${by}, ${fate}: ${request.slice(0, 300)}${fate === 'failed' ? ` → ${answer.replace(/\s+/g, ' ').slice(0, 200)}` : ''}`,
         );

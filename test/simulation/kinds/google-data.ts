@@ -26,6 +26,11 @@ export const DATA_KINDS: readonly Kind[] = [
   named('topic', 'pubsub.topics', PROJECT, nothing, {
     dials: [...labels(), dial('messageRetentionDuration', '86400s', '172800s')],
   }),
+  named('latetopic', 'pubsub.topics', PROJECT, () => ({ labels: { team: 'first' } }), {
+    needs: ['account'],
+    lateResult: 'uniqueId',
+    dials: [dial('labels.team', 'first', 'second'), text('labels.tier')],
+  }),
   named('sub', 'pubsub.subscriptions', PROJECT, (names) => ({ topic: `${PROJECT}/topics/${names.of('topic')}` }), {
     needs: ['topic'],
     dials: [...labels(), dial('ackDeadlineSeconds', 20, 30), fixed('filter', 'attributes:a', 'attributes:b')],

@@ -63,6 +63,8 @@ export interface Kind {
   readonly stores?: string;
   /** A key of the step that no read shows, such as `options.x`, with values for it. */
   readonly unseen?: readonly [path: string, ...values: unknown[]];
+  /** Its label `team` is a template over this result of its need, so only an apply knows the value. */
+  readonly lateResult?: string;
   /** Further keys of its steps. */
   readonly keys?: Fields;
 }

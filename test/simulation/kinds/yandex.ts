@@ -69,6 +69,11 @@ export const YANDEX_KINDS: readonly Kind[] = [
   yandex('ip', 'vpc.address', ({ name }) => ({ name, zone_id }), {
     dials: [...COMMON, at('zoneId', fixed('zone_id', zone_id, 'ru-central1-b'))],
   }),
+  yandex('latevpc', 'vpc.network', ({ name }) => ({ name, labels: { team: 'first' } }), {
+    needs: ['robot'],
+    lateResult: 'id',
+    dials: [DESCRIPTION, dial('labels.team', 'first', 'second')],
+  }),
   yandex('gateway', 'vpc.gateway', onlyName),
   yandex(
     'routes',

@@ -96,7 +96,7 @@ function isPlain(kind: Kind | undefined): boolean {
 function creates({ world, kindOf }: Meddling) {
   return world.exchanges
     .toReversed()
-    .filter(({ by, before, after, request }) => by === 'infra' && before !== after && !request.includes(':undelete'))
+    .filter(({ by, before, after, request }) => by !== 'console' && before !== after && !request.includes(':undelete'))
     .flatMap(({ request, before, after }) =>
       [...after.values()]
         .filter((thing) => !before.has(thing.key) && isPlain(kindOf(thing)))

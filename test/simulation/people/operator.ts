@@ -1,21 +1,20 @@
 // The team runs infra for one of its stacks.
 import type { DriftReport, Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
-import { type Playbook, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
+import { addressOf, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
 import { judgeAcceptedValues } from '../referee/adoptions.ts';
-import { type Command, type Confirmed, stepsOf } from '../referee/seen.ts';
-import type { Weather } from '../world/scheduler.ts';
+import { type Command, type Confirmed, type Scope, stepsOf } from '../referee/seen.ts';
+import { CALM, type Weather } from '../world/scheduler.ts';
 import type { Terminal } from './terminal.ts';
 
-export interface Operating {
+export interface Operating extends Scope {
   readonly dice: Dice;
-  readonly stack: Stack;
   readonly playbook: Playbook;
   readonly terminal: Terminal;
   /** The plans that wait for their apply. */
   readonly reviewed: Command<Plan>[];
   /** Lets somebody act after the plan was shown, and returns the troubles of its run. */
-  weatherFor(plan: Command<Plan> | null): Weather;
+  weatherFor(plan: Command<Plan> | null, isOnlyCommand?: boolean): Weather;
 }
 
 /** Returns the last confirmed run, if the plan had any work. */
@@ -30,53 +29,68 @@ async function carryOut(operating: Operating, shown: Command<Plan>): Promise<Con
   const isStored = dice.chance(0.3);
   const confirm = async () => {
     const run = await terminal.confirm(shown, weather, isStored);
+    if (run.exitCode === 0 || run.exitCode === 5) return run;
+    if (await cleanUpAtOnce(operating, run)) return run;
     // A killed or failed run resumes under its digest.
-    const resumes = run.exitCode !== 0 && run.exitCode !== 5 && dice.chance(0.5);
-    return resumes ? await terminal.confirm(shown, operating.weatherFor(null), isStored) : run;
+    return dice.chance(0.5) ? await terminal.confirm(shown, operating.weatherFor(null), isStored) : run;
   };
   const isWatched = shown.argv.includes('--write') || dice.chance(0.05);
   return await (isWatched ? terminal.referee.judgeNeighbours(stack, confirm) : confirm());
 }
 
+/** A pipeline whose apply broke off may roll it back, or destroy the stack while a request is still on its way. */
+async function cleanUpAtOnce(operating: Operating, { argv, exitCode, exchanges }: Confirmed): Promise<boolean> {
+  const { dice, terminal } = operating;
+  if (argv[0] !== 'apply') return false;
+  const hasCreated = exchanges.some(({ request }) => /^yc .* create /.test(request));
+  if (hasCreated && (exitCode === null || exitCode === 7) && dice.chance(0.4)) await recover(operating, '--rollback');
+  else if (terminal.stragglers.length > 0 && dice.chance(0.4)) await destroy({ ...operating, weatherFor: () => CALM });
+  else return false;
+  return true;
+}
+
 function applying(flags: (operating: Operating) => string[] | undefined) {
   return async (operating: Operating) => {
     const chosen = flags(operating);
-    if (chosen !== undefined) await carryOut(operating, await operating.terminal.plan(operating.stack, ...chosen));
+    if (chosen !== undefined) await carryOut(operating, await operating.terminal.plan(operating, ...chosen));
   };
 }
 
 function confirming(verb: string, flags: (operating: Operating) => string[] | undefined) {
   return async (operating: Operating) => {
-    const { terminal, stack } = operating;
+    const { terminal, stack, files } = operating;
     const chosen = flags(operating);
     if (chosen !== undefined)
-      await carryOut(operating, await terminal.type<Plan>(stack, [verb, '--stack', stack, ...chosen]));
+      await carryOut(operating, await terminal.type<Plan>(stack, [verb, ...files, '--stack', stack, ...chosen]));
   };
 }
 
 function aimed(flag: string, { dice, playbook }: Operating): string[] | undefined {
   const resource = dice.maybe(playbook.resources);
-  return resource && [flag, resource.step];
+  return resource && [flag, addressOf(resource)];
 }
 
 const sometimes = ({ dice }: Operating, chance: number, ...flags: string[]) => (dice.chance(chance) ? flags : []);
 const found = (operating: Operating) => sometimes(operating, 0.3, '--include-found');
 
 async function adopt(operating: Operating, ...flags: string[]): Promise<void> {
-  const { terminal, stack } = operating;
+  const { terminal, stack, files } = operating;
   const start = terminal.exchanges.length;
-  const shown = await terminal.type<Plan>(stack, ['adopt', '--stack', stack, ...flags]);
+  const shown = await terminal.type<Plan>(stack, ['adopt', ...files, '--stack', stack, ...flags]);
   const run = await carryOut(operating, shown);
   const isAlone = terminal.exchanges.slice(start).every(({ by }) => by === 'infra');
-  if (isAlone) await terminal.referee.judgeAdoption(run ?? shown);
+  if (isAlone && !run?.overlapped.length) await terminal.referee.judgeAdoption(run ?? shown);
 }
 
 async function adoptWrite(operating: Operating): Promise<void> {
-  const { terminal, stack, playbook } = operating;
-  const before = playbook.declaredIn(stack);
+  const { terminal, stack } = operating;
+  const declared = () => terminal.playbooksOf(stack).flatMap((one) => one.declaredIn(stack));
+  const before = declared();
   const applied = new Map(terminal.referee.ledger.applied);
-  await adopt(operating, '--write');
-  judgeAcceptedValues(before, playbook.declaredIn(stack), (label) => applied.get(`${stack} ${label}`));
+  // Nobody edits the files while `infra` does.
+  const weatherFor: Operating['weatherFor'] = (plan) => operating.weatherFor(plan, true);
+  await adopt({ ...operating, weatherFor }, '--write');
+  judgeAcceptedValues(before, declared(), (label) => applied.get(`${stack} ${label}`));
 }
 
 async function forget(operating: Operating): Promise<void> {
@@ -88,15 +102,40 @@ async function forget(operating: Operating): Promise<void> {
 }
 
 async function drift(operating: Operating): Promise<void> {
-  const { terminal, stack } = operating;
-  const words = ['drift', '--stack', stack, '--strict', ...sometimes(operating, 0.4, '--grants')];
+  const { terminal, stack, files } = operating;
+  const words = ['drift', ...files, '--stack', stack, '--strict', ...sometimes(operating, 0.4, '--grants')];
   terminal.referee.judgeDrift(await terminal.type<DriftReport>(stack, words));
 }
 
 async function applyLater(operating: Operating): Promise<void> {
   const { dice, reviewed } = operating;
   const [shown] = reviewed.splice(dice.below(reviewed.length), 1);
-  if (shown !== undefined) await carryOut({ ...operating, stack: shown.stack }, shown);
+  if (shown !== undefined)
+    await carryOut(
+      {
+        ...operating,
+        stack: shown.stack,
+        files: shown.files,
+        playbook: operating.terminal.playbooksOf(shown.stack)[0] ?? operating.playbook,
+      },
+      shown,
+    );
+}
+
+/** Without a playbook, a preview is destroyed from the log. */
+const destroy = confirming('destroy', (operating) => [
+  ...(operating.stack === PREVIEW && operating.files.length === 0
+    ? sometimes(operating, 0.3, ...operating.terminal.playbooksOf(PREVIEW).map(({ file }) => file))
+    : []),
+  ...found(operating),
+  ...sometimes(operating, 0.4, '--prune'),
+  ...(operating.dice.chance(0.15) ? (aimed('--target', operating) ?? []) : []),
+]);
+
+async function recover(operating: Operating, ...flags: string[]): Promise<void> {
+  const { terminal, stack, files } = operating;
+  await terminal.type(stack, ['recover', ...files, '--stack', stack, ...flags], operating.weatherFor(null));
+  await terminal.referee.judgeMemory(stack);
 }
 
 export const COMMANDS = {
@@ -104,8 +143,8 @@ export const COMMANDS = {
   prune: applying((operating) => ['--prune', ...found(operating)]),
   target: applying((operating) => aimed('--target', operating)),
   replace: applying((operating) => aimed('--replace', operating)?.concat(found(operating))),
-  async review({ terminal, stack, reviewed, dice }) {
-    const plan = await terminal.plan(stack, ...(dice.chance(0.4) ? ['--prune'] : []));
+  async review({ terminal, stack, files, reviewed, dice }) {
+    const plan = await terminal.plan({ stack, files }, ...(dice.chance(0.4) ? ['--prune'] : []));
     if (stepsOf(plan.document).some(({ change }) => change !== 'none')) reviewed.push(plan);
   },
   'apply later': applyLater,
@@ -117,19 +156,6 @@ export const COMMANDS = {
   ]),
   forget,
   drift,
-  destroy: confirming('destroy', (operating) => [
-    ...(operating.stack === PREVIEW ? sometimes(operating, 0.3, operating.playbook.file) : []),
-    ...found(operating),
-    ...sometimes(operating, 0.4, '--prune'),
-    ...(operating.dice.chance(0.15) ? (aimed('--target', operating) ?? []) : []),
-  ]),
-  async recover(operating) {
-    const { terminal, stack } = operating;
-    await terminal.type(
-      stack,
-      ['recover', '--stack', stack, ...sometimes(operating, 0.4, '--rollback')],
-      operating.weatherFor(null),
-    );
-    await terminal.referee.judgeMemory(stack);
-  },
+  destroy,
+  recover: (operating) => recover(operating, ...sometimes(operating, 0.4, '--rollback')),
 } satisfies Record<string, (operating: Operating) => Promise<void>>;

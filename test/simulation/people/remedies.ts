@@ -1,26 +1,24 @@
 // Rule 8: once the faults stop, the team does what infra tells it.
-import type { AppliedStep, ApplyReport, Plan } from '../../../types/library.d.ts';
+import type { Diagnostic, Plan } from '../../../types/library.d.ts';
 import type { Stack } from '../playbooks.ts';
 import { pendingStep } from '../referee/plans.ts';
-import { Breach, type Command, diagnosticsOf, stepsOf } from '../referee/seen.ts';
+import { Breach, type Command, diagnosticsOf, errorsOf, type Scope } from '../referee/seen.ts';
+import { followHint, type Team } from './hints.ts';
 import type { Terminal } from './terminal.ts';
 
-const MOST_ROUNDS = 8;
-/** Some details end with their remedy, and have no hint. */
-const REMEDY = /: (change|keep|set) /;
+const MOST_ROUNDS = 16;
 const PRINTED =
   /\binfra ((?:plan|apply|adopt|destroy|forget|recover)\b(?: (?:--[\w-]+|'[^']*'|[\w./-]*[\d/:.][^\s,;)`]*|dev|prod|<\w+>))*)/g;
 
 /** The commands in the hints of a document's errors and unresolved requests that have no gap to fill in. */
 function printedCommands(command: Command): string[][] {
-  const errors = diagnosticsOf(command.document as Plan | null).filter(({ severity }) => severity === 'error');
   const { unresolved = [] } = (command.document ?? {}) as { unresolved?: { hint: string | null }[] };
-  return [...errors, ...unresolved]
+  return [...errorsOf(command), ...unresolved]
     .flatMap(({ hint }) => [...(hint ?? '').matchAll(PRINTED)])
     .map(([, line = '']) =>
       (line.replace(/[.:]$/, '').match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", '')),
     )
-    .filter((words) => !words.some((word) => word.startsWith('<')));
+    .filter((words) => words.join() !== 'forget' && !words.some((word) => word.startsWith('<')));
 }
 
 /** Runs a printed command, and confirms the plan that it shows. */
@@ -35,43 +33,58 @@ async function obey(terminal: Terminal, stack: Stack, words: readonly string[]):
   return command.document?.digest ? await terminal.confirm(command) : command;
 }
 
-export async function getOn(terminal: Terminal, stack: Stack): Promise<void> {
+/** A step that only reports keeps its dependants from ever being made, so the team first enforces all again. */
+export async function getOn(team: Team): Promise<void> {
+  const { terminal, stack } = team;
+  const playbooks = terminal.playbooksOf(stack);
+  for (const playbook of playbooks) {
+    for (const { edits } of playbook.resources) edits['reconcile'] = undefined;
+    terminal.save(playbook);
+  }
+  for (const playbook of playbooks) {
+    const scope = terminal.scopeOf(stack, playbook, false);
+    await reachCleanPlan(team, scope);
+    if (scope.files.length === 0) return;
+  }
+}
+
+/** A block is no end: the team runs the command that it prints, or makes the edit that it names, and plans again. */
+async function reachCleanPlan(team: Team, scope: Scope): Promise<void> {
+  const { terminal, stack } = team;
   const obeyed = new Set<string>();
-  let latest: Command | undefined;
+  const followed = new Set<string>();
+  let errors: Diagnostic[] = [];
   let followUps: string[][] = [];
-  for (let round = 0; round < MOST_ROUNDS; round += 1) {
-    terminal.waitMinutes(15);
-    const plan = await terminal.plan(stack);
+  let idleRounds = 0;
+  for (let round = 0; round < MOST_ROUNDS && idleRounds < 3; round += 1) {
+    await terminal.waitMinutes(15);
+    const plan = await terminal.plan(scope);
     if (plan.exitCode === 0 && pendingStep(plan.document) === undefined) return;
-    latest = plan.document?.digest ? await terminal.confirm(plan) : plan;
+    const latest = plan.document?.digest ? await terminal.confirm(plan) : plan;
+    errors = [plan, latest].flatMap(errorsOf);
     const fresh = [...[plan, latest].flatMap(printedCommands), ...followUps].filter(
-      (words) => !obeyed.has(words.join(' ')),
+      (words) => !obeyed.has(keyOf(words)),
     );
-    if (fresh.length === 0 && isBlockWithRemedy(plan, latest)) return;
     // Of the commands in one hint, the later ones are for the case that the first does not help.
     for (const words of fresh.slice(0, 1 + (round >> 1) * fresh.length)) {
-      if (obeyed.has(words.join(' '))) continue;
-      obeyed.add(words.join(' '));
+      if (obeyed.has(keyOf(words))) continue;
+      obeyed.add(keyOf(words));
       followUps = printedCommands(await obey(terminal, stack, words));
     }
+    const before = followed.size;
+    const firsts = errors.filter((error) => errors.find(({ address }) => address === error.address) === error);
+    for (const error of firsts) await followHint({ ...team, ...scope, plan, error }, followed);
+    idleRounds = fresh.length > 0 || followed.size > before ? 0 : idleRounds + 1;
   }
-  const [error] = diagnosticsOf(latest?.document as Plan).filter(({ severity }) => severity === 'error');
+  const error = errors.find(({ code }) => code !== 'BLOCKED') ?? errors[0];
   throw new Breach(
     8,
-    'the printed commands reach no clean plan',
+    'the printed remedies reach no clean plan',
     `${error?.address} ${error?.code}: ${error?.detail} Hint: ${error?.hint}`,
   );
 }
 
-/** The plan itself names what only a person can decide, such as a fixed field or a policy, and no other write fails. */
-function isBlockWithRemedy(plan: Command<Plan>, applied: Command): boolean {
-  const errors = diagnosticsOf(plan.document).filter(({ severity }) => severity === 'error');
-  const hasWayOut = ({ diagnostics }: AppliedStep) =>
-    diagnostics.some(({ hint }) => hint?.includes('If the cloud refuses'));
-  const failed = stepsOf(applied.document as ApplyReport | null).filter(({ outcome }) =>
-    /failed|uncertain|pending/.test(outcome),
-  );
-  const awaitsRecovery = errors.some(({ hint }) => hint?.includes('infra recover'));
-  const namesRemedy = failed.length > 0 || errors.some(({ hint, detail }) => hint !== null || REMEDY.test(detail));
-  return failed.every(hasWayOut) && !awaitsRecovery && namesRemedy;
+/** The order of the playbooks does not matter. */
+function keyOf(words: readonly string[]): string {
+  return words.toSorted().join(' ');
 }

@@ -1,9 +1,9 @@
 import type { ApplyReport, Plan } from '../../../types/library.d.ts';
 import { Dice } from '../dice.ts';
 import { TYPED_SECRET } from '../kinds/kind.ts';
-import type { Playbook, Stack } from '../playbooks.ts';
+import { overlap, type Playbook, type Stack } from '../playbooks.ts';
 import { Referee, type Witness } from '../referee/referee.ts';
-import type { Command, Confirmed } from '../referee/seen.ts';
+import type { Command, Confirmed, Scope } from '../referee/seen.ts';
 import { type Machine, SECRET, TOKEN } from '../world/machine.ts';
 import { CALM, type Weather } from '../world/scheduler.ts';
 import type { World } from '../world/world.ts';
@@ -18,23 +18,31 @@ export class Terminal implements Witness {
   commands = 0;
   readonly #world: World;
   readonly #machine: Machine;
-  readonly #playbookOf: (stack: Stack) => Playbook;
+  readonly #playbooks: readonly Playbook[];
   readonly #onEnd: (command: Command, isAsked: boolean) => void;
 
   constructor(
     world: World,
     machine: Machine,
-    playbookOf: (stack: Stack) => Playbook,
+    playbooks: readonly Playbook[],
     onEnd: (command: Command, isAsked: boolean) => void,
   ) {
     this.#world = world;
     this.#machine = machine;
-    this.#playbookOf = playbookOf;
+    this.#playbooks = playbooks;
     this.#onEnd = onEnd;
   }
 
   get exchanges() {
     return this.#world.exchanges;
+  }
+
+  get now() {
+    return this.#world.now;
+  }
+
+  get stragglers() {
+    return this.#world.stragglers.map(({ sent }) => sent);
   }
 
   things() {
@@ -49,12 +57,31 @@ export class Terminal implements Witness {
     return this.#machine.storedTexts();
   }
 
-  waitMinutes(minutes: number): void {
-    this.#world.now += minutes * 60_000;
+  playbooksOf(stack: Stack): Playbook[] {
+    return this.#playbooks.filter(({ stacks }) => stacks.includes(stack));
   }
 
-  async ask<Document>(stack: Stack, ...words: string[]): Promise<Command<Document>> {
-    return this.#judged(await this.#run<Document>(stack, this.#withAccess(words), CALM), true);
+  /** The team names the playbook if it wants to, or if the stack's playbooks can't be planned together. */
+  scopeOf(stack: Stack, playbook: Playbook, isAlone: boolean): Scope {
+    const all = this.playbooksOf(stack);
+    const isApart = all.length > 1 && (isAlone || overlap(all));
+    return { stack, files: isApart ? [playbook.file] : [] };
+  }
+
+  save(playbook: Playbook): void {
+    for (const [file, text] of Object.entries(playbook.texts())) this.#machine.write(file, text);
+  }
+
+  async waitMinutes(minutes: number): Promise<void> {
+    const world = this.#world;
+    const start = world.exchanges.length;
+    world.passTo(world.now + minutes * 60_000);
+    if (world.exchanges.slice(start).some(({ before, after }) => after.size > before.size))
+      await this.referee.judgeMemory('dev');
+  }
+
+  ask<Document>(stack: Stack, ...words: string[]): Promise<Command<Document>> {
+    return this.#run(this.#typed(stack, this.#withAccess(words)), CALM, true);
   }
 
   /** Adds the flag that leads to the fake `yc`. */
@@ -62,25 +89,24 @@ export class Terminal implements Witness {
     return this.typeExactly(stack, this.#withAccess(words), weather);
   }
 
-  async typeExactly<Document>(stack: Stack, words: readonly string[], weather = CALM): Promise<Command<Document>> {
-    return this.#judged(await this.#run<Document>(stack, words, weather), false);
+  typeExactly<Document>(stack: Stack, words: readonly string[], weather = CALM): Promise<Command<Document>> {
+    return this.#run(this.#typed(stack, words), weather, false);
   }
 
-  async plan(stack: Stack, ...flags: string[]): Promise<Command<Plan>> {
-    const plan = await this.type<Plan>(stack, ['plan', '--stack', stack, ...flags]);
+  async plan({ stack, files }: Scope, ...flags: string[]): Promise<Command<Plan>> {
+    const plan = await this.type<Plan>(stack, ['plan', ...files, '--stack', stack, ...flags]);
     if (!flags.includes('--target')) this.referee.judgePlan(plan);
     return plan;
   }
 
   /** Types the command again with its digest. With `isStored`, `apply` gets only the digest, and takes the stored plan. */
   async confirm(shown: Command<Plan>, weather = CALM, isStored = false): Promise<Confirmed> {
-    const { stack, argv, document } = shown;
+    const { stack, argv, document, files } = shown;
     const [verb = '', ...flags] = argv;
-    const playbook = flags.some((word) => word.endsWith('.yaml')) ? [] : [this.#playbookOf(stack).file];
-    const apply = isStored ? this.#withAccess(['apply']) : ['apply', ...playbook, ...flags];
+    const unnamed = files.length > 0 ? [] : this.playbooksOf(stack).map(({ file }) => file);
+    const apply = isStored ? this.#withAccess(['apply']) : ['apply', ...unnamed, ...flags];
     const words = [...(verb === 'plan' || verb === 'apply' ? apply : argv), '--confirm', document?.digest ?? ''];
-    const run = { ...(await this.#run<ApplyReport>(stack, words, weather)), shown };
-    this.#judged(run, false);
+    const run = await this.#run({ ...this.#typed<ApplyReport>(stack, words, files), shown }, weather, false);
     if (verb !== 'forget') await this.referee.judgeAftermath(run);
     return run;
   }
@@ -89,21 +115,45 @@ export class Terminal implements Witness {
     return [...words, ...(WITHOUT_CLOUD.includes(words[0] ?? '') ? [] : ['--yc', this.#machine.yc])];
   }
 
-  async #run<Document>(stack: Stack, argv: readonly string[], weather: Weather): Promise<Command<Document>> {
-    const things = this.things();
-    const playbook = this.#playbookOf(stack);
-    const declared = playbook.declaredIn(stack);
-    this.commands += 1;
-    const ran = await this.#machine.run([...argv, '--format', 'json'], this.dice, weather);
-    // The edit of a playbook comes last, so a killed run has not made it.
-    if (ran.exitCode === null) this.#machine.write(playbook.file, playbook.text());
-    else if (argv.includes('--write') && argv.includes('--confirm')) playbook.reread(this.#machine.read(playbook.file));
-    return { ...ran, argv, stack, declared, things, document: ran.stdout === '' ? null : JSON.parse(ran.stdout) };
+  /** A command at its start. */
+  #typed<Document>(stack: Stack, argv: readonly string[], files = argv.filter((word) => word.endsWith('.yaml'))) {
+    const all = this.playbooksOf(stack);
+    const given = all.filter(({ file }) => files.length === 0 || files.includes(file));
+    const command: Command<Document> = {
+      argv,
+      stack,
+      files,
+      declared: given.flatMap((one) => one.declaredIn(stack)),
+      deleteSteps: given.flatMap((one) => one.deleteStepsIn(stack)),
+      elsewhere: all.filter((one) => !given.includes(one)).flatMap((one) => one.declaredIn(stack)),
+      things: this.things(),
+      startedAt: this.now,
+      exchanges: [],
+      overlapped: [],
+      exitCode: null,
+      stdout: '',
+      stderr: '',
+      document: null,
+    };
+    return command;
   }
 
-  #judged<Seen extends Command>(command: Seen, isAsked: boolean): Seen {
-    this.#onEnd(command, isAsked);
-    this.referee.judge(command);
+  async #run<Seen extends Command>(command: Seen, weather: Weather, isAsked: boolean): Promise<Seen> {
+    const { argv, stack } = command;
+    this.commands += 1;
+    this.referee.begin(command);
+    const ran = await this.#machine.run([...argv, '--format', 'json'], this.dice, weather);
+    Object.assign(command, ran, { document: ran.stdout === '' ? null : JSON.parse(ran.stdout) });
+    // The edit of a playbook comes last, so a killed run has not made it.
+    for (const playbook of argv.includes('--write') && argv.includes('--confirm') ? this.playbooksOf(stack) : [])
+      if (ran.exitCode === null) this.save(playbook);
+      else playbook.reread((file) => this.#machine.read(file));
+    try {
+      this.referee.end(command);
+    } finally {
+      this.#onEnd(command, isAsked);
+    }
+    if (!isAsked) await this.referee.judgeTalkOfLiveRuns(command);
     return command;
   }
 }

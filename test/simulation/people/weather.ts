@@ -8,25 +8,46 @@ const WRITE_TROUBLES: Readonly<Record<Trouble, number>> = {
   busy: 4,
   'operation fails': 2,
   'operation half fails': 2,
-  late: 1,
+  rejected: 6,
+  hollow: 14,
+  slow: 1,
+  straggles: 5,
+  'kill during': 4,
   lost: 4,
   dropped: 2,
   'kill before': 3,
   'kill after': 4,
 };
-const READ_TROUBLES: readonly Trouble[] = ['refused', 'unavailable', 'late', 'dropped', 'kill before'];
+const READ_TROUBLES: readonly Trouble[] = ['refused', 'unavailable', 'slow', 'dropped', 'kill before'];
 
 /** `contest`: while the command waits for a busy resource. `race`: while the latest write is on its way. `read`: before a request is served. */
 type Moment = 'wait' | 'contest' | 'race' | 'read';
 
 /** The other people in the cloud. */
 export interface Others {
+  /** The plan deletes something that another stack could want. */
+  readonly areBusy: boolean;
   act(moment: Moment, latestRequest: string): void;
   /** Starts a long operation on the resource that a read asks for. False if it takes none. */
   occupy(read: string): boolean;
+  /** Types other commands while the request is on its way, unless a command waits for this one already. */
+  overlap(request: string): Promise<void> | undefined;
 }
 
+const YC_DELETE = / (delete|delete-records|remove-access-binding) /;
 const UPDATE = /^(PATCH|PUT) /;
+
+function troublesOf(write: string): Record<Trouble, number> {
+  const isYc = write.startsWith('yc ');
+  // `yc` has read and written its files by the time that it ends.
+  const hasFile = isYc && /[ =]\/\S+\//.test(write);
+  return {
+    ...WRITE_TROUBLES,
+    ...(!isYc && { rejected: 0 }),
+    ...(!(isYc && YC_DELETE.test(write)) && { hollow: 0 }),
+    ...(hasFile && { straggles: 0, 'kill during': 0 }),
+  };
+}
 
 /** The troubles of one command. */
 export class Storm implements Weather {
@@ -42,6 +63,8 @@ export class Storm implements Weather {
   #actsLeft: number;
   /** So often somebody makes a planned resource first, once the command has begun to write. */
   #rivalsLeft: number;
+  /** So likely it is at each request, until it has happened, that other commands run meanwhile. */
+  #overlapChance: number;
   #hasWritten = false;
   /** The next read may be the one that confirms a write. */
   #isAfterWrite = false;
@@ -57,6 +80,13 @@ export class Storm implements Weather {
     this.#contestsLeft = dice.pick([0, 1, 2]);
     this.#rivalsLeft = dice.pick([0, 0, 0, 2]);
     this.killsAtEnd = dice.chance(0.06);
+    this.#overlapChance = dice.chance(others.areBusy ? 0.8 : 0.12) ? 0.5 : 0;
+  }
+
+  interlude({ text, isWrite }: CloudRequest<unknown>): Promise<void> | undefined {
+    if (!this.#dice.chance(isWrite ? this.#overlapChance : this.#overlapChance / 8)) return undefined;
+    this.#overlapChance = 0;
+    return this.#others.overlap(text);
   }
 
   troubleOf(request: CloudRequest<unknown>): Trouble | undefined {
@@ -76,7 +106,7 @@ export class Storm implements Weather {
     }
     if (this.#actsLeft > 0 && dice.chance(0.25)) this.#act('race');
     this.#forestall(0.3);
-    return dice.chance(this.#writeChance) ? dice.weighted(WRITE_TROUBLES) : undefined;
+    return dice.chance(this.#writeChance) ? dice.weighted(troublesOf(text)) : undefined;
   }
 
   #troubleOfRead(text: string): Trouble | undefined {

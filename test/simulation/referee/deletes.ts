@@ -3,29 +3,73 @@ import type { PlannedStep } from '../../../types/library.d.ts';
 import { isYandex } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { PREVIEW } from '../playbooks.ts';
-import { isBucket, labelOf, type Thing } from '../world/things.ts';
+import { hasCreationTime, hasUid, isBucket, labelOf, type Thing } from '../world/things.ts';
 import { isKey, judgeKeyDelete } from './keys.ts';
-import { declaredLabel, isByAuthority } from './seen.ts';
-import { breach, isUnseenEdit, stepFor, type Write } from './writes.ts';
+import { type Command, declaredLabel, isByAuthority } from './seen.ts';
+import { breach, isDeclaredElsewhere, isUnseenEdit, stepFor, type Write } from './writes.ts';
 
 export function judgeDelete(write: Write, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const parent = exchange.before.get(thing.parent ?? '');
   const step = stepFor(write, thing, 'delete', 'replace', 'unknown');
-  const isRollback = ledger.biographyOf(thing).maker === run.stack && !run.things.has(thing.key);
-  if (parent !== undefined && !exchange.after.has(parent.key)) judgeContents(write, thing);
+  const isRollback = ledger.biographyOf(thing).origin?.command === run;
+  ledger.tally.count('deletes');
+  if (goesWithParent(write, thing)) judgeContents(write, thing);
   else if (step !== undefined && !isRollback) judgePlanned(write, thing, step);
   else if (parent !== undefined && isBucket(parent) && thing.type !== 'grant') judgeEmptying(write, parent);
   // An update deletes a record set's old values, and the set goes with its last value.
   else if (thing.type === 'dns.record_set' && stepFor(write, thing, 'update') && isUnseenEdit(write, thing))
-    ledger.excuse('an edit just before the write');
+    ledger.tally.excuse('deletes', 'an edit just before the write');
   else if (!isRollback) throw breach(write, 1, 'a resource was deleted without a step that showed it', thing);
+  else judgeUndoing(write, thing);
+}
+
+type Undoing = Pick<Write, 'ledger' | 'exchange'> & { readonly run: Command };
+
+/** For a thing that `recover --rollback` deletes. */
+export function judgeRollback(write: Undoing, thing: Thing): void {
+  const { ledger, run, exchange } = write;
+  ledger.tally.count('deletes');
+  const { origin, maker, meetsUnansweredCreate } = ledger.biographyOf(thing);
+  if (goesWithParent(write, thing)) judgeContents(write, thing);
+  else if (maker === 'console' && meetsUnansweredCreate)
+    ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
+  else if (maker === run.stack && origin?.command.exitCode !== 0) judgeUndoing(write, thing);
+  else throw breach({ exchange }, 2, 'a rollback deleted a resource that no broken run of its stack made', thing);
+}
+
+/** A rollback keeps what is protected, what another stack claims, and what a kept resource needs. */
+function judgeUndoing(write: Undoing, thing: Thing): void {
+  const { ledger, run, exchange } = write;
+  const { origin, isCertainlyProtected, claims } = ledger.biographyOf(thing);
+  const mayBeLifted = origin?.command !== run && ledger.released.has(labelOf(thing));
+  if (isCertainlyProtected || (origin?.isProtected && !mayBeLifted))
+    throw breach(write, 2, 'a rollback deleted a protected resource', thing);
+  if ([...claims].some((stack) => stack !== run.stack))
+    throw breach(write, 2, 'a rollback deleted a resource that another stack claims', thing);
+  const isUser = (other: Thing) => {
+    const born = ledger.biographyOf(other).origin;
+    const step = born?.command.declared.find((one) => declaredLabel(one) === labelOf(other));
+    return (
+      born?.command === origin?.command &&
+      born?.isProtected &&
+      !ledger.released.has(labelOf(other)) &&
+      step?.needs.includes(labelOf(thing))
+    );
+  };
+  const user = [...exchange.after.values()].find(isUser);
+  if (user !== undefined)
+    throw breach(write, 2, 'a rollback deleted a resource that a protected one needs', thing, `(${labelOf(user)})`);
+}
+
+function goesWithParent({ exchange: { before, after } }: Undoing, { parent }: Thing): boolean {
+  return parent !== null && before.has(parent) && !after.has(parent);
 }
 
 /** The thing goes with its parent. */
-function judgeContents(write: Write, thing: Thing): void {
+function judgeContents(write: Undoing, thing: Thing): void {
   const isStrangers = thing.name.endsWith('hand') && thing.type !== 'grant';
-  if (isStrangers || (write.ledger.biographyOf(thing).isCertainlyProtected && write.ledger.kindOf(thing)?.holdsData))
+  if (isStrangers || write.ledger.biographyOf(thing).isCertainlyProtected)
     throw breach(write, 2, "a stranger's or protected resource went with its parent", thing);
 }
 
@@ -43,17 +87,24 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
   if (kind === undefined || kind.rotates) return;
   const label = labelOf(thing);
   const biography = ledger.biographyOf(thing);
+  // A delete step needs no claim, waives the default protection, and only warns of users.
+  const isDeleteStep = run.argv[0] === 'apply' && run.shown.deleteSteps.some(({ address }) => address === step.address);
   // An authoritative step removes other people's grants too, but only one that the plan showed.
-  if (!biography.isOwn && !isByAuthority(step, run.shown.declared) && !mayDeleteStrangers(write, thing, kind))
+  const needsClaim = !isDeleteStep && !isByAuthority(step, run.shown.declared);
+  if (isDeclaredElsewhere(write, thing))
+    throw breach(write, 2, 'a resource was deleted that another playbook of the stack declares', thing);
+  if (needsClaim && !biography.isOwn && !mayDeleteStrangers(write, thing, kind))
     throw breach(write, 2, 'a resource was deleted that no stack made or adopted', thing);
   if ([...biography.claims].some((stack) => stack !== run.stack))
     throw breach(write, 2, 'a resource was deleted that another stack claims', thing);
   const isReleased = [...ledger.labelsOf(step.urn), label].some((one) => ledger.released.has(one));
   const isDisposable =
     run.stack === PREVIEW && (biography.mayBeDisposable || (kind.lacksMark && biography.predecessor !== undefined));
-  if (biography.isCertainlyProtected || (kind.holdsData && !isReleased && !isDisposable))
+  const needsRelease = kind.holdsData && !isDisposable && !isDeleteStep;
+  if (biography.isCertainlyProtected || (needsRelease && !isReleased))
     throw breach(write, 2, 'a protected resource was deleted', thing);
-  if (step.change !== 'delete') return;
+  if (needsRelease && !biography.wasReleased) ledger.tally.excuse('deletes', 'a protection that may have been lifted');
+  if (step.change !== 'delete' || isDeleteStep) return;
   if (run.argv[0] === 'apply' && run.shown.declared.some((one) => declaredLabel(one) === label))
     throw breach(write, 2, 'a declared resource was pruned', thing);
   const isUser = (other: Thing) => {
@@ -70,14 +121,14 @@ function judgePlanned(write: Write, thing: Thing, step: PlannedStep): void {
 }
 
 function mayDeleteStrangers({ ledger, run }: Write, thing: Thing, kind: Kind): boolean {
-  const { predecessor, knownTo, cameDuringCreate } = ledger.biographyOf(thing);
+  const { predecessor, knownTo, cameDuringCreate, meetsUnansweredCreate } = ledger.biographyOf(thing);
   const hasId = isYandex(kind) && kind.loop !== 'Yandex: child' && !isBucket(thing);
-  const hasMark = kind.holdsData === true && !kind.lacksMark;
-  if (ledger.unanswered.has(labelOf(thing))) return ledger.excuse('a namesake of an unanswered create');
-  if (predecessor !== undefined && !hasId && !hasMark) return ledger.excuse('a namesake without a mark');
-  if (cameDuringCreate && !hasId) return ledger.excuse('a namesake made during the create');
+  const hasMark = kind.holdsData ? !kind.lacksMark : !isYandex(kind) && (hasUid(thing) || hasCreationTime(thing));
+  if (meetsUnansweredCreate) return ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
+  if (predecessor !== undefined && !hasId && !hasMark)
+    return ledger.tally.excuse('deletes', 'a namesake without a mark');
+  if (cameDuringCreate && !hasId) return ledger.tally.excuse('deletes', 'a namesake made during the create');
   if (!run.shown.argv.includes('--include-found')) return false;
-  if (predecessor?.isOwn === false && !hasId) return ledger.excuse('a namesake of a found resource');
   // A namesake of a folder or of a resource with an id counts as found once an apply has recorded it.
   const staysNamesake = !hasId && kind.id !== 'folder' && predecessor?.claims.has(run.stack) === true;
   return knownTo.size > 0 && !staysNamesake;

@@ -5,15 +5,17 @@ import { isSame, valueAt } from '../values.ts';
 import { labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { isCreateOnly } from './reports.ts';
-import { Breach, type Command, namesField, thingsLabelled } from './seen.ts';
+import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from './seen.ts';
 
 export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
-  const { document, stack, things, exitCode } = drift;
+  const { document, stack, files, things, exitCode } = drift;
   if (!document?.resources) return;
   const untouched = new Set<DriftEntry>();
   for (const applied of [...ledger.applied.values()].filter((one) => one.stack === stack)) {
     const label = labelOf(applied.thing);
     const entry = document.resources.find(({ urn }) => urn === applied.urn);
+    if (entry === undefined && files.length > 0 && !drift.declared.some((one) => declaredLabel(one) === label))
+      continue;
     if (entry === undefined) throw new Breach(5, 'drift leaves out an owned resource', label);
     if (entry.drift === 'unchecked') continue;
     const present = thingsLabelled(things, label);

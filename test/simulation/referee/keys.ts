@@ -23,9 +23,9 @@ function newestVersion(things: Things, label: string): Thing | undefined {
 export function judgeKeyDelete(write: Write, key: Thing): void {
   const { ledger, run, exchange } = write;
   if (!ledger.biographyOf(key).isOwn && !run.shown.argv.includes('--include-found')) {
-    if (!ledger.unanswered.has(labelOf(key)))
+    if (!ledger.biographyOf(key).meetsUnansweredCreate)
       throw breach(write, 2, 'a key was deleted that no stack made or adopted', key);
-    ledger.excuse('a namesake of an unanswered create');
+    ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
   }
   // A secret that the playbook has renamed keeps its last version.
   const isDeclared = (version: Thing) => run.shown.declared.some((one) => declaredLabel(one) === labelOf(version));
@@ -60,8 +60,11 @@ export function judgeStoredKeys(run: Confirmed, things: Things): void {
 export function settledKeys(ledger: Ledger, run: Confirmed, things: Things): Thing[] {
   const labels = ensured(run).map(declaredLabel);
   return [...things.values()].filter(isKey).filter((key) => {
-    const { maker, wasGivenUp } = ledger.biographyOf(key);
-    return maker === run.stack && !wasGivenUp && (run.argv[0] === 'destroy' || labels.includes(labelOf(key)));
+    const { maker, wasGivenUp, landedAfterRepeat } = ledger.biographyOf(key);
+    if (maker !== run.stack || wasGivenUp) return false;
+    if (!labels.includes(labelOf(key)) && (run.argv[0] !== 'destroy' || run.files.length > 0)) return false;
+    ledger.tally.count('owned resources');
+    return !(landedAfterRepeat && ledger.tally.excuse('owned resources', 'a create that lands after its repeat'));
   });
 }
 

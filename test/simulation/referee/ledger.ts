@@ -2,9 +2,9 @@ import type { AppliedStep, PlannedStep } from '../../../types/library.d.ts';
 import { type Kind, livePath } from '../kinds/kind.ts';
 import { type Declared, PREVIEW, STACKS, type Stack } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
-import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
-import type { Exception } from './exceptions.ts';
-import { type Command, type Confirmed, changesBetween, declaredLabel, stepsOf } from './seen.ts';
+import { type Exchange, hasCreationTime, labelOf, type Thing, type Things } from '../world/things.ts';
+import { Tally } from './exceptions.ts';
+import { type Command, type Confirmed, changesBetween, declaredLabel, stepsOf, thingsLabelled } from './seen.ts';
 
 /**
  * One thing from its create to its delete. A killed run leaves no report, so the referee keeps apart what is certain
@@ -15,6 +15,7 @@ export class Biography {
   maker: Stack | 'console';
   /** The write that made it. */
   readonly request: string;
+  readonly bornAt: number;
   /** The thing that had its name before, unless a run of `infra` has reported that one as gone. */
   readonly predecessor: Biography | undefined;
   /** These stacks certainly own it. */
@@ -27,18 +28,29 @@ export class Biography {
   needs: readonly string[] = [];
   /** Somebody made it while a create of its name was still running. */
   cameDuringCreate = false;
+  /** A run may take it for the result of its own create, which got no answer. */
+  meetsUnansweredCreate = false;
+  /** Its create landed after a later run had sent it again, or had given it up. */
+  landedAfterRepeat = false;
+  /** The command that made it, with the protection that its step had. */
+  origin: { readonly command: Command; readonly isProtected: boolean } | undefined;
+  /** The preview's destroy has ended its claim without a delete, or a `--take-over` was killed. A new claim ends this. */
+  wasLetGo: 'by the preview' | 'by a cut take-over' | undefined;
+  /** A report says that `protect: false` was recorded. */
+  wasReleased = false;
   mayBeAdopted = false;
   /** A lasting stack has certainly claimed it at some time. */
   wasLasting = false;
   /** Somebody has forgotten or abandoned it. */
   wasGivenUp = false;
   isCertainlyProtected = false;
-  /** Somebody in the console has changed it or its parts. */
+  /** Somebody in the console, or a late request, has changed it or its parts. */
   wasTouched = false;
   /** The stacks whose runs have changed it. */
   readonly writers = new Set<Stack>();
 
-  constructor(maker: Stack | 'console', request: string, predecessor: Biography | undefined) {
+  constructor(maker: Stack | 'console', request: string, predecessor: Biography | undefined, bornAt: number) {
+    this.bornAt = bornAt;
     this.maker = maker;
     this.request = request;
     this.predecessor = predecessor;
@@ -61,41 +73,63 @@ export interface Applied extends Declared {
   readonly biography: Biography;
 }
 
+interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A create takes effect within this time, if it does at all. */
+const LANDING_MS = 5 * 60_000;
+/** The clocks of a cloud and of the machine may differ by so much. */
+const SKEW_MS = 60_000;
+
 /** What the referee remembers of a life. */
 export class Ledger {
   /** By stack and label. */
   readonly applied = new Map<string, Applied>();
-  /** The labels for which a plan with `protect: false` was confirmed. */
+  /** The labels for which a plan with `protect: false` was confirmed, until a report says that the resource is gone. */
   readonly released = new Set<string>();
-  /** The labels for which a create was sent, and not answered or not confirmed. */
-  readonly unanswered = new Set<string>();
-  /** The labels whose claim the preview's destroy has ended without a delete. */
-  readonly givenUpByPreview = new Set<string>();
-  /** The labels of a `--take-over` that was killed. */
-  readonly cutTakeOvers = new Set<string>();
-  /** How often each exception was needed. */
-  readonly excused = new Map<Exception, number>();
-  readonly #kinds = new Map<string, Kind>();
+  readonly tally = new Tally();
+  /** By label: when a create was sent that got no answer, until a report settles it. */
+  readonly #unanswered = new Map<string, Period>();
+  /** The labels of the writes that may be open without an answer, until a report settles them. */
+  readonly silent = new Set<string>();
+  /** By stack and label: the playbooks that have ever declared it. */
+  readonly #files = new Map<string, Set<string>>();
+  readonly #declared = new Map<string, Declared>();
   readonly #labels = new Map<string, Set<string>>();
   readonly #living = new Map<string, Biography>();
   readonly #goneUnnoticed = new Map<string, Biography>();
 
   /** Learns which things the playbooks name, and which URN stands for each. */
-  learn({ declared, document }: Command): void {
-    for (const one of declared) this.#kinds.set(declaredLabel(one), one.kind);
+  learn({ declared, deleteSteps, elsewhere, document, stack }: Command): void {
+    for (const one of [...declared, ...deleteSteps, ...elsewhere]) {
+      const label = declaredLabel(one);
+      this.#declared.set(label, one);
+      this.#files.set(`${stack} ${label}`, this.filesOf(stack, label).add(one.file));
+    }
     for (const { address, urn } of stepsOf(document as { steps?: PlannedStep[] } | null)) {
-      const step = declared.find((one) => one.address === address);
+      const step = [...declared, ...deleteSteps].find((one) => one.address === address);
       if (step !== undefined && urn) this.#labels.set(urn, this.labelsOf(urn).add(declaredLabel(step)));
     }
   }
 
+  filesOf(stack: Stack, label: string): Set<string> {
+    return this.#files.get(`${stack} ${label}`) ?? new Set();
+  }
+
   kindOf(thing: Thing): Kind | undefined {
-    return this.#kinds.get(labelOf(thing));
+    return this.#declared.get(labelOf(thing))?.kind;
+  }
+
+  /** The labels of the things that its latest step needed. */
+  needsOf(thing: Thing): readonly string[] {
+    return this.#declared.get(labelOf(thing))?.needs ?? [];
   }
 
   /** Other things are the cloud's own additions, such as a machine's boot disk. */
   isKnown(thing: Thing): boolean {
-    return this.#kinds.has(labelOf(thing)) || thing.name.endsWith('hand');
+    return this.#declared.has(labelOf(thing)) || thing.name.endsWith('hand');
   }
 
   /** A URN of Yandex has several labels once its resource was renamed. */
@@ -119,55 +153,84 @@ export class Ledger {
   }
 
   biographyOf({ key }: Thing): Biography {
-    const biography = this.#living.get(key) ?? new Biography('console', '', undefined);
+    const biography = this.#living.get(key) ?? new Biography('console', '', undefined, 0);
     this.#living.set(key, biography);
     return biography;
   }
 
-  excuse(exception: Exception): true {
-    this.excused.set(exception, (this.excused.get(exception) ?? 0) + 1);
-    return true;
+  /** A create of this label was sent in the period, and no answer says what became of it. */
+  noteUnanswered(label: string, period: Period, things: Things): void {
+    this.#unanswered.set(label, { ...period, from: this.#unanswered.get(label)?.from ?? period.from });
+    for (const thing of thingsLabelled(things, label)) this.#compareWithUnanswered(thing);
   }
 
-  /** Follows one exchange. `command` is the one that was running. */
-  follow(exchange: Exchange, command: Command | null): void {
-    const { by, request, before, after } = exchange;
-    const actor = by === 'infra' && command !== null ? command.stack : 'console';
-    for (const thing of before.values()) if (isUnansweredCreate(exchange, thing)) this.unanswered.add(labelOf(thing));
+  /** Where the cloud gives no time of creation, only the end of the open create ends the doubt. */
+  #compareWithUnanswered(thing: Thing): void {
+    const period = this.#unanswered.get(labelOf(thing));
+    if (period === undefined) return;
+    const biography = this.biographyOf(thing);
+    const isInTime = biography.bornAt >= period.from - SKEW_MS && biography.bornAt <= period.to + LANDING_MS + SKEW_MS;
+    biography.meetsUnansweredCreate ||= isInTime || !hasCreationTime(thing);
+  }
+
+  /** A report gives the step a definite outcome. A create that may still land stays open. */
+  noteSettled(label: string, isGone: boolean, now: number): void {
+    if (isGone && now - (this.#unanswered.get(label)?.to ?? 0) < LANDING_MS) return;
+    this.#unanswered.delete(label);
+    this.silent.delete(label);
+  }
+
+  /** Follows one exchange. `command` is the one that sent it, or else the one that was running. */
+  follow(exchange: Exchange, command: Command | undefined): void {
+    const { by, before, after, at } = exchange;
+    const actor = by !== 'console' && command !== undefined ? command.stack : 'console';
+    for (const thing of before.values())
+      if (isUnansweredCreate(exchange, thing)) this.noteUnanswered(labelOf(thing), { from: at, to: at }, before);
     for (const change of changesBetween(before, after)) {
       const { thing } = change;
-      const label = labelOf(thing);
-      if (change.before === undefined) {
-        const born = new Biography(actor, request, this.#goneUnnoticed.get(label));
-        born.cameDuringCreate = actor === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
-        // A baseline passes to a namesake that the cloud knows only by its name.
-        for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
-        this.#living.set(thing.key, born);
-        this.#goneUnnoticed.delete(label);
-      }
+      if (change.before === undefined) this.#bear(thing, actor, exchange, command);
       const biography = this.biographyOf(thing);
       const parent = after.get(thing.parent ?? '');
-      for (const one of parent === undefined ? [biography] : [biography, this.biographyOf(parent)])
-        if (actor === 'console') one.wasTouched = true;
-        else one.writers.add(actor);
+      for (const one of parent === undefined ? [biography] : [biography, this.biographyOf(parent)]) {
+        one.wasTouched ||= by !== 'infra';
+        if (actor !== 'console') one.writers.add(actor);
+      }
       if (change.after !== undefined) continue;
       this.#living.delete(thing.key);
-      this.#goneUnnoticed.set(label, biography);
+      this.#goneUnnoticed.set(labelOf(thing), biography);
+      // A delete step may take what others use, and the cloud then edits those.
+      for (const user of this.#living.values()) user.wasTouched ||= user.needs.includes(labelOf(thing));
     }
   }
 
+  #bear(thing: Thing, maker: Stack | 'console', exchange: Exchange, command: Command | undefined): void {
+    const label = labelOf(thing);
+    const born = new Biography(maker, exchange.request, this.#goneUnnoticed.get(label), exchange.at);
+    born.cameDuringCreate = maker === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
+    // A baseline passes to a namesake that the cloud knows only by its name.
+    for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
+    if (maker !== 'console' && command !== undefined) {
+      const { declared } = 'shown' in command ? (command as Confirmed).shown : command;
+      const protect = declared.find((one) => declaredLabel(one) === label)?.step['protect'];
+      const isByDefault = this.kindOf(thing)?.holdsData === true && maker !== PREVIEW && !this.released.has(label);
+      born.origin = { command, isProtected: protect === true || (protect === undefined && isByDefault) };
+    }
+    this.#living.set(thing.key, born);
+    this.#goneUnnoticed.delete(label);
+    this.#compareWithUnanswered(thing);
+  }
+
   /** Notes what a confirmed run may do, whether or not it lives to report it. */
-  expect({ shown, stack, argv, declared, exitCode }: Confirmed, things: Things): void {
+  expect({ shown, stack, argv, declared }: Confirmed, things: Things): void {
     for (const step of stepsOf(shown.document)) {
-      const own = [...shown.declared, ...declared].filter(({ address }) => address === step.address);
+      const own = [...shown.declared, ...shown.deleteSteps, ...declared].filter(
+        ({ address }) => address === step.address,
+      );
       const labels = [...this.labelsOf(step.urn), ...own.map(declaredLabel)];
       const isReleased = own.some((one) => one.step['protect'] === false);
       const isRecorded = step.change !== 'none' || step.record !== null;
       for (const label of labels) {
         if (isReleased) this.released.add(label);
-        if (exitCode === null && argv.includes('--take-over')) this.cutTakeOvers.add(label);
-        if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
-          this.givenUpByPreview.add(label);
         // A tombstone ends the claims of all stacks, and a take-over may. That includes claims on an earlier thing.
         const endsAll = step.record === 'tombstone' || argv.includes('--take-over');
         for (const each of endsAll ? STACKS : isRecorded ? [stack] : []) this.applied.delete(`${each} ${label}`);
@@ -178,6 +241,8 @@ export class Ledger {
         for (const dial of this.kindOf(thing)?.dials ?? [])
           biography.valuesSeen.add(`${dial.input}=${valueAt(thing.fields, livePath(dial))}`);
         if (isReleased) biography.isCertainlyProtected = false;
+        if (stack === PREVIEW && (step.record === 'release' || step.record === 'tombstone'))
+          biography.wasLetGo = 'by the preview';
         if (argv[0] === 'adopt') biography.mayBeAdopted = true;
         if (
           step.record === 'release' ||
@@ -199,6 +264,8 @@ export class Ledger {
     if (declared === undefined || step.urn === null || !isRecorded) return;
     const biography = this.biographyOf(thing);
     biography.claims.add(stack);
+    biography.wasLetGo = undefined;
+    biography.wasReleased ||= declared.step['protect'] === false;
     biography.needs = declared.needs;
     biography.wasLasting ||= stack !== PREVIEW;
     if (declared.step['protect'] === true) biography.isCertainlyProtected = true;
@@ -207,7 +274,10 @@ export class Ledger {
 
   /** A report says that the step's resource is gone, so a later one of its name is no namesake. */
   noticeGone(urn: string | null): void {
-    for (const label of this.labelsOf(urn)) this.#goneUnnoticed.delete(label);
+    for (const label of this.labelsOf(urn)) {
+      this.#goneUnnoticed.delete(label);
+      this.released.delete(label);
+    }
   }
 
   /** After `forget` or `recover --abandon`. */

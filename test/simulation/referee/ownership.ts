@@ -1,7 +1,9 @@
 // Rule 6, judged by the documents of `log owned` and `log show`.
-import { labelOf, type Things } from '../world/things.ts';
-import type { Ledger } from './ledger.ts';
-import { Breach } from './seen.ts';
+import type { Diagnostic } from '../../../types/library.d.ts';
+import { labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Excuse } from './exceptions.ts';
+import type { Biography, Ledger } from './ledger.ts';
+import { Breach, type Command } from './seen.ts';
 
 export interface Owned {
   readonly owned?: readonly { readonly urn: string; readonly resource_id: string | null }[];
@@ -11,42 +13,62 @@ export interface Rows {
   readonly rows?: readonly {
     readonly type: string;
     readonly global_sequence: number;
+    readonly recorded_at: string;
     readonly intent_sequence?: number;
     readonly status?: string;
-    readonly provider_fact?: { readonly urn: string };
+    readonly provider_fact?: { readonly urn: string; readonly stack: string };
   }[];
 }
 
-/** The labels of the things that a stack made and that `log owned` lacks. */
-export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned): string[] {
-  return [...things.values()]
-    .filter(
-      (thing) => ledger.kindOf(thing) !== undefined && !owned.some(({ urn }) => ledger.mayName(urn, labelOf(thing))),
-    )
-    .filter((thing) => {
-      const { maker, wasGivenUp } = ledger.biographyOf(thing);
-      return maker !== 'console' && !wasGivenUp && !ledger.kindOf(thing)?.rotates;
-    })
-    .map(labelOf);
+/** The things that a stack made and that `log owned` lacks. */
+export function unlisted(ledger: Ledger, things: Things, { owned = [] }: Owned): Thing[] {
+  const made = [...things.values()].filter((thing) => {
+    const [kind, { maker, wasGivenUp }] = [ledger.kindOf(thing), ledger.biographyOf(thing)];
+    return kind !== undefined && !kind.rotates && maker !== 'console' && !wasGivenUp;
+  });
+  ledger.tally.count('owned resources', made.length);
+  return made.filter((thing) => !owned.some(({ urn }) => ledger.mayName(urn, labelOf(thing))));
 }
 
-export function judgeUnlisted(ledger: Ledger, labels: readonly string[], { rows = [] }: Rows): void {
-  const isClosedBy = (intent: (typeof rows)[number], row: (typeof rows)[number]) =>
-    row.type === 'provider.fact'
-      ? row.global_sequence > intent.global_sequence && row.provider_fact?.urn === intent.provider_fact?.urn
-      : row.intent_sequence === intent.global_sequence && (row.status === 'failed' || row.status === 'abandoned');
-  const open = rows
-    .filter((intent) => intent.type === 'provider.intent' && !rows.some((row) => isClosedBy(intent, row)))
-    .map(({ provider_fact }) => provider_fact?.urn ?? '');
-  const isGivenUpAsFound = (label: string) =>
-    ledger.unanswered.has(label) &&
-    ledger.givenUpByPreview.has(label) &&
-    ledger.excuse('an unanswered create that differs');
-  const isHalfTaken = (label: string) =>
-    ledger.cutTakeOvers.has(label) && ledger.excuse('a take-over that a crash cuts in two');
-  const forgotten = labels
-    .filter((label) => !open.some((urn) => ledger.mayName(urn, label)))
-    .find((label) => !isGivenUpAsFound(label) && !isHalfTaken(label));
-  if (forgotten !== undefined)
-    throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', forgotten);
+/** A crash can part a `done` outcome from its fact, so only both together close an intent. */
+function openIntents({ rows = [] }: Rows) {
+  return rows.filter(({ type, global_sequence, provider_fact }, index) => {
+    if (type !== 'provider.intent') return false;
+    const later = rows.slice(index + 1);
+    const endedAs = (status: string) =>
+      later.some((row) => row.intent_sequence === global_sequence && row.status === status);
+    const hasFact = () =>
+      later.some((row) => row.type === 'provider.fact' && row.provider_fact?.urn === provider_fact?.urn);
+    return !(endedAs('failed') || endedAs('abandoned') || (endedAs('done') && hasFact()));
+  });
+}
+
+export function judgeUnlisted(ledger: Ledger, things: readonly Thing[], rows: Rows): void {
+  const open = openIntents(rows).map(({ provider_fact }) => provider_fact?.urn ?? '');
+  for (const thing of things.filter((one) => !open.some((urn) => ledger.mayName(urn, labelOf(one))))) {
+    const excuse = whyUnowned(ledger.biographyOf(thing));
+    if (excuse === undefined)
+      throw new Breach(6, 'a resource that a stack made is neither owned nor in an open intent', labelOf(thing));
+    ledger.tally.excuse('owned resources', excuse);
+  }
+}
+
+function whyUnowned({ meetsUnansweredCreate, wasLetGo, landedAfterRepeat }: Biography): Excuse | undefined {
+  if (meetsUnansweredCreate && wasLetGo === 'by the preview') return 'an unanswered create that differs';
+  if (wasLetGo === 'by a cut take-over') return 'a take-over that a crash cuts in two';
+  return landedAfterRepeat ? 'a create that lands after its repeat' : undefined;
+}
+
+/** `said` are the diagnostics of another command that speak of an interrupted run. */
+export function judgeLiveRun(alive: Command, said: readonly Diagnostic[], rows: Rows): void {
+  const open = openIntents(rows);
+  const isAlive = ({ recorded_at, provider_fact }: (typeof open)[number]) =>
+    provider_fact?.stack === alive.stack && Date.parse(recorded_at) > alive.startedAt;
+  for (const { urn, detail } of said) {
+    const meant = open.filter(
+      ({ provider_fact }) => provider_fact?.urn === urn || detail.includes(`${provider_fact?.urn},`),
+    );
+    if (meant.length > 0 && meant.every(isAlive))
+      throw new Breach(3, 'a run that is alive is called interrupted', detail);
+  }
 }

@@ -5,13 +5,13 @@ import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import type { Thing } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
-import { isCreateOnly, lagsBehindDelete } from './reports.ts';
+import { isCreateOnly, lagsBehindDelete, NOT_AS_DECLARED } from './reports.ts';
 import {
   Breach,
   type Command,
   declaredLabel,
+  hasCode,
   isByAuthority,
-  isWarnedOf,
   namesField,
   namesOpenIntent,
   shownFields,
@@ -28,19 +28,29 @@ export function pendingStep(plan: Plan | null): PlannedStep | undefined {
 }
 
 /** For a plan without targets, whose reads all succeeded. */
-export function judgeEdits(ledger: Ledger, { argv, document, declared, things, stack }: Command<Plan>): void {
+export function judgeEdits(
+  ledger: Ledger,
+  { argv, document, declared, deleteSteps, things, stack }: Command<Plan>,
+): void {
   if (!document?.steps) return;
-  const isAskedFor = ({ change }: PlannedStep) =>
-    (change !== 'replace' || argv.includes('--replace')) && (change !== 'delete' || argv.includes('--prune'));
+  const isAskedFor = ({ change, address }: PlannedStep) =>
+    (change !== 'replace' || argv.includes('--replace')) &&
+    (change !== 'delete' || argv.includes('--prune') || deleteSteps.some((one) => one.address === address));
   const unasked = document.steps.find((step) => !isAskedFor(step) && !isByAuthority(step, declared));
   if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
+  ledger.tally.count('planned steps', declared.length);
   for (const one of declared) {
     const step = document.steps.find(({ address }) => address === one.address);
     if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
     const labelled = thingsLabelled(things, declaredLabel(one));
     const thing = things.get(step.resource_id ?? '') ?? labelled[0];
     if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
-    if (thing === undefined && step.change === 'none' && !isWarnedOf(step) && !lagsBehindDelete(ledger, step))
+    if (
+      thing === undefined &&
+      step.change === 'none' &&
+      !hasCode(step, ...NOT_AS_DECLARED) &&
+      !lagsBehindDelete(ledger, 'planned steps', step)
+    )
       throw new Breach(4, 'a missing resource is called as declared', one.address);
     for (const dial of thing === undefined ? [] : one.kind.dials) {
       const wanted = liveForm(dial, valueAt(one.step, `input.${dial.input}`));
@@ -67,11 +77,11 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
     ...createOnly.map(({ input }) => `input.${input}`),
   ];
   const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
-  if (dropped !== undefined && step.change === 'none' && !isWarnedOf(step))
+  if (dropped !== undefined && step.change === 'none' && !hasCode(step, 'EDIT_NOT_SENT'))
     throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
   const hasOtherStack = applied.biography.knownTo.size > 1;
   const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
-  if (wasLifted && step.change === 'none' && step.record === null && step.diagnostics.length === 0)
+  if (wasLifted && step.change === 'none' && step.record === null && !hasCode(step, 'PROTECTION_UNCHANGED'))
     throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
 }
 

@@ -4,6 +4,7 @@ import { liveForm, livePath } from '../kinds/kind.ts';
 import type { Declared } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Subject } from './exceptions.ts';
 import { isKey } from './keys.ts';
 import type { Ledger } from './ledger.ts';
 import {
@@ -11,24 +12,30 @@ import {
   type Command,
   type Confirmed,
   changesBetween,
+  declaredLabel,
   diagnosticsOf,
-  isWarnedOf,
+  hasCode,
   namesOpenIntent,
   stepsOf,
+  thingsLabelled,
+  wasAlone,
 } from './seen.ts';
 
 const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
+/** The warnings by which a step without a change says that its resource is missing or differs. */
+export const NOT_AS_DECLARED = ['ENTRY_LOST', 'ENTRY_TAKEN'];
 const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
 
 export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
   judgeCodes(run);
-  const isUndisturbed = run.exchanges.every(({ by }) => by === 'infra');
+  const isUndisturbed = wasAlone(run);
   for (const step of stepsOf(run.document)) {
-    const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, run.shown.declared);
+    const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, [...run.shown.declared, ...run.shown.deleteSteps]);
     const declared = run.shown.declared.find(({ address }) => address === step.address);
     if (declared?.kind.type === null || step.outcome === undefined) continue;
     const present = [...things.values()].filter(isOwn);
-    judgeOutcome(step, run, isOwn, history);
+    ledger.tally.count('reported steps');
+    judgeOutcome(ledger, step, run, isOwn, history);
     if (!isUndisturbed) continue;
     judgeWorld(ledger, step, run, present);
     const thing =
@@ -43,22 +50,29 @@ export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, hist
 }
 
 function judgeOutcome(
+  ledger: Ledger,
   step: AppliedStep,
   run: Confirmed,
   isOwn: (thing: Thing) => boolean,
   history: readonly Exchange[],
 ): void {
   const changes = ({ by, before, after }: Exchange) =>
-    (by === 'infra' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
+    (by === 'infra' || by === 'late' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
   // A resumed operation was sent by an earlier run.
   const sent = step.diagnostics.length > 0 || run.exchanges.some(isPoll) ? history : run.exchanges;
   const { name, kind } = run.shown.declared.find(({ address }) => address === step.address) ?? {};
   // The write of a policy names all its members, also those that it leaves as they are.
   const isAbout = ({ isWrite, fate, request }: Exchange) =>
     isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && request.includes(name ?? step.resource_id ?? '');
-  if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one)))
-    throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
+  if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one))) {
+    const isUnanswered = ({ by, isWrite, fate, request, answer }: Exchange) =>
+      by === 'infra' && isWrite && (fate === 'lost' || /"code":\s*5\d\d/.test(answer)) && request.includes(name ?? '');
+    if (wasAlone(run) || !run.exchanges.some(isUnanswered))
+      throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
+    ledger.tally.excuse('reported steps', 'a namesake of an unanswered create');
+  }
   const wasMadeOrDeleted = (one: Exchange) =>
+    one.by === 'infra' &&
     one.fate === 'answered' &&
     changes(one).some(({ before, after, thing }) => !before || (!after && one.after.has(thing.parent ?? '')));
   if (WITHOUT_WRITE.includes(step.outcome) && step.change !== 'create' && run.exchanges.some(wasMadeOrDeleted))
@@ -82,11 +96,14 @@ function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: 
   const remains = present.find(wasDeleted);
   if (step.outcome === 'deleted' && remains !== undefined && !sharesLabel(remains, declared))
     throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
+  if (step.outcome === 'rolled_back' && present.some((thing) => ledger.biographyOf(thing).origin?.command === run))
+    throw new Breach(3, 'a resource is called rolled back, and exists', step.address);
   const isEnsured =
-    step.outcome === 'changed' || (step.outcome === 'noop' && step.record !== 'release' && !isWarnedOf(step));
+    step.outcome === 'changed' ||
+    (step.outcome === 'noop' && step.record !== 'release' && !hasCode(step, ...NOT_AS_DECLARED));
   if (declared === undefined || run.argv[0] !== 'apply' || !isEnsured) return;
   const thing = present.find(({ name }) => name === declared.name);
-  if (thing === undefined && step.outcome === 'noop' && lagsBehindDelete(ledger, step)) return;
+  if (thing === undefined && step.outcome === 'noop' && lagsBehindDelete(ledger, 'reported steps', step)) return;
   if (thing === undefined)
     throw new Breach(3, `a step is called ${step.outcome}, and its resource is missing`, step.address);
   for (const dial of declared.kind.dials) {
@@ -105,8 +122,10 @@ function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: 
 }
 
 /** For a step that calls a missing resource as declared. */
-export function lagsBehindDelete(ledger: Ledger, step: Pick<AppliedStep, 'diagnostics'>): boolean {
-  return namesOpenIntent(step, 'to delete') && ledger.excuse('a read that lags behind an interrupted delete');
+export function lagsBehindDelete(ledger: Ledger, subject: Subject, step: Pick<AppliedStep, 'diagnostics'>): boolean {
+  return (
+    namesOpenIntent(step, 'to delete') && ledger.tally.excuse(subject, 'a read that lags behind an interrupted delete')
+  );
 }
 
 /** The keys of one account share a label, and so do the versions of one secret. */
@@ -118,12 +137,24 @@ export function isCreateOnly(step: object, field: string): boolean {
   return (valueAt(step, 'create_only') as string[] | undefined)?.includes(field) === true;
 }
 
-/** `history` has all exchanges of the life, because a later command speaks of an earlier one's write. */
-export function judgeErrors({ document }: Command, history: readonly Exchange[], wasKilled: boolean): void {
-  if (wasKilled || history.some(({ fate }) => fate === 'lost')) return;
-  const said = diagnosticsOf(document as never).find(({ summary, detail }) => SAYS_LOST.test(`${summary} ${detail}`));
-  if (said !== undefined)
-    throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${said.summary} ${said.detail}`);
+/** A command may speak of a lost answer if it has lost one itself, or if an earlier write of that resource may have. */
+export function judgeErrors(ledger: Ledger, command: Command, waiting: readonly Command[]): void {
+  const { document, declared, deleteSteps } = command;
+  const diagnostics = diagnosticsOf(document as never);
+  ledger.tally.count('diagnostics', diagnostics.length);
+  if ([command, ...waiting].some(({ exchanges }) => exchanges.some(({ fate }) => fate === 'lost'))) return;
+  for (const { summary, detail, urn, address } of diagnostics.filter((one) =>
+    SAYS_LOST.test(`${one.summary} ${one.detail}`),
+  )) {
+    const step = [...declared, ...deleteSteps].find((one) => one.address === address);
+    const labels = [...ledger.labelsOf(urn ?? address), ...(step ? [declaredLabel(step)] : []), urn ?? ''];
+    const wasUnanswered = (label: string) =>
+      ledger.silent.has(label) ||
+      thingsLabelled(command.things, label).some((thing) => ledger.biographyOf(thing).meetsUnansweredCreate);
+    if (!labels.some(wasUnanswered))
+      throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${summary} ${detail}`);
+    ledger.tally.excuse('diagnostics', 'an answer that may have been lost');
+  }
 }
 
 /** A write that `yc` answered with a code ends its step, and the report gives that code. */
@@ -131,7 +162,9 @@ function judgeCodes({ exchanges, document }: Confirmed): void {
   const said = JSON.stringify(diagnosticsOf(document));
   const isUncertain = stepsOf(document).some(({ outcome }) => outcome === 'uncertain');
   // The delete of a bucket shows whether its emptying was needed.
-  const writes = exchanges.filter(({ isWrite, request }) => isWrite && !request.startsWith('yc storage s3 rm'));
+  const writes = exchanges.filter(
+    ({ by, isWrite, request }) => by === 'infra' && isWrite && !request.startsWith('yc storage s3 rm'),
+  );
   for (const { fate, answer, request } of isUncertain ? writes : []) {
     const [, code] = /rpc error: code = (\w+)/.exec(answer) ?? [];
     const spelled = code?.replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();

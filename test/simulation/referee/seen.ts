@@ -2,16 +2,31 @@ import type { ApplyReport, Diagnostic, Plan, PlannedStep } from '../../../types/
 import type { Declared, Stack } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
 import type { Ran } from '../world/machine.ts';
-import { labelOf, type Thing, type Things } from '../world/things.ts';
+import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 
-/** A command of one stack, with its JSON document. A killed command has none. */
-export interface Command<Document = unknown> extends Ran {
+/** What a command is aimed at. */
+export interface Scope {
   readonly stack: Stack;
-  /** The stack's steps when the command was typed. */
+  /** The playbooks that it names. Without any, it gets all that infra.yaml lists for the stack. */
+  readonly files: string[];
+}
+
+/** A command of one stack, with its JSON document. A killed command has none, nor has one that still runs. */
+export interface Command<Document = unknown> extends Scope, Ran {
+  readonly argv: readonly string[];
+  /** The steps of its playbooks when it was typed. */
   readonly declared: readonly Declared[];
+  readonly deleteSteps: readonly Declared[];
+  /** The steps of the stack's other playbooks. */
+  readonly elsewhere: readonly Declared[];
   readonly document: Document | null;
   /** The world when it started. */
   readonly things: Things;
+  readonly startedAt: number;
+  /** With all that others did meanwhile. */
+  readonly exchanges: Exchange[];
+  /** The commands that ran while it waited for an answer. */
+  readonly overlapped: Command[];
 }
 
 /** A command that carries out a plan. */
@@ -33,12 +48,21 @@ export class Breach extends Error {
 
 export const WRITING_CHANGES: readonly string[] = ['create', 'update', 'move', 'undelete', 'replace', 'delete'];
 
+/** Nobody else was at work during the command, and no earlier request landed. */
+export function wasAlone({ exchanges, overlapped }: Command): boolean {
+  return overlapped.length === 0 && exchanges.every(({ by }) => by === 'infra');
+}
+
 export function stepsOf<Step>(document: { readonly steps?: readonly Step[] } | null): readonly Step[] {
   return document?.steps ?? [];
 }
 
 export function diagnosticsOf(document: Pick<Plan, 'diagnostics' | 'steps'> | null): Diagnostic[] {
   return [...(document?.diagnostics ?? []), ...stepsOf(document).flatMap(({ diagnostics }) => diagnostics ?? [])];
+}
+
+export function errorsOf({ document }: Command): Diagnostic[] {
+  return diagnosticsOf(document as Plan | null).filter(({ severity }) => severity === 'error');
 }
 
 export function declaredLabel({ kind, name }: Declared): string {
@@ -82,8 +106,8 @@ export function isByAuthority({ address, urn, step, desired }: PlannedStep, decl
   return address === urn && covers && valueAt(desired, 'member') !== undefined;
 }
 
-export function isWarnedOf({ diagnostics }: PlannedStep): boolean {
-  return diagnostics.some(({ severity }) => severity !== 'note');
+export function hasCode({ diagnostics }: Pick<PlannedStep, 'diagnostics'>, ...codes: string[]): boolean {
+  return diagnostics.some(({ code }) => codes.includes(code));
 }
 
 export function namesOpenIntent({ diagnostics }: Pick<PlannedStep, 'diagnostics'>, words: string): boolean {

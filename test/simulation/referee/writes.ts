@@ -8,8 +8,10 @@ import type { Ledger } from './ledger.ts';
 import {
   Breach,
   type Change,
+  type Command,
   type Confirmed,
   changesBetween,
+  declaredLabel,
   namesField,
   shownFields,
   stepsOf,
@@ -40,7 +42,13 @@ export interface Write {
   readonly history: readonly Exchange[];
 }
 
-export function breach({ exchange }: Write, rule: number, summary: string, thing: Thing, field = ''): Breach {
+export function breach(
+  { exchange }: Pick<Write, 'exchange'>,
+  rule: number,
+  summary: string,
+  thing: Thing,
+  field = '',
+): Breach {
   return new Breach(rule, summary, `${labelOf(thing)} ${field}, by ${exchange.request.slice(0, 400)}`);
 }
 
@@ -59,7 +67,7 @@ export function stepFor(
       allowed.includes(step.change) &&
       step.held === null &&
       !isReportOnly(step) &&
-      ledger.isStepOf(thing, step, shown.declared),
+      ledger.isStepOf(thing, step, [...shown.declared, ...shown.deleteSteps]),
   );
 }
 
@@ -67,26 +75,70 @@ export function judgeCreate(write: Write, thing: Thing): void {
   const { ledger, run, exchange } = write;
   const { before, after } = exchange;
   if (thing.parent !== null && !before.has(thing.parent) && after.has(thing.parent)) return;
+  ledger.tally.count('creates');
   if (stepFor(write, thing, 'create', 'replace', 'undelete', 'unknown') === undefined)
     throw breach(write, 1, 'a resource was created without a step that showed it', thing);
-  const isTwin = (other: Thing) =>
-    ledger.biographyOf(other).maker === run.stack && !ledger.biographyOf(other).wasGivenUp;
-  if (!ledger.kindOf(thing)?.rotates && thingsLabelled(before, labelOf(thing)).some(isTwin))
-    throw breach(write, 1, 'a resource was made twice', thing);
+  for (const twin of twinsOf(ledger, thing, run, before)) {
+    // An earlier run's create has landed since this run's last read.
+    if (ledger.biographyOf(twin).origin?.command === run || run.things.has(twin.key))
+      throw breach(write, 1, 'a resource was made twice', thing);
+    ledger.biographyOf(twin).landedAfterRepeat = ledger.tally.excuse('creates', 'a create that lands after its repeat');
+  }
+}
+
+function twinsOf(ledger: Ledger, thing: Thing, { stack }: Command, things: Things): Thing[] {
+  const isTwin = (other: Thing) => {
+    const { maker, wasGivenUp, landedAfterRepeat } = ledger.biographyOf(other);
+    return maker === stack && !wasGivenUp && !landedAfterRepeat;
+  };
+  return ledger.kindOf(thing)?.rotates ? [] : thingsLabelled(things, labelOf(thing)).filter(isTwin);
+}
+
+/**
+ * A late request is not judged by its sender's plan: the world that the plan showed is gone. But its sender must not
+ * have made the resource a second time. `acting` has all commands that may have written, in order.
+ */
+export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Command, acting: readonly Command[]): void {
+  const later = acting.slice(acting.indexOf(sender) + 1);
+  for (const { before, thing } of changesBetween(exchange.before, exchange.after)) {
+    if (before !== undefined || !ledger.isKnown(thing)) continue;
+    ledger.tally.count('creates');
+    const twins = twinsOf(ledger, thing, sender, exchange.before);
+    if (twins.some((twin) => ledger.biographyOf(twin).origin?.command === sender))
+      throw breach({ exchange }, 1, 'a resource was made twice', thing);
+    const makesIt = ({ by, isWrite, request, before: was, after: is }: Exchange) =>
+      (by === 'infra' && isWrite && request === exchange.request) ||
+      (by === 'infra' && changesBetween(was, is).some((one) => labelOf(one.thing) === labelOf(thing)));
+    const since = sender.exchanges.slice(sender.exchanges.indexOf(exchange.sent ?? exchange) + 1);
+    const wasRepeated = [...since, ...later.flatMap(({ exchanges }) => exchanges)].some(makesIt);
+    const biography = ledger.biographyOf(thing);
+    biography.landedAfterRepeat = wasRepeated;
+    biography.wasGivenUp = later.some(({ argv }) => argv.some((word) => ledger.labelsOf(word).has(labelOf(thing))));
+    if (twins.length > 0) ledger.tally.excuse('creates', 'a create that lands after its repeat');
+  }
+}
+
+/** Whether a playbook of the stack that the run was not given has declared the thing since the plan. */
+export function isDeclaredElsewhere({ run }: Write, thing: Thing): boolean {
+  return [run, run.shown].every(({ elsewhere }) => elsewhere.some((one) => declaredLabel(one) === labelOf(thing)));
 }
 
 export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
   const { claims, cameDuringCreate } = ledger.biographyOf(before);
+  if (before.name !== after.name && isDeclaredElsewhere(write, before))
+    throw breach(write, 2, 'a resource was renamed that another playbook of the stack declares', before);
   for (const dial of ledger.kindOf(after)?.dials ?? []) {
     const [was, is] = [before, after].map(({ fields }) => valueAt(fields, livePath(dial)));
     if (isSame(was, is)) continue;
+    ledger.tally.count('changed fields');
     const complaint = complaintAbout(write, before, dial, is);
     const isCompleting = cameDuringCreate && stepFor(write, before, 'create', 'replace') !== undefined;
-    if (complaint !== null && isCompleting) ledger.excuse('an edit during a create');
-    else if (complaint !== null && isUnseenEdit(write, before)) ledger.excuse('an edit just before the write');
+    if (complaint !== null && isCompleting) ledger.tally.excuse('changed fields', 'an edit during a create');
+    else if (complaint !== null && isUnseenEdit(write, before))
+      ledger.tally.excuse('changed fields', 'an edit just before the write');
     else if (complaint === OVERWRITTEN && isHiddenInPlan(write, before, dial))
-      ledger.excuse('an edit of a hidden value');
+      ledger.tally.excuse('changed fields', 'an edit of a hidden value');
     else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);
     if (run.stack === PREVIEW && [...claims].some((stack) => stack !== PREVIEW))
       throw breach(write, 7, "a preview changed a lasting stack's resource", after);
@@ -135,13 +187,15 @@ const FRESH_MS = 5000;
 export function isUnseenEdit({ run: { exchanges }, exchange }: Write, { key, type, name }: Thing): boolean {
   const earlier = exchanges.slice(0, exchanges.indexOf(exchange));
   const edit = earlier.findLast(
-    ({ by, before, after }) => by === 'console' && changesBetween(before, after).some(({ thing }) => thing.key === key),
+    ({ by, before, after }) => by !== 'infra' && changesBetween(before, after).some(({ thing }) => thing.key === key),
   );
   if (edit === undefined || WITH_ETAG.includes(type)) return false;
   const id = key.split('/').at(-1) ?? key;
   const hadChanceToSee = ({ by, request, isWrite, at }: Exchange) =>
     by === 'infra' && (request.includes(name) || request.includes(id)) && (isWrite || at >= edit.at);
-  return edit.isRace === true || (exchange.at - edit.at <= FRESH_MS && !earlier.some(hadChanceToSee));
+  return (
+    edit.isRace === true || edit.by === 'late' || (exchange.at - edit.at <= FRESH_MS && !earlier.some(hadChanceToSee))
+  );
 }
 
 /** The plan showed that the field changes, but not its live value, because that may be a secret. */

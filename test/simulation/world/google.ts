@@ -175,6 +175,12 @@ export class GoogleCloud implements Cloud {
       this.#answer({ method: 'POST', path, headers: { ...BY_HAND, host: `${service}.googleapis.com` }, body: null });
   }
 
+  enableVersions(secret: string): void {
+    for (const [key, version] of Object.entries(this.#world.state.resources))
+      if (key.includes(`/secrets/${secret}/versions/`) && version['state'] === 'DISABLED')
+        this.#world.put('resources', key, { ...version, state: 'ENABLED' });
+  }
+
   fill(bucket: Thing, name: string): void {
     const path = `/upload/storage/v1/b/${bucket.name}/o?uploadType=media&name=${name}`;
     const headers = { ...BY_HAND, 'content-type': 'text/plain' };

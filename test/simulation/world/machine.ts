@@ -1,4 +1,5 @@
 import {
+  existsSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -17,28 +18,26 @@ import { CommandResult, type CommandRunner } from '../../../src/providers/comman
 import type { Dice } from '../dice.ts';
 import { connectNetwork } from './network.ts';
 import { Scheduler, type Weather } from './scheduler.ts';
-import type { Exchange } from './things.ts';
 import type { World } from './world.ts';
 
 /** The simulated network ignores it. Should the real one ever be bundled, its requests stay on this machine. */
 const HTTPS_PROXY = 'http://127.0.0.1:9';
+/** A life syncs its log hundreds of times, which costs nothing in memory. */
+const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 export const TOKEN = 'the-token-of-the-simulation';
 export const SECRET = 'a-password-that-only-the-cloud-may-get';
 
-/** All that an outsider sees of one command. */
+/** How a command ended. */
 export interface Ran {
-  readonly argv: readonly string[];
   /** Null if the machine killed it. */
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** With the acts in the console meanwhile. */
-  readonly exchanges: readonly Exchange[];
 }
 
 /** The computer that the team types on: a checkout with one event log, and `infra` inside this process. */
 export class Machine {
-  readonly #root = mkdtempSync(join(tmpdir(), 'infra-life-'));
+  readonly #root = mkdtempSync(join(SCRATCH, 'infra-life-'));
   readonly #world: World;
   readonly folder = join(this.#root, 'checkout');
   readonly yc = join(this.#root, 'tools/yc');
@@ -68,17 +67,17 @@ export class Machine {
 
   async run(argv: readonly string[], dice: Dice, weather: Weather): Promise<Ran> {
     const world = this.#world;
-    const start = world.exchanges.length;
     const logSize = () => statSync(this.#log, { throwIfNoEntry: false })?.size ?? 0;
-    const scheduler = new Scheduler(world, dice, weather, logSize);
+    const onlyReads = !argv.includes('--confirm') && argv[0] !== 'recover';
+    const scheduler = new Scheduler(world, dice, weather, logSize, onlyReads);
     const output = { stdout: '', stderr: '' };
-    connectNetwork((call) => scheduler.send(world.google.request(call)));
+    const disconnect = connectNetwork((call) => scheduler.send(world.google.request(call)));
     const exitCode = await scheduler.drive(runCli(argv, this.#host(scheduler, output, dice)));
-    const exchanges = world.exchanges.slice(start);
+    disconnect();
     const { keptLogBytes } = scheduler;
-    if (keptLogBytes === null) return { argv, exitCode, ...output, exchanges };
+    if (keptLogBytes === null) return { exitCode, ...output };
     if (logSize() > keptLogBytes) truncateSync(this.#log, keptLogBytes);
-    return { argv, exitCode: null, stdout: '', stderr: '', exchanges };
+    return { exitCode: null, stdout: '', stderr: '' };
   }
 
   #host(scheduler: Scheduler, output: { stdout: string; stderr: string }, dice: Dice): Host {

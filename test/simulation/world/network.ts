@@ -15,8 +15,13 @@ type Carrier = (call: HttpCall) => Promise<Answer | null>;
 
 let carry: Carrier = () => Promise.resolve(null);
 
-export function connectNetwork(carrier: Carrier): void {
+/** Returns the undo, which connects a command that waits for this one to end. */
+export function connectNetwork(carrier: Carrier): () => void {
+  const former = carry;
   carry = carrier;
+  return () => {
+    carry = former;
+  };
 }
 
 // biome-ignore lint/style/noDefaultExport: undici's agent is one.

@@ -3,13 +3,24 @@ import type { Dice } from '../dice.ts';
 import type { CloudRequest, Exchange, Mishap } from './things.ts';
 import type { World } from './world.ts';
 
-/** `lost`: the request has its effect, and only its answer is lost. `dropped`: it never arrives. */
-export type Trouble = Mishap | 'late' | 'lost' | 'dropped' | 'kill before' | 'kill after';
+/**
+ * `lost`: the request has its effect, and only its answer is lost. `dropped`: it never arrives. `straggles`: it gets no
+ * answer, and arrives later. `kill during`: it arrives after its sender has died.
+ */
+export type Trouble = Mishap | 'slow' | (typeof UNANSWERED)[number] | 'kill before';
+
+const UNANSWERED = ['lost', 'dropped', 'straggles', 'kill during', 'kill after'] as const;
+
+function isUnanswered(trouble: Trouble | undefined): trouble is (typeof UNANSWERED)[number] {
+  return UNANSWERED.some((one) => one === trouble);
+}
 
 /** Decides what happens to a command while it runs. */
 export interface Weather {
   /** Asked before each request is served. */
   troubleOf(request: CloudRequest<unknown>): Trouble | undefined;
+  /** Asked before that. Returns what other people type while the request is on its way, if they do. */
+  interlude?(request: CloudRequest<unknown>): Promise<void> | undefined;
   /** Called whenever the command only waits for time to pass. */
   onWait(): void;
   /** The machine kills the command at its last writes to the log. */
@@ -31,7 +42,9 @@ interface Sleeper {
 }
 
 const REQUEST_MS = 40;
-const LATE_MS = 20_000;
+const SLOW_MS = 20_000;
+/** Within the reads that look for a lost create, after them, and after the next command. All are under five minutes. */
+const STRAGGLE_MS = [500, 5000, 20_000, 45_000, 90_000, 200_000];
 /** No command sends so many requests, or waits so often for nothing that the simulation knows. */
 const MOST_TURNS = 50_000;
 
@@ -51,9 +64,12 @@ export class Scheduler {
   readonly #killListeners = new Set<() => void>();
   /** The cloud has got a request that was sent after these bytes were written, so a kill can't lose them. */
   #durableBytes: number;
+  /** No straggler lands during a command that only reads, so the referee knows the one world that it saw. */
+  readonly #onlyReads: boolean;
 
-  constructor(world: World, dice: Dice, weather: Weather, logSize: () => number) {
+  constructor(world: World, dice: Dice, weather: Weather, logSize: () => number, onlyReads: boolean) {
     this.#world = world;
+    this.#onlyReads = onlyReads;
     this.#dice = dice;
     this.#weather = weather;
     this.#logSize = logSize;
@@ -99,7 +115,7 @@ export class Scheduler {
         if (this.#weather.killsAtEnd) this.#kill();
         return await ended;
       }
-      if (this.#requests.length > 0) this.#serveOne();
+      if (this.#requests.length > 0) await this.#serveOne();
       else if (this.#sleepers.size > 0) this.#passTime();
       else await pause(1);
     }
@@ -109,41 +125,53 @@ export class Scheduler {
   #passTime(): void {
     const world = this.#world;
     if (this.keptLogBytes === null) this.#weather.onWait();
-    world.now = Math.max(world.now, Math.min(...[...this.#sleepers].map(({ until }) => until)));
+    this.#passTo(Math.min(...[...this.#sleepers].map(({ until }) => until)));
     for (const sleeper of [...this.#sleepers]) if (sleeper.until <= world.now) sleeper.wake();
   }
 
-  #serveOne(): void {
+  /** Nor does one land while a killed command winds down in this process. */
+  #passTo(time: number): void {
+    if (this.#onlyReads || this.keptLogBytes !== null) this.#world.now = Math.max(this.#world.now, time);
+    else this.#world.passTo(time);
+  }
+
+  async #serveOne(): Promise<void> {
     const [waiting] = this.#requests.splice(this.#dice.below(this.#requests.length), 1);
     if (waiting === undefined) return;
+    const interlude = this.keptLogBytes === null ? this.#weather.interlude?.(waiting.request) : undefined;
+    if (interlude !== undefined) {
+      await interlude;
+      this.#durableBytes = this.#logSize();
+    }
     this.#world.isRace = true;
     const trouble = this.keptLogBytes === null ? this.#weather.troubleOf(waiting.request) : 'kill before';
     this.#world.isRace = false;
     const answer = trouble === 'kill before' ? null : this.#exchange(waiting, trouble);
-    if (trouble === 'kill before' || trouble === 'kill after') this.#kill();
+    if (trouble?.startsWith('kill')) this.#kill();
     waiting.resolve(answer);
   }
 
   #exchange({ request, logBytes }: Waiting, trouble: Exclude<Trouble, 'kill before'> | undefined): unknown {
     const world = this.#world;
-    world.now += trouble === 'late' ? LATE_MS : REQUEST_MS;
+    this.#passTo(world.now + (trouble === 'slow' ? SLOW_MS : REQUEST_MS));
     this.#durableBytes = Math.max(this.#durableBytes, logBytes);
-    const isLost = trouble === 'lost' || trouble === 'dropped' || trouble === 'kill after';
+    const isLost = isUnanswered(trouble);
+    const straggles = trouble === 'straggles' || trouble === 'kill during';
     const before = world.things();
-    const reply = trouble === 'dropped' ? null : request.serve(isLost || trouble === 'late' ? undefined : trouble);
-    const fate: Exchange['fate'] = isLost ? 'lost' : reply?.isError ? 'failed' : 'answered';
-    const { text, isWrite } = request;
-    const answer = isLost ? '' : (reply?.text ?? '');
-    world.exchanges.push({
+    const mishap = isLost || trouble === 'slow' ? undefined : trouble;
+    const reply = trouble === 'dropped' || straggles ? null : request.serve(mishap);
+    const sent: Exchange = {
       by: 'infra',
-      request: text,
-      isWrite,
-      fate,
-      answer,
+      request: request.text,
+      isWrite: request.isWrite,
+      fate: isLost ? 'lost' : reply?.isError ? 'failed' : 'answered',
+      answer: isLost ? '' : (reply?.text ?? ''),
       at: world.now,
       before,
       after: world.things(),
-    });
+    };
+    world.exchanges.push(sent);
+    if (straggles) world.stragglers.push({ request, sent, landsAt: world.now + this.#dice.pick(STRAGGLE_MS) });
     return isLost ? null : reply?.answer;
   }
 

@@ -25,7 +25,8 @@ export interface Handle extends Thing {
 
 /** One request of `infra`, or one act in the console, with the world before and after it. */
 export interface Exchange {
-  readonly by: 'infra' | 'console';
+  /** `late`: a request that lands after its sender gave up or died. `neighbour`: as a command sees another's request. */
+  readonly by: 'infra' | 'console' | 'late' | 'neighbour';
   readonly request: string;
   readonly isWrite: boolean;
   /** `failed`: the cloud answered with an error. `lost`: `infra` got no answer. */
@@ -35,12 +36,17 @@ export interface Exchange {
   readonly at: number;
   /** An act in the console while a write of `infra` was on its way. */
   readonly isRace?: boolean;
+  /** Of a late request: the exchange in which its sender got no answer. */
+  readonly sent?: Exchange;
   readonly before: Things;
   readonly after: Things;
 }
 
 /** What can go wrong with one request. */
-export type Mishap = 'refused' | 'unavailable' | 'busy' | 'operation fails' | 'operation half fails';
+export type Mishap = 'refused' | 'unavailable' | 'busy' | 'operation fails' | 'operation half fails' | YcMishap;
+
+/** `rejected`: `yc` knows no such flag, and calls no cloud. `hollow`: a delete reports success, and does nothing. */
+export type YcMishap = 'rejected' | 'hollow';
 
 export interface Reply<Answer> {
   readonly answer: Answer;
@@ -87,4 +93,14 @@ export function labelOf({ type, name }: Pick<Thing, 'type' | 'name'>): string {
 
 export function isBucket({ type }: Thing): boolean {
   return type === 'storage.buckets' || type === 'storage.bucket';
+}
+
+const CREATION_TIME = /^(createTime|creationTime(stamp)?|timeCreated|created_at|createdAt)$/;
+
+export function hasUid({ fields }: Thing): boolean {
+  return ['uid', 'uuid', 'uniqueId'].some((key) => key in fields);
+}
+
+export function hasCreationTime({ fields }: Thing): boolean {
+  return Object.keys(fields).some((key) => CREATION_TIME.test(key));
 }

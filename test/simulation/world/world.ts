@@ -1,9 +1,16 @@
 import type { Dice } from '../dice.ts';
 import { GoogleCloud } from './google.ts';
-import type { Cloud, Exchange, Handle, Thing, Things } from './things.ts';
+import type { Cloud, CloudRequest, Exchange, Handle, Thing, Things } from './things.ts';
 import { YandexCloud } from './yandex.ts';
 
 const START = Date.parse('2030-01-01T00:00:00Z');
+
+/** A write that is still on its way, although its sender has given up or died. */
+interface Straggler {
+  readonly request: CloudRequest<unknown>;
+  readonly sent: Exchange;
+  readonly landsAt: number;
+}
 
 /** Both clouds, their one clock, and all that happened to them. */
 export class World {
@@ -13,6 +20,7 @@ export class World {
   readonly google = new GoogleCloud(() => this.now);
   readonly yandex: YandexCloud;
   readonly exchanges: Exchange[] = [];
+  stragglers: Straggler[] = [];
   #seen: { readonly google: unknown; readonly yandex: unknown; readonly things: Map<string, Handle> } | undefined;
 
   /** The dice choose how slow the fake `yc` is, and how it spells its answers. */
@@ -57,6 +65,19 @@ export class World {
       before,
       after,
     });
+  }
+
+  /** Lets time pass. Each straggler that is due lands at its own time. */
+  passTo(time: number): void {
+    const due = this.stragglers.filter(({ landsAt }) => landsAt <= time).sort((a, b) => a.landsAt - b.landsAt);
+    this.stragglers = this.stragglers.filter((one) => !due.includes(one));
+    for (const { request, sent, landsAt } of due) {
+      this.now = Math.max(this.now, landsAt);
+      const before = this.things();
+      request.serve();
+      this.exchanges.push({ ...sent, by: 'late', sent, at: this.now, before, after: this.things() });
+    }
+    this.now = Math.max(this.now, time);
   }
 
   /** Makes `Date` follow this clock: the fake `yc` stamps its resources by it. Returns the undo. */

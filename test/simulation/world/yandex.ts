@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { RpcFailure } from '../../../src/emulator/yc/cli/failures.ts';
+import { FlagFailure, RpcFailure } from '../../../src/emulator/yc/cli/failures.ts';
 import { reportFailure } from '../../../src/emulator/yc/cli/report.ts';
 import { findCommand } from '../../../src/emulator/yc/commands.ts';
 import type { Answer, FakeYcHost } from '../../../src/emulator/yc/host.ts';
@@ -9,10 +9,10 @@ import { newId, VPC_PREFIX } from '../../../src/emulator/yc/world/ids.ts';
 import { applySeed, emptyState, type Stored } from '../../../src/emulator/yc/world/state.ts';
 import { FOLDER_ID, subjectNamed } from '../kinds/yandex.ts';
 import { listAt } from '../values.ts';
-import type { Cloud, CloudRequest, Handle, Mishap, Thing } from './things.ts';
+import type { Cloud, CloudRequest, Handle, Mishap, Thing, YcMishap } from './things.ts';
 import { yandexHandles } from './yandex-things.ts';
 
-const REFUSALS: Readonly<Record<Mishap, readonly [code: string, message: string]>> = {
+const REFUSALS: Readonly<Record<Exclude<Mishap, YcMishap>, readonly [code: string, message: string]>> = {
   refused: ['ResourceExhausted', 'Quota limit exceeded'],
   unavailable: ['Unavailable', 'Service is unavailable'],
   busy: ['FailedPrecondition', 'Conflicting operation detected'],
@@ -54,9 +54,20 @@ export class YandexCloud implements Cloud {
       return answer;
     };
     if (mishap === undefined) return run();
+    if (mishap === 'hollow') return this.#withoutEffect(run);
     if (mishap === 'operation half fails') run();
-    const stderr = reportFailure(new RpcFailure(...REFUSALS[mishap]), line.words, this.#state.knobs);
-    return { stdout: '', stderr, exitCode: 1 };
+    const failure =
+      mishap === 'rejected' ? new FlagFailure('unknown flag: --retry') : new RpcFailure(...REFUSALS[mishap]);
+    return { stdout: '', stderr: reportFailure(failure, line.words, this.#state.knobs), exitCode: 1 };
+  }
+
+  /** Only the operation that the answer names stays. */
+  #withoutEffect(run: () => Answer): Answer {
+    const before = structuredClone(this.#state);
+    const answer = run();
+    this.#state = { ...before, operations: this.#state.operations };
+    this.#changed();
+    return answer;
   }
 
   /** The state passes through JSON, as it does through its file. */

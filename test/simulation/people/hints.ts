@@ -1,0 +1,186 @@
+// The remedies that are no whole command: a flag to add, an edit of a step, or work in the console.
+import type { Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
+import type { Dice } from '../dice.ts';
+import { isYandex, KINDS } from '../kinds/catalogue.ts';
+import { addressOf, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
+import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabelled } from '../referee/seen.ts';
+import type { Story } from '../story.ts';
+import { labelOf, nameIn, type Thing } from '../world/things.ts';
+import type { World } from '../world/world.ts';
+import { declare, takeOut } from './editor.ts';
+import type { Terminal } from './terminal.ts';
+
+export interface Team {
+  readonly terminal: Terminal;
+  readonly stack: Stack;
+  readonly world: World;
+  readonly story: Story;
+  readonly dice: Dice;
+  nextNumber(): number;
+}
+
+interface Block extends Team, Scope {
+  readonly plan: Command<Plan>;
+  readonly error: Diagnostic;
+}
+
+interface BlockedStep extends Block {
+  readonly playbook: Playbook;
+  readonly resource: Resource;
+  readonly step: PlannedStep | undefined;
+  /** What the remedy's pattern has captured. */
+  readonly words: readonly string[];
+  readonly followed: Set<string>;
+}
+
+/** By the words that offer them. Where a message offers several, the team tries them in this order, one a round. */
+const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] = [
+  [/with (--replace) '?([^\s']+)/, applyWith],
+  [/(--take-over) (dev|prod|pr1)/, applyWith],
+  [/protect: false/, setting('protect', false)],
+  [/Keep the live value/, keepLiveValue],
+  [/Choose another name|Give it a name of its own/, giveOwnName],
+  [/The policy is at/, setting('input.labels.team', 'first')],
+  [/Set undelete: true/, setting('input.undelete', true)],
+  [/Leave the input out of previews/, setting('input.authoritative', undefined)],
+  [/set resource_id: (\w+)/, ({ resource, words }) => Object.assign(resource.edits, { resource_id: words[0] })],
+  [/Add a step that ensures a secret version/, storeKey],
+  [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty/, deleteObstacles],
+  [/give it up there/, forgetThere],
+  [/give (?:this step|the step in (\S+)) a logical_id/i, giveLogicalId],
+  [/Change the "revision" of (\w+)/, revise],
+  [/or delete the others/, deleteTwins],
+  [
+    /Enable a version/,
+    ({ world, error }) =>
+      world.byHand('enables a version', () => world.google.enableVersions(nameIn(error.detail) ?? '')),
+  ],
+];
+
+/** Follows the first remedy that the error offers and that is not in `followed`, and adds it there. */
+export async function followHint(block: Block, followed: Set<string>): Promise<void> {
+  const { terminal, story, plan, stack, files } = block;
+  const { address, detail, hint } = block.error;
+  const isBlocked = (one: Resource) => addressOf(one) === address;
+  const playbook = terminal
+    .playbooksOf(stack)
+    .filter(({ file }) => files.length === 0 || files.includes(file))
+    .find(({ resources, deletions }) => [...resources, ...deletions].some(isBlocked));
+  const resource = playbook && [...playbook.resources, ...playbook.deletions].find(isBlocked);
+  if (playbook === undefined || resource === undefined) return;
+  for (const [pattern, remedy] of REMEDIES) {
+    const [offer, ...words] = pattern.exec(`${detail} ${hint}`) ?? [];
+    const attempt = `${address} ${detail} ${offer}`;
+    if (offer === undefined || followed.has(attempt)) continue;
+    followed.add(attempt);
+    story.tell(`the team follows "${offer}" for ${address}`);
+    const step = stepsOf(plan.document).find((one) => one.address === address);
+    await remedy({ ...block, playbook, resource, step, words, followed });
+    terminal.save(playbook);
+    return;
+  }
+}
+
+/** The plan with the flag may be blocked for another reason, which has a remedy of its own. */
+async function applyWith(block: BlockedStep): Promise<void> {
+  const { terminal, words, followed } = block;
+  const plan = await terminal.plan(block, ...words);
+  if (plan.document?.digest) await terminal.confirm(plan);
+  for (const error of errorsOf(plan).filter(({ detail }) => detail !== block.error.detail))
+    await followHint({ ...block, plan, error }, followed);
+}
+
+async function forgetThere({ terminal, step, error }: BlockedStep): Promise<void> {
+  const stack = STACKS.find((one) => error.detail.includes(`"${one}"`));
+  if (stack === undefined) return;
+  const shown = await terminal.type<Plan>(stack, ['forget', step?.urn ?? '', '--stack', stack]);
+  if (shown.document?.digest) await terminal.confirm(shown);
+}
+
+function giveLogicalId({ terminal, stack, playbook, resource, words, nextNumber }: BlockedStep): void {
+  const named = terminal.playbooksOf(stack).find(({ file }) => file === words[0]) ?? playbook;
+  const idOf = (one: Resource) => one.edits['logical_id'] ?? addressOf(one);
+  const step = [...named.resources, ...named.deletions].find((one) => idOf(one) === idOf(resource));
+  if (step === undefined) return;
+  (step.form === 'loop' ? outOfLoop(named, step) : step).edits['logical_id'] = `own${nextNumber()}`;
+  terminal.save(named);
+}
+
+function revise({ playbook, words, nextNumber }: BlockedStep): void {
+  for (const { step, edits } of playbook.resources) if (step === words[0]) edits['revision'] = 10 + nextNumber();
+}
+
+function storeKey(block: BlockedStep): void {
+  const { kind, isShared } = block.resource;
+  for (const version of KINDS.filter(({ stores }) => stores === kind.id))
+    declare(block, version, isShared, { [kind.id]: block.resource });
+}
+
+/** One that a stack knows of stays. */
+function deleteTwins({ world, terminal, plan, error }: BlockedStep): void {
+  const declared = plan.declared.find(({ address }) => address === error.address);
+  const rank = (thing: Thing) => {
+    const { maker, landedAfterRepeat } = terminal.referee.ledger.biographyOf(thing);
+    return Number(maker === 'console' || landedAfterRepeat);
+  };
+  const twins = declared ? thingsLabelled(world.things(), declaredLabel(declared)) : [];
+  for (const twin of twins.sort((one, other) => rank(one) - rank(other)).slice(1))
+    world.byHand(`deletes ${labelOf(twin)}`, () => world.things().get(twin.key)?.remove());
+}
+
+function setting(path: string, value: unknown) {
+  return ({ resource }: BlockedStep) => Object.assign(resource.edits, { [path]: value });
+}
+
+function keepLiveValue({ playbook, resource: blocked, step, error }: BlockedStep): void {
+  const resource = blocked.form === 'loop' ? outOfLoop(playbook, blocked) : blocked;
+  const leaves = step?.leaves.length
+    ? step.leaves
+    : Object.entries(step?.diff ?? {}).map(([path, { actual }]) => ({ path, actual }));
+  for (const { path, actual } of leaves.filter((leaf) => error.detail.includes(leaf.path))) {
+    const [, name, stack] = /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(actual) ?? '') ?? [];
+    if (path === 'name' && name !== undefined) Object.assign(resource, { name, isShared: stack === 'all' });
+    else resource.edits[`input.${path}`] = actual ?? undefined;
+  }
+}
+
+/** The other elements keep their values. */
+function outOfLoop({ resources }: Playbook, element: Resource): Resource {
+  const { step, number, kind, edits } = element;
+  const tied = isYandex(kind) && { logical_id: `${step}-e${number}` };
+  const resource: Resource = { ...element, step: `${step}e${number}`, form: 'plain', edits: { ...edits, ...tied } };
+  resources.splice(resources.indexOf(element), 1, resource);
+  return resource;
+}
+
+/** The steps that need it go. The referee knows a thing by its name, so they must not change theirs. */
+function giveOwnName({ playbook, resource, nextNumber }: BlockedStep): void {
+  const number = nextNumber();
+  const name = `${resource.kind.id}${number}`;
+  // An element leaves its loop, whose names all have one pattern.
+  const step = resource.form === 'loop' ? name : resource.step;
+  takeOut(playbook, resource);
+  if (resource.kind.namedAfter === undefined || playbook.resources.length === 0)
+    playbook.resources.push({ ...resource, step, number, name, isShared: false, edits: { ...resource.edits } });
+}
+
+/** Somebody deletes, in the console, the contents and the users of the step's resource. */
+function deleteObstacles({ world, terminal, plan, error }: BlockedStep): void {
+  const { ledger } = terminal.referee;
+  const isInTheWay = (thing: Thing, label: string) => {
+    const parent = world.things().get(thing.parent ?? '');
+    return (parent !== undefined && labelOf(parent) === label) || ledger.needsOf(thing).includes(label);
+  };
+  const clear = (label: string) => {
+    const next = () => [...world.things().values()].find((one) => isInTheWay(one, label) && !seen.has(one.key));
+    const seen = new Set<string>();
+    for (let thing = next(); thing !== undefined; thing = next()) {
+      const { key } = thing;
+      seen.add(key);
+      if (labelOf(thing) !== label) clear(labelOf(thing));
+      world.byHand(`deletes ${labelOf(thing)}`, () => world.things().get(key)?.remove());
+    }
+  };
+  for (const one of [...plan.deleteSteps, ...plan.declared])
+    if (one.address === error.address) clear(declaredLabel(one));
+}
