@@ -10,8 +10,9 @@ export const root = fileURLToPath(new URL('..', import.meta.url));
 /**
  * Imports a module that re-exports from the src/ of `checkout`. It is bundled first, because Node 20 does not read
  * TypeScript. `besides` has further files for the bundle's folder, by name. `alias` maps an import to another file.
+ * `plugins` are further plugins of the bundler.
  */
-export async function loadSource(text, checkout = root, besides = {}, alias = {}) {
+export async function loadSource(text, checkout = root, besides = {}, alias = {}, plugins = []) {
   const folder = mkdtempSync(join(root, 'node_modules/.infra-source-'));
   // The module loads its API tables lazily, so the folder must stay until exit.
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -33,7 +34,7 @@ export async function loadSource(text, checkout = root, besides = {}, alias = {}
     platform: 'node',
     resolve: { alias },
     checks: { ineffectiveDynamicImport: false },
-    plugins: [virtual, rawImports, viteImportGlobPlugin({ root: checkout })],
+    plugins: [virtual, rawImports, viteImportGlobPlugin({ root: checkout }), ...plugins],
   });
   await build.write({ dir: folder, format: 'esm', entryFileNames: 'source.mjs', chunkFileNames: '[name].mjs' });
   await build.close();

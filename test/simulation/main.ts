@@ -1,14 +1,16 @@
 import { parseArgs } from 'node:util';
+import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS, kindWithId } from './kinds/catalogue.ts';
 import { type Kind, LOOPS } from './kinds/kind.ts';
 import { eventsOf, type LifeEvent, live, type Outcome, type Settings } from './life.ts';
 import { Tally } from './referee/exceptions.ts';
 
-const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--events 0,4,7] [--verbose] [--keep-going]
+const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
   --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
   --seed        the first seed (default: a random one)
   --kinds       draw only these kinds, by their ids in test/simulation/kinds, with all that they need
   --events      play only these events of each life, and print its story
+  --without     take a guard of test/simulation/guards.json out of infra, to see a life notice it; shrinks nothing
   --verbose     add each write and diagnostic to a story
   --keep-going  go on after a breach, and shrink none; only the first of each sort gets its story
 `;
@@ -18,6 +20,7 @@ const OPTIONS = {
   seed: { type: 'string', default: String(Math.floor(Math.random() * 1e9)) },
   kinds: { type: 'string' },
   events: { type: 'string' },
+  without: { type: 'string' },
   verbose: { type: 'boolean', default: false },
   'keep-going': { type: 'boolean', default: false },
 } as const;
@@ -36,12 +39,16 @@ function parse(args: string[]) {
     const unknown = values.kinds?.split(',').find((id) => !KINDS.some((kind) => kind.id === id));
     if (unknown !== undefined)
       return `No kind has the id "${unknown}". --kinds takes: ${KINDS.map(({ id }) => id).join(', ')}.`;
+    if (values.without !== undefined && !Object.hasOwn(GUARDS, values.without))
+      return `--without takes: ${Object.keys(GUARDS).join(', ')}.`;
     const hasEvents = values.events?.split(',').every((index) => events.includes(index)) ?? true;
     return hasEvents ? values : `--events takes numbers from 0 to ${events.at(-1)}.`;
   } catch (error) {
     return (error as Error).message;
   }
 }
+
+type Flags = Exclude<ReturnType<typeof parse>, string>;
 
 /** Returns the exit code: 1 after a breach, 3 for bad usage. */
 export async function main(args: string[]): Promise<number> {
@@ -69,8 +76,8 @@ export async function main(args: string[]): Promise<number> {
       if (chosen !== undefined || flags.verbose) print(outcome.story);
       continue;
     }
-    const shrinks = chosen === undefined && !flags['keep-going'];
-    if (isNew) report(seed, shrinks ? await shrink(seed, outcome, settings) : outcome, settings);
+    const shrinks = chosen === undefined && flags.without === undefined && !flags['keep-going'];
+    if (isNew) report(seed, shrinks ? await shrink(seed, outcome, settings) : outcome, flags);
     else print(`Seed ${seed}: ${outcome.breach.message.slice(0, 300)}`);
     if (!flags['keep-going']) break;
   }
@@ -91,12 +98,12 @@ async function shrink(seed: number, failed: Outcome, settings: Settings): Promis
   return smallest;
 }
 
-function report(seed: number, { breach, story, played }: Outcome, { kinds }: Settings): void {
-  const drawn = kinds === undefined ? '' : ` --kinds ${kinds.map(({ id }) => id).join()}`;
+function report(seed: number, { breach, story, played }: Outcome, { kinds, without }: Flags): void {
+  const flags = Object.entries({ lives: 1, seed, kinds, without, events: played.map(({ index }) => index).join() })
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `--${name} ${value}`);
   print(`\nSeed ${seed}:\n${story}${breach?.message}`);
-  print(
-    `Repeat it with: npm run simulate -- --lives 1 --seed ${seed}${drawn} --events ${played.map(({ index }) => index).join()}\n`,
-  );
+  print(`Repeat it with: npm run simulate -- ${flags.join(' ')}\n`);
 }
 
 function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[], first: number, seconds: number): void {

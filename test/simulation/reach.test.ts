@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { infraInside } from '../support/cli-host.ts';
 import { ROOT } from '../support/cli-process.ts';
+import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS } from './kinds/catalogue.ts';
 import { LOOPS } from './kinds/kind.ts';
 import { EXCEPTIONS } from './referee/exceptions.ts';
@@ -33,6 +34,10 @@ test('of the source, the simulation imports only the emulators and the entry of 
     'world/machine.ts: src/cli/program.ts',
     'world/machine.ts: src/providers/command-runner.ts',
   ]);
+});
+
+test.each(Object.entries(GUARDS))('the text of the guard %s stands once in its file', (_name, { file, text }) => {
+  expect(readFileSync(join(ROOT, file), 'utf8').split(text)).toHaveLength(2);
 });
 
 test('the safety page names each exception of the referee in bold', () => {
