@@ -56,11 +56,11 @@ export function repeatsUnansweredCreate(run: StepRun, now: number): boolean {
 
 /**
  * Whether the step's interrupted create may yet make its resource, which no read shows so far. True if the cloud never
- * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. Always false for a provider with
- * `recovery`, which says `not_applied` only if the create has failed or is safe to repeat.
+ * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. A provider with `recovery` follows
+ * an accepted create to its end, so there a create that has an operation is over.
  */
 export function mayStillLand({ settlement, provider }: StepRun): boolean {
-  if (settlement === null || provider?.recovery !== undefined) return false;
+  if (settlement === null || (provider?.recovery !== undefined && wasAnswered(settlement.open))) return false;
   const { verdict, exists, facts, open } = settlement;
   const isUnseen = verdict === 'hidden' || (verdict === 'not_applied' && !exists && facts.length === 0);
   const isRefused = open.answer !== undefined && open.answer !== 'ALREADY_EXISTS';

@@ -6,6 +6,7 @@ import { outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
 import {
   applied,
+  CLOUD_ID,
   census,
   changes,
   cloudWith,
@@ -151,6 +152,23 @@ test.each(['before', 'after'] as const)(
     expect(census(cloud)).toEqual({});
   },
 );
+
+test('a grant that appears after the destroy that followed its lost create is deleted by the next one', async () => {
+  const cloud = await openCloud();
+  const grant = { role: 'viewer', subject: 'userAccount:ajesomebodyelse00001' };
+  declare(cloud, { viewer: ['iam.grant', { ...grant, cloud_id: CLOUD_ID }] });
+  cloud.fake.addFaults({
+    match: 'resource-manager cloud add-access-binding',
+    nth: 1,
+    action: { kind: 'exit', when: 'before' },
+  });
+  expectExit(await cloud.converge(), 7);
+  await destroy(cloud);
+  expect(cloud.rows.filter(({ type }) => type === 'provider.outcome')).toMatchObject([{ status: 'uncertain' }]);
+  cloud.fake.change(({ grants }) => Object.assign(grants, { [CLOUD_ID]: [grant] }));
+  await destroy(cloud, '--include-found');
+  expect(writesOf(cloud).at(-1)).toBe('resource-manager cloud remove-access-binding');
+});
 
 test('a destroy whose steps are blocked at run time does not exit with 0', async () => {
   const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone', 'web'));
