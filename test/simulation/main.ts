@@ -12,7 +12,7 @@ const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--
   --events      play only these events of each life, and print its story
   --without     take a guard of test/simulation/guards.json out of infra, to see a life notice it; shrinks nothing
   --verbose     add each write and diagnostic to a story
-  --keep-going  go on after a breach, and shrink none; only the first of each sort gets its story
+  --keep-going  go on after a breach, and shrink none; without --verbose, only the first of each sort gets its story
 `;
 
 const OPTIONS = {
@@ -77,7 +77,7 @@ export async function main(args: string[]): Promise<number> {
       continue;
     }
     const shrinks = chosen === undefined && flags.without === undefined && !flags['keep-going'];
-    if (isNew) report(seed, shrinks ? await shrink(seed, outcome, settings) : outcome, flags);
+    if (isNew || flags.verbose) report(seed, shrinks ? await shrink(seed, outcome, settings) : outcome, flags);
     else print(`Seed ${seed}: ${outcome.breach.message.slice(0, 300)}`);
     if (!flags['keep-going']) break;
   }

@@ -77,7 +77,9 @@ function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedSte
     ...createOnly.map(({ input }) => `input.${input}`),
   ];
   const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
-  if (dropped !== undefined && step.change === 'none' && !hasCode(step, 'EDIT_NOT_SENT'))
+  // Another stack may have sent the same edit. Then this one only has to record it.
+  const isRecorded = step.record !== null && [...applied.biography.writers].some((one) => one !== applied.stack);
+  if (dropped !== undefined && step.change === 'none' && !isRecorded && !hasCode(step, 'EDIT_NOT_SENT'))
     throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
   const hasOtherStack = applied.biography.knownTo.size > 1;
   const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
