@@ -23,7 +23,7 @@ export const GOOGLE = {
   PENDING_DELETION: entry(
     'provider',
     'The resource is pending deletion',
-    "The resource was deleted, but Google keeps it until its purge date. Until then, `undelete: true` in the step's input restores the resource.",
+    "The resource was deleted, but the cloud keeps it until its purge date. Until then, `undelete: true` in the step's input restores a resource of Google. A folder of Yandex is restored in the console.",
   ),
   FOLDER_NAME_TAKEN: entry(
     'provider',

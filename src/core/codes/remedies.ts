@@ -142,7 +142,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   REQUEST_REFUSED: "Correct the field that Google's message names, and plan again.",
   ALREADY_EXISTS: 'Run `infra adopt` if the resource is yours. Otherwise choose another name.',
   PROJECT_ID_TAKEN: 'Choose another project id.',
-  PENDING_DELETION: "Set `undelete: true` in the step's input, or choose another name.",
+  PENDING_DELETION: "On Google, set `undelete: true` in the step's input, or choose another name. On Yandex, cancel the deletion or wait for it.",
   FOLDER_NAME_TAKEN: 'Choose another name, or rename the other folder first.',
   FOLDER_NOT_EMPTY: 'Move or delete the projects and folders inside the folder first.',
   FOLDER_LIMIT: 'Choose another parent, or flatten the hierarchy.',

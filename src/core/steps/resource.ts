@@ -200,6 +200,8 @@ export type Observation =
       readonly state: string | null;
       /** The resource was deleted, but it keeps its name until the cloud purges it. */
       readonly softDeleted?: boolean;
+      /** What to do about a soft-deleted resource, if its step takes no `undelete: true`. */
+      readonly restoreHint?: string;
       /** The time, in ISO 8601, at which the cloud purges a soft-deleted resource for good. */
       readonly purgeTime: string | null;
       /** The cloud's JSON of the resource, which templates see as `steps.<step>.resource`. */

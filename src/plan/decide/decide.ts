@@ -18,6 +18,7 @@ import { whyOccupied } from '../deletion/occupants.ts';
 import { adviseBoth, warmUpOf } from '../deletion/warm-up.ts';
 import { whyTouchesOtherStack } from '../ephemeral.ts';
 import { changesToAccept, valuesToAccept } from '../facts/baselines.ts';
+import { isInEphemeralStack } from '../facts/creation.ts';
 import { newestEntry, otherClaims, ownEntry, owningStacks } from '../facts/log-entries.ts';
 import { editedDesired, factsWithoutWrite, isAdopted, recordKind } from '../facts/step-facts.ts';
 import type { IntentEvidence } from '../intents/evidence.ts';
@@ -454,7 +455,8 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
   const others = [...(owners.includes(run.stack) ? [] : owners), ...rivals];
   const other = others.find((stack) => stack !== options.takeOver && stack !== run.stack);
   if (run.change !== 'delete' || other === undefined) return;
-  const hint = advice`Delete it in that stack, or give it up there (${infra('forget')}). --take-over ${quoteArgument(other)} deletes it from here.`;
+  const takeOver = isInEphemeralStack(run) ? '' : ` --take-over ${quoteArgument(other)} deletes it from here.`;
+  const hint = advice`Delete it in that stack, or give it up there (${infra('forget')}).${takeOver}`;
   const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
   block(run, diagnostic('NOT_OURS', detail, { hint }));
 }
@@ -573,8 +575,8 @@ function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic 
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
 }
 
-function softDeleted(code: Code, { purgeTime }: ComparedResource, consequence: string): Diagnostic {
+function softDeleted(code: Code, { purgeTime, restoreHint }: ComparedResource, consequence: string): Diagnostic {
   const when = purgeTime === null ? 'within about 30 days' : `on ${purgeTime}`;
-  const hint = "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
+  const hint = restoreHint ?? "Set undelete: true in the step's input, under reconcile: enforce, to restore it.";
   return diagnostic(code, `it was deleted and will be purged ${when}. ${consequence}`, { hint });
 }

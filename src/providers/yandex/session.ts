@@ -59,6 +59,8 @@ function needsOwnReads({ readsAlone, declaration }: Target): boolean {
   );
 }
 
+const RESTORE_HINT = 'Cancel the deletion in the console to restore it, or plan again once it is purged.';
+
 async function observe(target: Target, reads: Reads): Promise<Observation> {
   const { declaration, desired, forDelete } = target;
   const definition = kindOf(declaration.action.resourceType);
@@ -84,7 +86,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     kind: 'present',
     id: live.id,
     ...compare(live, target),
-    ...(live.isDeleted ? { softDeleted: true } : {}),
+    ...(live.isDeleted ? { softDeleted: true, restoreHint: RESTORE_HINT } : {}),
     etag: null,
     state: live.status === UNKNOWN_STATUS ? null : live.status,
     purgeTime: null,

@@ -139,6 +139,13 @@ describe("a preview leaves another stack's resource alone", () => {
     expect((await stacks.json('log owned --stack prod')).owned).toHaveLength(1);
   });
 
+  test('and the plan of its delete step offers no take-over', async () => {
+    const stacks = await withTopicOfProd();
+    stacks.write([deleting]);
+    const [{ code, hint }] = (await stacks.json('plan --stack pr-1')).steps[0].diagnostics;
+    expect([code, hint]).toEqual(['NOT_OURS', expect.not.stringContaining('--take-over')]);
+  });
+
   test.each([
     ['prod', 'pr-1', 5],
     ['pr-1', 'prod', 0],

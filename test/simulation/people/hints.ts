@@ -42,6 +42,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/Choose another name|Give it a name of its own/, giveOwnName],
   [/The policy is at/, setting('input.labels.team', 'first')],
   [/Set undelete: true/, setting('input.undelete', true)],
+  [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
   [/Leave the input out of previews/, setting('input.authoritative', undefined)],
   [/set resource_id: (\w+)/, ({ resource, words }) => Object.assign(resource.edits, { resource_id: words[0] })],
   [/Add a step that ensures a secret version/, storeKey],

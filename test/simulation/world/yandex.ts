@@ -117,6 +117,12 @@ export class YandexCloud implements Cloud {
     this.#changed();
   }
 
+  purgeFolders(): void {
+    for (const { id, status } of Object.values(this.#state.folders))
+      if (status === 'PENDING_DELETION') delete this.#state.folders[id];
+    this.#changed();
+  }
+
   /** From now on, so many reads still show a changed resource as changing, and a deleted one as there. */
   lag(reads: number): void {
     this.#state.knobs = { ...this.#state.knobs, statusLagReads: reads, deleteLagReads: reads };

@@ -12,6 +12,7 @@ import {
   EDITS,
   EVERYTHING,
   edited,
+  only,
   openCloud,
   settled,
   writesOf,
@@ -58,6 +59,14 @@ test.each([
     'PENDING_DELETION',
   );
   expectExit(await cloud.run(['destroy', 'playbook.yaml']), 0);
+});
+
+test('the step of a folder that waits for its deletion says how to restore it', async () => {
+  const cloud = await cloudWith(only(EVERYTHING, 'folder'), { operationPolls: 0 });
+  expectExit(await destroy(cloud), 0);
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout).toContain('Cancel the deletion in the console');
+  expect(stdout).not.toContain('undelete');
 });
 
 test('a plan reads each kind and each parent once, and the whole folder is imported without a change', {
