@@ -207,9 +207,13 @@ export class Ownership {
    * instance. Only the resources for which `containersOf` lists `container` count, whether that is a URN or a cloud id.
    */
   deletedWith(container: string): readonly Owned[] {
-    this.#byContainer ??= new Index(this.model.owned.values(), (item) =>
-      this.hasTrait(item, 'endsWithContainer') ? this.containersOf(item).map((one) => this.canonicalUrn(one)) : [],
-    );
+    this.#byContainer ??= new Index(this.model.owned.values(), (item) => {
+      const parent = this.catalogues.get(item.provider)?.parentOf?.(item);
+      if (parent !== undefined) return [parent];
+      return this.hasTrait(item, 'endsWithContainer')
+        ? this.containersOf(item).map((one) => this.canonicalUrn(one))
+        : [];
+    });
     return this.#byContainer.get(this.canonicalUrn(container));
   }
 

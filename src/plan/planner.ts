@@ -6,6 +6,7 @@ import {
   awaitUpdatedUsers,
   deleteCollidingFirst,
   findLeavingResources,
+  removeOwnGrantsLast,
   schedulePrunes,
   warnOfOutages,
 } from './passes/order.ts';
@@ -18,6 +19,7 @@ import {
   refuseIdleReplaceFlags,
   requireProviders,
   reviewAuthoritativeSteps,
+  warnOfUsedDeletes,
 } from './passes/own-steps.ts';
 import { findUndeclaredResources, planPrunes, planRevocations, suggestRenames } from './passes/undeclared.ts';
 import { finishPlan, type PlanRun } from './plan-run.ts';
@@ -37,6 +39,7 @@ const PASSES: readonly Pass[] = [
   reviewAuthoritativeSteps,
   // The review may block an update. That step's resource then still needs what it uses now.
   blockNeededDeletes,
+  warnOfUsedDeletes,
   // The decisions on the playbook's steps are final from here on. A pass that calls `revise` belongs above.
   announceProvisionalSteps,
 
@@ -57,6 +60,8 @@ const PASSES: readonly Pass[] = [
   awaitUpdatedUsers,
   // It must know each delete that a write waits for, and each grant that waits for an update.
   schedulePrunes,
+  // It adds no wait that would form a cycle, so it must know all the others.
+  removeOwnGrantsLast,
 ];
 
 /**

@@ -280,6 +280,11 @@ export interface LifecycleProvider extends CloudProvider {
   openPatientSession?(step: WaitingStep, hooks: WriteHooks): ReadSession;
   /** Why a write's secrets can't be read, or null. A replacement asks before it deletes. */
   checkSecrets?(operation: WriteOperation, hooks: WriteHooks): Promise<Diagnostic | null>;
+  /**
+   * Whether the run's own identity is this member of a grant, or belongs to it. `unlikely` is for a person, if nothing
+   * shows whose credential the run has.
+   */
+  isCaller?(member: string): 'maybe' | 'unlikely' | 'no';
   /** Only for clouds that can say whether they would take a write. */
   readonly preflight?: CheckWrites;
   /** Only for clouds that store the nonce of a create on the resource. */

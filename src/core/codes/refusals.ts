@@ -44,7 +44,7 @@ export const REFUSALS = {
   OTHER_PLAYBOOK: entry(
     'refused',
     'Another playbook of the stack has this resource',
-    'The step would rename, move or take over a resource that another playbook of its stack declares. On Yandex Cloud, steps of one name have one logical id, and so mean one resource.',
+    'The step would delete, rename, move or take over a resource that another playbook of its stack declares. On Yandex Cloud, steps of one name have one logical id, and so mean one resource.',
   ),
   NOT_OURS: entry(
     'refused',

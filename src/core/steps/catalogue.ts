@@ -134,6 +134,13 @@ export interface OwnershipCatalogue {
    * provider's owned resources.
    */
   upkeepAmong?(all: readonly Identified[]): (kept: Placed) => readonly string[];
+  /**
+   * The cloud id of the resource whose delete takes this one along, as a secret takes its entries. Only a provider whose
+   * `containersOf` also lists mere dependencies has it.
+   */
+  parentOf?(resource: Placed): string | undefined;
+  /** The resources on which a grant gives access. */
+  scopeOf?(grant: Placed): GrantScope;
   /** Whether the cloud is still rolling out a change, although the `live` fields already show the new values. */
   isRollingOut?(live: Json): boolean;
   /**
@@ -243,4 +250,12 @@ export interface ApplyCatalogue {
   readsBeforeWrite?(declaration: Declaration): boolean;
   /** Tells the user how to check by hand whether an interrupted request took effect. */
   lookupOf?(declaration: Declaration, interrupted: Interrupted): Hint | null;
+}
+
+/** The container of a grant. */
+export interface GrantScope {
+  /** Its name, as `containersOf` gives it. Null if any resource may lie in it, as in an organisation. */
+  readonly container: string | null;
+  /** 0 for the top of the cloud's hierarchy. A container can't lie in one of a greater depth. */
+  readonly depth: number;
 }

@@ -18,6 +18,7 @@ interface Connection {
     readonly authenticationSource: string;
     readonly quotaProject: string | null;
     readonly account?: string | undefined;
+    readonly isPerson?: boolean | undefined;
   };
 }
 
@@ -126,7 +127,12 @@ async function openClient(
   return {
     kind: 'open',
     client,
-    about: { authenticationSource: credential.description, quotaProject, account: credential.account },
+    about: {
+      authenticationSource: credential.description,
+      quotaProject,
+      account: credential.account,
+      isPerson: credential.isPerson,
+    },
   };
 }
 

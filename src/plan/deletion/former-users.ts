@@ -1,12 +1,12 @@
-import { diagnostic } from '../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { closureOf, reversed } from '../../core/graph.ts';
+import { append, closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Observation } from '../../core/steps/resource.ts';
 import { display, displayObject, isKnown, type Json, jsonEquals } from '../../core/values/value.ts';
-import type { Ownership } from '../../ownership/identity.ts';
+import type { Ownership, Placed } from '../../ownership/identity.ts';
 import { needsAmong, type User } from '../../ownership/needs.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
@@ -15,6 +15,7 @@ import { readAsDeclared } from '../decide/live-steps.ts';
 import { isOutdated, isUnfinished } from '../decide/outdated.ts';
 import { awaiting, graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
+import { contentsOf } from './deletion-guards.ts';
 
 // A live resource keeps using its old dependencies until its own update has succeeded. For example, a service uses its
 // old secret until the service is deployed with the new secret. So if the plan has that update, the delete of the old
@@ -191,6 +192,45 @@ export async function neededDeletes(
     }
   }
   return [...blocks.values()];
+}
+
+/**
+ * The warning for each of `deletes`, the playbook's delete steps, whose resource others still use after this plan. Those
+ * users are the resources of the ensure steps, with their declared values, and the owned resources without a step.
+ */
+export function remainingUsers(context: Planning, deletes: readonly StepRun[], all: readonly StepRun[]) {
+  const deletions = deletes.filter(isDeletion);
+  if (deletions.length === 0) return [];
+  const { ownership, prepared } = context;
+  const neededBy = needsOfDeletions(ownership, deletions);
+  const byId = groupBy(deletions, ({ liveId }) => liveId);
+  const usedBy = (user: Placed) =>
+    new Set([
+      ...neededBy({ ...user, dependsOn: [] }),
+      ...ownership.containersOf(user).flatMap((id) => byId.get(id) ?? []),
+    ]);
+  const runs = new Map(all.map((run) => [run.address, run]));
+  const resources = new StepResources(ownership, prepared.declared);
+  const withStep = new Set<string>(deletions.map(({ urn }) => ownership.keyOf(urn ?? '')));
+  const users = new Map<StepRun, string[]>();
+  for (const [address, item] of prepared.declared) {
+    if (item.spec.kind !== 'ensure') continue;
+    const run = runs.get(address);
+    const urn = run?.urn ?? resources.urnOf(item) ?? address;
+    withStep.add(ownership.keyOf(urn));
+    const lastDesired = displayObject(run?.desired ?? item.declaration.desired);
+    for (const used of usedBy({ ...item.spec, urn, lastDesired })) append(users, used, address);
+  }
+  const goesAlong = new Set(deletions.flatMap(contentsOf));
+  for (const owned of ownership.model.owned.values()) {
+    if (withStep.has(ownership.keyOf(owned.urn)) || goesAlong.has(owned)) continue;
+    for (const used of usedBy(owned)) append(users, used, `${owned.urn} (stack ${owned.stack})`);
+  }
+  const hint = 'Point them elsewhere or delete them first. Otherwise they may stop working.';
+  return [...users].map(([run, names]): [StepRun, Diagnostic] => {
+    const detail = `These resources still use it: ${names.join(', ')}.`;
+    return [run, diagnostic('IN_USE', detail, { severity: 'warning', hint, retryable: null })];
+  });
 }
 
 /**

@@ -46,3 +46,9 @@ export async function schedulePrunes({ context: { prepared }, runs, authorities 
   pruneGrantsAfterReplacements(runs);
   (await import('../deletion/prune-schedule.ts')).schedulePruning(runs);
 }
+
+/** Makes the removal of a grant that the run itself may be using wait for the deletes that may need that grant. */
+export async function removeOwnGrantsLast({ context, runs }: PlanDraft): Promise<void> {
+  if (!runs.some(({ change, item }) => change === 'delete' && context.ownership.hasTrait(item.spec, 'isGrant'))) return;
+  (await import('../deletion/own-grants.ts')).awaitDeletesInScope(context, runs);
+}

@@ -6,7 +6,7 @@ import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { revise } from '../decide/decide.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
-import { neededDeletes } from '../deletion/former-users.ts';
+import { neededDeletes, remainingUsers } from '../deletion/former-users.ts';
 import type { PlanDraft } from '../draft.ts';
 import { duplicateUrns, futureGrantUrn } from '../prepare/checks.ts';
 import { isConverging } from '../prepare/prepare.ts';
@@ -84,4 +84,10 @@ export async function blockNeededDeletes(draft: PlanDraft): Promise<void> {
 
 export async function announceProvisionalSteps(draft: PlanDraft): Promise<void> {
   for (const run of draft.own) if (draft.isProvisional(run)) await draft.announce(run);
+}
+
+/** A delete step waives the needs of the resources that stay, so it warns of each such user. */
+export function warnOfUsedDeletes(draft: PlanDraft): void {
+  const deletes = draft.own.filter((run) => draft.isOwnDelete(run));
+  for (const [run, warning] of remainingUsers(draft.context, deletes, draft.own)) run.note(warning);
 }

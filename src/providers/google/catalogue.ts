@@ -9,7 +9,7 @@ import type {
 } from '../../core/steps/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import {
   ACTIONS,
@@ -26,6 +26,7 @@ import type { LinkedStep, ResourceDefinition } from './definition/define-resourc
 import { dataStateOf, withGuardOff } from './generic/deletion/data-state.ts';
 import { withLogicalId } from './generic/keys/logical-id.ts';
 import { checkGuardOffline, createdPlace, placesOf } from './guard.ts';
+import { scopeOfPolicy } from './iam/callers.ts';
 import { fieldGrants, includesGrant } from './iam/field-grants.ts';
 import { complete, validateResolved } from './link/late-inputs.ts';
 import { memberMayWait } from './link/late-members.ts';
@@ -78,6 +79,10 @@ export const googleCatalogue: ProviderCatalogue = {
   upkeepAmong: (all) => {
     const upkeepOf = upkeepIndex(all.map((one) => ({ ...one, ...readFact(one) })));
     return (kept) => upkeepOf({ ...kept, ...readFact(kept) }).map(({ urn }) => urn);
+  },
+  scopeOf: (grant) => {
+    const { resource, desired } = readFact(grant);
+    return scopeOfPolicy(textAt(desired, 'resource'), resource?.containers(grant.urn, desired) ?? []);
   },
   isRollingOut,
   pinsRevision: (resourceType, desired, live, isOutdated) =>

@@ -29,9 +29,9 @@ import { PLACEHOLDERS } from '../kit/placeholders.ts';
 import { ACTIONS, actionName, actionNamed, BASIC_KINDS, CHILD_KINDS, findKind, kindOf } from './actions.ts';
 import { AT_REST, argvOfCommand, isChild } from './children/child.ts';
 import { childCommands } from './children/commands.ts';
-import { parentsOf } from './children/identity.ts';
+import { declaredParent, parentsOf } from './children/identity.ts';
 import { emptyingWords } from './emptying.ts';
-import { grantsOf } from './grants.ts';
+import { grantsOf, scopeOf } from './grants.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { alternativesTo, peerIds, sendsUserData } from './kind.ts';
 import { complete, defer, validateResolved } from './link/late-inputs.ts';
@@ -84,7 +84,9 @@ export const yandexCatalogue: ProviderCatalogue = {
   lookupOf: lookupCommands,
   removalOf,
   containersOf,
+  parentOf,
   upkeepAmong,
+  scopeOf: ({ lastDesired }) => scopeOf(objectOf(lastDesired)),
   successionOf: (resourceType) => findKind(resourceType)?.succession,
   uniqueName: ({ resourceType, urn, lastDesired }) => {
     const [owner, name] = [ownerOfUrn(urn, {}), textAt(objectOf(lastDesired), 'name')];
@@ -204,6 +206,11 @@ function containersOf(resourceType: string, _urn: string, desired: Json): readon
   const lists = definition.fields.filter(({ isListOf }) => isListOf !== undefined);
   const listed = lists.flatMap(({ input }) => listAt(desired, input.key).map(String));
   return [...ids, ...listed, ...peerIds(definition, desired)].filter((found) => found !== '');
+}
+
+function parentOf({ resourceType, lastDesired }: Placed): string | undefined {
+  const definition = findKind(resourceType);
+  return definition !== null && isChild(definition) ? declaredParent(definition, objectOf(lastDesired))?.id : undefined;
 }
 
 /** A kept resource acts with the grants of its service accounts, and names only the accounts. */

@@ -1,10 +1,21 @@
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
+import type { GrantScope } from '../../core/steps/catalogue.ts';
 import { type JsonObject, textAt } from '../../core/values/value.ts';
 
 const EVERYBODY = ['system:allUsers', 'system:allAuthenticatedUsers'];
 
 export function isEverybody(subject: string): boolean {
   return EVERYBODY.includes(subject);
+}
+
+export function isPerson(subject: string): boolean {
+  return /^(userAccount|federatedUser):/.test(subject);
+}
+
+/** The facts don't show which resources lie in a cloud or a folder. */
+export function scopeOf(fields: JsonObject): GrantScope {
+  const depth = ['cloud_id', 'folder_id'].findIndex((key) => key in fields);
+  return depth < 0 ? { container: grantsOf(fields)[0]?.resource ?? '', depth: 2 } : { container: null, depth };
 }
 
 export function subjectOf(fields: JsonObject): string {

@@ -20,6 +20,7 @@ import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
+import { isPerson } from './grants.ts';
 import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
 import { withArticle } from './kind.ts';
@@ -94,6 +95,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
     callsBeforeSend: true,
+    isCaller: (member) => (isPerson(member) ? 'unlikely' : 'maybe'),
     write: (operations, hooks) =>
       Promise.all(
         operations.map((one) =>

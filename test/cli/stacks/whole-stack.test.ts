@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
-import { drift, owned } from '../../support/e2e/ownership.ts';
+import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
 import { folder, grant, type Step } from '../../support/e2e/playbooks.ts';
 import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
 import { openCloud } from '../yandex/services/support.ts';
@@ -96,6 +96,36 @@ describe('a folder that another playbook declares', () => {
     write(cloud, 'blog', MEDIA);
     await apply(cloud, 'blog.yaml');
     await apply(cloud, 'shop.yaml');
+  });
+});
+
+describe('a grant that two playbooks declare', () => {
+  async function shared(): Promise<Cloud> {
+    const cloud = await openCloudInside();
+    cloud.writeText('infra.yaml', BOTH);
+    write(cloud, 'shop', viewer('ops'));
+    write(cloud, 'blog', viewer('ops'), viewer('editors'));
+    await apply(cloud, 'shop.yaml');
+    await apply(cloud, 'blog.yaml');
+    return cloud;
+  }
+
+  it('outlasts the destroy of one, and goes once only the other declares it', async () => {
+    const cloud = await shared();
+    const { done } = await confirmed(cloud, 'destroy', 'blog.yaml');
+    expectExit(done, 2);
+    expect(stepAt(done.document, 'ops').held).toBe('declared by shop');
+    expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual(['group:ops@acme.example']);
+    write(cloud, 'blog', viewer('editors'));
+    expectExit((await confirmed(cloud, 'destroy', 'shop.yaml')).done, 0);
+    expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual([]);
+  });
+
+  it('outlasts that destroy also while the other playbook does not load', async () => {
+    const cloud = await shared();
+    cloud.writeText('shop.yaml', 'workflow: [');
+    await confirmed(cloud, 'destroy', 'blog.yaml');
+    expect(cloud.membersOf(ORG, 'roles/viewer')).toEqual(['group:ops@acme.example']);
   });
 });
 

@@ -14,6 +14,7 @@ import type {
 } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf, RULE_BOOK } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
+import { isCaller } from '../iam/callers.ts';
 import { Reads } from '../reads/reads.ts';
 import { ServiceWrite } from '../services/serviceusage/service-write.ts';
 import type { GoogleClient } from '../transport/client.ts';
@@ -36,6 +37,8 @@ export interface GoogleProviderOptions {
   readonly quotaProject?: string | null;
   /** The caller's e-mail address, if it is known to be a service account. */
   readonly account?: string | undefined;
+  /** The credential is known to be a person's own. */
+  readonly isPerson?: boolean | undefined;
   readonly timing?: Timing;
 }
 
@@ -57,6 +60,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     openSession: () => openGoogleSession(new Reads(client, { caller: options.account })),
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
     write: (operations, hooks) => write(operations, { ...shared, hooks }, turns),
+    isCaller: (member) => isCaller(member, options),
     lanesOf: (step) => lanesOf(step, client),
     checkSecrets: async (operation, hooks) => {
       const opened = await openSecrets(operation, writingOf([operation], { ...shared, hooks }));

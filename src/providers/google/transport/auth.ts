@@ -20,6 +20,8 @@ export interface TokenSource {
   readonly description: string;
   /** The e-mail address of the service account whose tokens these are, where it is known. */
   readonly account?: string | undefined;
+  /** The tokens are known to come from a person's own login. */
+  readonly isPerson?: boolean;
   /** The current token, renewed shortly before it expires. */
   token(): Promise<TokenResult>;
   /** Replaces a refused token, or fails if there is no new one. Concurrent callers share one refresh. */
@@ -152,6 +154,7 @@ export function googleSource(credential: GoogleCredential): TokenSource {
     reach: 'cloud',
     description: credential.description,
     account: credential.impersonate.at(-1) ?? accountOf(credential.file),
+    isPerson: objectOf(credential.file)['type'] === 'authorized_user',
     issued: () => [...issued],
     token,
     refresh: async (refused) => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
 import { confirmed } from '../../../support/e2e/ownership.ts';
-import { enable, google, grant, link, type Step } from '../../../support/e2e/playbooks.ts';
+import { enable, google, grant, link, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { applySteps, PROJECT } from '../../../support/e2e/resources.ts';
 
 const REGION = `${PROJECT}/regions/us-west2`;
@@ -156,6 +156,32 @@ it('keeps the billing of a project that the stack does not own', async () => {
   const cloud = await applied([link('billing', { project_id: 'acme-logs', billing_account: ACCOUNT }), bucket], '');
   const { done } = await confirmed(cloud, 'destroy', 'playbook.yaml');
   expect(done.document.steps.map(({ held }) => held)).toEqual(['protected', 'needed by kept, which is kept']);
+});
+
+it("keeps the billing and APIs of a project that another stack's perimeter holds", async () => {
+  const cloud = await openCloudInside();
+  const inShop = { project_id: 'acme-shop' };
+  const steps = [
+    project('shop', { ...inShop, parent: ORG }),
+    link('billing', { ...inShop, billing_account: ACCOUNT }),
+    enable('api', { ...inShop, service: 'run.googleapis.com' }),
+  ];
+  await applySteps(cloud, steps, { protect: false });
+  const policy = google('policy', 'accesscontextmanager.accessPolicies.ensure', { parent: ORG, title: 'default' });
+  const perimeter = google('perimeter', 'accesscontextmanager.accessPolicies.servicePerimeters.ensure', {
+    policy: '{{ steps.policy.resource.name }}',
+    name: 'prod',
+    title: 'Production',
+    status: { resources: [cloud.projectOf('acme-shop').name] },
+  });
+  await applySteps(cloud, [policy, perimeter], { stack: 'net' });
+  cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod' } });
+  const { plan } = await cloud.plan('--prune');
+  expect(plan.steps.flatMap(({ held }) => held ?? []).sort()).toEqual([
+    expect.stringMatching(/^kept with .*acme-shop/),
+    expect.stringMatching(/^kept with .*acme-shop/),
+    expect.stringMatching(/^needed by .*servicePerimeters/),
+  ]);
 });
 
 it("keeps the API of a protected resource in the stack's other playbook", async () => {

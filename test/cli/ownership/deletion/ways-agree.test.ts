@@ -1,10 +1,11 @@
 // The ways of deleting meet the same random stack, and must leave the same resources, except where a waiver says so.
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside } from '../../../support/e2e/cloud.ts';
+import { ACCOUNT, type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
 import { confirmed } from '../../../support/e2e/ownership.ts';
 import { enable, folder, google, grant, link, project, type Step } from '../../../support/e2e/playbooks.ts';
 import { casesOf } from '../../../support/soak.ts';
+import * as yandex from '../../yandex/services/support.ts';
 
 const TEAM = 'folders/by-display-name/team';
 const SHOP = 'projects/acme-shop';
@@ -198,4 +199,34 @@ it('a delete step and a replacement keep what nobody waives', { timeout: 600_000
     await cloud.close();
   };
   await fc.assert(fc.asyncProperty(stacks, agree), RUNS);
+});
+
+// Only Yandex Cloud has rollbacks. The network is never protected, because a rollback waives a container's protection.
+const PARTS = yandex.only(yandex.EVERYTHING, 'gateway', 'routes', 'sub', 'account', 'editor', 'logs');
+const protections = fc.array(fc.constantFrom(false, false, false, undefined, true), { minLength: 6, maxLength: 6 });
+
+it('a rollback, destroy and --prune leave the same Yandex resources', { timeout: 600_000 }, async () => {
+  const agree = async (protects: readonly (boolean | undefined)[]) => {
+    const parts = Object.entries(PARTS).map(([name, [type, input]], at) => [
+      name,
+      [type, input, { protect: protects[at] }],
+    ]);
+    const steps: yandex.Steps = { ...yandex.only(yandex.EVERYTHING, 'net'), ...Object.fromEntries(parts) };
+    const rolledBack = await yandex.openCloud();
+    const last = ['lockbox.secret', { name: 'last' }, { depends_on: Object.keys(steps) }] as const;
+    yandex.declare(rolledBack, { ...steps, last });
+    rolledBack.fake.addFaults({ match: 'lockbox secret create', action: { kind: 'fail', failure: 'unknown_flag' } });
+    expect(stepAt((await rolledBack.converge()).report, 'last').outcome).toBe('failed');
+    const destroyed = await yandex.cloudWith(steps);
+    await yandex.destroy(destroyed);
+    const pruned = await yandex.cloudWith(steps);
+    yandex.declare(pruned, { last: ['lockbox.secret', { name: 'last' }, { enabled: false }] });
+    await pruned.apply((await pruned.plan('--prune')).plan.digest, '--prune');
+    const left = yandex.census(destroyed);
+    expect({ rollback: yandex.census(rolledBack), prune: yandex.census(pruned) }).toEqual({
+      rollback: left,
+      prune: left,
+    });
+  };
+  await fc.assert(fc.asyncProperty(protections, agree), { numRuns: 2 + casesOf(20), seed: 46, endOnFailure: true });
 });

@@ -1,0 +1,87 @@
+// A stack may hold the role with which its pipeline works. That grant goes after the deletes that may need it.
+import { describe, expect, it } from 'vitest';
+import { isCaller } from '../../../../src/providers/google/iam/callers.ts';
+import { type Cloud, expectExit, ORG } from '../../../support/e2e/cloud.ts';
+import { confirmed } from '../../../support/e2e/ownership.ts';
+import { google, grant, type Step } from '../../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../../support/e2e/resources.ts';
+import * as yandex from '../../yandex/services/support.ts';
+
+const PIPELINE = 'serviceAccount:ci@acme-admin.iam.gserviceaccount.com';
+const LEAVER = 'user:leaver@acme.example';
+const NETWORK = `${PROJECT}/global/networks/main`;
+const RESOURCES = [
+  google('network', 'compute.networks.ensure', { name: NETWORK }),
+  google('subnet', 'compute.subnetworks.ensure', {
+    name: `${PROJECT}/regions/us-west2/subnetworks/apps`,
+    network: NETWORK,
+    ipCidrRange: '10.0.0.0/24',
+  }),
+];
+const onProject = (member: string) => grant('admin', { project_id: 'acme-logs', role: 'roles/compute.admin', member });
+const onOrganization = (member: string) => grant('browser', { organization: ORG, role: 'roles/browser', member });
+
+async function applied(...grants: readonly Step[]): Promise<Cloud> {
+  const cloud = await openProject();
+  await applySteps(cloud, [...grants, ...RESOURCES]);
+  cloud.resetRequests();
+  return cloud;
+}
+
+const WAYS = {
+  destroy: async (cloud: Cloud) => (await confirmed(cloud, 'destroy', 'playbook.yaml')).done,
+  '--prune': (cloud: Cloud) => {
+    cloud.write({ steps: [{ step: 'end' }], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+    return cloud.converge('--prune');
+  },
+};
+
+/** The collection of each resource that was written, in order. */
+const written = (cloud: Cloud) => cloud.writes.map((request) => request.split('/').at(-2));
+
+describe.each(Object.entries(WAYS))('%s', (_way, remove) => {
+  it.each([PIPELINE, 'group:deployers@acme.example'])('removes the grants of %s last, outwards', async (member) => {
+    const cloud = await applied(onOrganization(member), onProject(member));
+    expectExit(await remove(cloud), 0);
+    expect(written(cloud)).toEqual(['subnetworks', 'networks', 'projects', 'organizations']);
+  });
+});
+
+it("removes a leaver's grant without waiting", async () => {
+  const cloud = await applied(onProject(LEAVER));
+  cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'delay', delayMs: 300 } });
+  expectExit(await WAYS['--prune'](cloud), 0);
+  expect(written(cloud).at(-1)).toBe('networks');
+});
+
+it('leaves the old role to a pipeline whose new role is refused', async () => {
+  const cloud = await applied(onProject(PIPELINE));
+  const viewer = grant('admin', { project_id: 'acme-logs', role: 'roles/compute.viewer', member: PIPELINE });
+  cloud.write({ steps: [viewer], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+  cloud.emulator.addFault({ path: 'setIamPolicy', times: 1, action: { kind: 'respond', status: 400, body } });
+  await cloud.converge('--prune');
+  expect(cloud.membersOf(PROJECT, 'roles/compute.viewer')).toEqual([]);
+  expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([PIPELINE]);
+});
+
+it('removes the grants of a Yandex folder last', async () => {
+  const cloud = await yandex.cloudWith(yandex.only(yandex.EVERYTHING, 'account', 'editor', 'net', 'gateway', 'routes'));
+  await yandex.destroy(cloud);
+  const removals = yandex.writesOf(cloud).filter((words) => /delete|remove/.test(words));
+  expect(removals.slice(-2)).toEqual([expect.stringContaining('remove-access-binding'), 'iam service-account delete']);
+});
+
+it.each([
+  [PIPELINE, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, 'maybe'],
+  [PIPELINE, { account: 'other@acme-admin.iam.gserviceaccount.com' }, 'no'],
+  [PIPELINE, { isPerson: true }, 'no'],
+  [PIPELINE, {}, 'maybe'],
+  [LEAVER, { account: 'ci@acme-admin.iam.gserviceaccount.com' }, 'no'],
+  [LEAVER, { isPerson: true }, 'maybe'],
+  [LEAVER, {}, 'unlikely'],
+  ['domain:acme.example', { isPerson: true }, 'maybe'],
+  [`deleted:${PIPELINE}?uid=1`, {}, 'no'],
+])('whether %s is the caller %j: %s', (member, caller, answer) => {
+  expect(isCaller(member, caller)).toBe(answer);
+});
