@@ -4,6 +4,7 @@ import { driftFrom, withCleared } from '../../core/changes/diff.ts';
 import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
+import { hasOtherMark } from '../../ownership/identity.ts';
 import type { OperationFinding, OperationState } from '../../providers/lifecycle-provider.ts';
 import type { Author } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
@@ -20,7 +21,7 @@ interface Signs {
   readonly read: ComparedObservation['kind'];
   /** Whether the read shows what the request was to bring about. Null if the read can't tell. */
   readonly showsEffect: boolean | null;
-  /** The request was a delete, and a resource of that name exists. */
+  /** The request was a delete, and a resource of that name exists that may be a later one. */
   readonly outlivesDelete: boolean;
   /** The request was a create, and it did not make the resource of that name. */
   readonly isOthers: boolean;
@@ -60,11 +61,17 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
     search: finding,
     read: seen.kind,
     showsEffect: isDelete ? isGone(seen) : isAsIntended(withDroppedLabels(author), open, seen),
-    outlivesDelete: isDelete && isGone(seen) === false,
+    outlivesDelete: isDelete && isGone(seen) === false && !isSameResource(author, open, seen),
     isOthers: isMadeByOthers(open, seen),
     isLeftStopped: seen.kind === 'present' && seen.restart === 'interrupted',
   };
   return VERDICTS.find(([, when]) => when(signs))?.[0] ?? 'not_applied';
+}
+
+/** Whether the live id proves that this is the resource of the intent. A cloud may report a delete that did nothing. */
+function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: ComparedObservation): boolean {
+  if (seen.kind !== 'present' || seen.byName !== true || seen.id !== intent.provider_fact.resource_id) return false;
+  return !hasOtherMark(ownership.model.owned.get(intent.urn), seen);
 }
 
 export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boolean {
