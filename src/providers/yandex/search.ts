@@ -1,3 +1,4 @@
+import { advice, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { displayObject, isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
@@ -127,7 +128,10 @@ export class Search {
     if (live === null) throw failure('NOT_FOUND', `resource_id names ${id}, but there is no such ${kind}.`);
     if (!mayManage(live, declaration)) {
       const detail = `The ${kind} ${id} has labels of another owner (infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
-      throw failure('CONFLICT', detail, 'Check who manages it. infra leaves it alone.');
+      // A bucket's id is its name, so the logged id may name a later bucket.
+      const giveUp = advice` If it is no longer this stack's: ${infra('forget', declaration.urn ?? SOME_URN)}`;
+      const hint = advice`Check who manages it. infra leaves it alone.${given === null ? giveUp : ''}`;
+      throw failure('CONFLICT', detail, hint);
     }
     this.#atMostOne([live, ...this.#ours(found).filter((item) => item.id !== id)]);
     // A position has shifted only if it asks for a new name. A rename by hand is drift.

@@ -166,7 +166,7 @@ it('repeats the quota and the contact when it asks for more, and can only forget
   await byHand(cloud, 'ann', `PATCH cloudquotas v1/${QUOTA.name}?updateMask=quotaConfig`, lower);
   expectExit(await cloud.run(['drift', 'playbook.yaml']), 2);
   const { stdout, code } = await destroy(cloud);
-  expect([code, stdout]).toEqual([5, expect.stringContaining('infra forget')]);
+  expect([code, stdout]).toEqual([5, expect.stringMatching(/Remove its delete step.*infra forget/s)]);
 });
 
 it('offers no replacement of a quota preference, which has no delete', async () => {

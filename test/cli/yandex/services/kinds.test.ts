@@ -69,6 +69,14 @@ test('the step of a folder that waits for its deletion says how to restore it', 
   expect(stdout).not.toContain('undelete');
 });
 
+test('a bucket whose name another stack has taken since is given up by the printed command', async () => {
+  const cloud = await cloudWith({ bucket: ['storage.bucket', { name: 'assets' }] }, { operationPolls: 0 });
+  cloud.fake.change((state) => Object.assign(state, { services: {} }));
+  await applied(cloud, '--stack', 'other');
+  const [{ hint = '' } = {}] = (await cloud.plan()).plan.steps[0]?.diagnostics ?? [];
+  expect(hint).toContain(`infra forget yandex:storage:storage_bucket:${FOLDER}/acme/shop/bucket`);
+});
+
 test('a plan reads each kind and each parent once, and the whole folder is imported without a change', {
   timeout: 60_000,
 }, async () => {

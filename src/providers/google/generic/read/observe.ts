@@ -262,7 +262,7 @@ function deleteBlockers(resource: Resource): Diagnostic[] {
   if (!hasDelete(resource))
     return [
       diagnostic('UNSUPPORTED', 'Google has no way to delete this resource.', {
-        hint: infra('forget', urn ?? SOME_URN),
+        hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
       }),
     ];
   if (rules.deletion.alsoDeletes === undefined) return [];
