@@ -144,7 +144,9 @@ export class Playbook {
 /** `infra` refuses to plan two playbooks together that share a resource, and gives steps of one name other addresses. */
 export function overlap(playbooks: readonly Playbook[]): boolean {
   const marks = playbooks.flatMap(({ resources, deletions }) => [
-    ...new Set([...resources, ...deletions].flatMap(({ step, number }) => [step, number])),
+    ...new Set(
+      [...resources, ...deletions].flatMap(({ step, number, edits }) => [step, number, edits['logical_id'] ?? step]),
+    ),
   ]);
   return new Set(marks).size < marks.length;
 }

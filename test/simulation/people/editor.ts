@@ -93,7 +93,7 @@ function authorityOn({ needs }: Kind): string {
   return needs.some((id) => id === 'bucket' || id === 'topic') ? 'policy' : 'roles';
 }
 
-function isTiedToNeeds({ namedAfter, isSole }: Kind): boolean {
+export function isTiedToNeeds({ namedAfter, isSole }: Kind): boolean {
   return namedAfter !== undefined || isSole === true;
 }
 

@@ -7,7 +7,7 @@ import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabel
 import type { Story } from '../story.ts';
 import { labelOf, nameIn, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
-import { declare, takeOut } from './editor.ts';
+import { declare, isTiedToNeeds, takeOut } from './editor.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Team {
@@ -45,11 +45,13 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/plan again once it is purged/, ({ world }) => world.byHand('waits a day', () => world.yandex.purgeFolders())],
   [/Leave the input out of previews/, setting('input.authoritative', undefined)],
   [/set resource_id: (\w+)/, ({ resource, words }) => Object.assign(resource.edits, { resource_id: words[0] })],
+  [/set logical_id: ([\w-]+)/, ({ resource, words }) => Object.assign(resource.edits, { logical_id: words[0] })],
+  [/Remove its delete step/, removeDeleteStep],
   [/Add a step that ensures a secret version/, storeKey],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty/, deleteObstacles],
   [/give it up there/, forgetThere],
   [/give (?:this step|the step in (\S+)) a logical_id/i, giveLogicalId],
-  [/Change the "revision" of (\w+)/, revise],
+  [/Change the "revision" of (\w+)|Change "revision"/, revise],
   [/or delete the others/, deleteTwins],
   [
     /Enable a version/,
@@ -107,8 +109,13 @@ function giveLogicalId({ terminal, stack, playbook, resource, words, nextNumber 
   terminal.save(named);
 }
 
-function revise({ playbook, words, nextNumber }: BlockedStep): void {
-  for (const { step, edits } of playbook.resources) if (step === words[0]) edits['revision'] = 10 + nextNumber();
+function revise({ playbook, resource, words, nextNumber }: BlockedStep): void {
+  const named = words[0] ?? resource.step;
+  for (const { step, edits } of playbook.resources) if (step === named) edits['revision'] = 10 + nextNumber();
+}
+
+function removeDeleteStep({ playbook, resource }: BlockedStep): void {
+  playbook.deletions = playbook.deletions.filter((one) => one !== resource);
 }
 
 function storeKey(block: BlockedStep): void {
@@ -139,8 +146,10 @@ function keepLiveValue({ playbook, resource: blocked, step, error }: BlockedStep
     ? step.leaves
     : Object.entries(step?.diff ?? {}).map(([path, { actual }]) => ({ path, actual }));
   for (const { path, actual } of leaves.filter((leaf) => error.detail.includes(leaf.path))) {
-    const [, name, stack] = /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(actual) ?? '') ?? [];
-    if (path === 'name' && name !== undefined) Object.assign(resource, { name, isShared: stack === 'all' });
+    const [, name, stack] =
+      /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(String(actual).replace(/^userAccount:aje0*/, '')) ?? '') ?? [];
+    if ((path === 'name' || path === 'subject') && name !== undefined)
+      Object.assign(resource, { name, isShared: stack === 'all' });
     else resource.edits[`input.${path}`] = actual ?? undefined;
   }
 }
@@ -155,13 +164,18 @@ function outOfLoop({ resources }: Playbook, element: Resource): Resource {
 }
 
 /** The steps that need it go. The referee knows a thing by its name, so they must not change theirs. */
-function giveOwnName({ playbook, resource, nextNumber }: BlockedStep): void {
+function giveOwnName(block: BlockedStep): void {
+  const { playbook, resource, nextNumber } = block;
+  if (playbook.deletions.includes(resource)) {
+    removeDeleteStep(block);
+    return;
+  }
   const number = nextNumber();
   const name = `${resource.kind.id}${number}`;
   // An element leaves its loop, whose names all have one pattern.
   const step = resource.form === 'loop' ? name : resource.step;
   takeOut(playbook, resource);
-  if (resource.kind.namedAfter === undefined || playbook.resources.length === 0)
+  if (!isTiedToNeeds(resource.kind) || playbook.resources.length === 0)
     playbook.resources.push({ ...resource, step, number, name, isShared: false, edits: { ...resource.edits } });
 }
 

@@ -20,7 +20,9 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
     if (entry.drift === 'unchecked') continue;
     const present = thingsLabelled(things, label);
     const thing = present.find((one) => ledger.biographyOf(one) === applied.biography);
-    if (present.length === 0 && entry.drift === 'in_sync' && !waitsInDeletedHolder(applied.thing, things))
+    // A key or a grant has the name of its account, so a rename of the account changes its label.
+    const isGone = present.length === 0 && !things.has(applied.thing.key);
+    if (isGone && entry.drift === 'in_sync' && !waitsInDeletedHolder(applied.thing, things))
       throw new Breach(5, 'drift does not see a deleted resource', label);
     if (thing === undefined) continue;
     judgeFields(applied, thing, entry, document);

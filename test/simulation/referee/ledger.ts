@@ -197,6 +197,7 @@ export class Ledger {
       }
       if (change.after !== undefined) continue;
       this.#living.delete(thing.key);
+      this.applied.delete(`${actor} ${labelOf(thing)}`);
       this.#goneUnnoticed.set(labelOf(thing), biography);
       // A delete step may take what others use, and the cloud then edits those.
       for (const user of this.#living.values()) user.wasTouched ||= user.needs.includes(labelOf(thing));
@@ -206,6 +207,9 @@ export class Ledger {
   #bear(thing: Thing, maker: Stack | 'console', exchange: Exchange, command: Command | undefined): void {
     const label = labelOf(thing);
     const born = new Biography(maker, exchange.request, this.#goneUnnoticed.get(label), exchange.at);
+    // An undelete brings back the contents, which no step has asked for.
+    born.wasGivenUp =
+      exchange.request.includes(':undelete') && thing.parent !== null && !exchange.before.has(thing.parent);
     born.cameDuringCreate = maker === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
     // A baseline passes to a namesake that the cloud knows only by its name.
     for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);

@@ -1,7 +1,7 @@
 // Rules 1, 7 and 9, judged at each request that changes the world.
 import type { PlannedStep } from '../../../types/library.d.ts';
 import { type Dial, liveForm, livePath } from '../kinds/kind.ts';
-import { FORBIDDEN, POLICED, PREVIEW } from '../playbooks.ts';
+import { type Declared, FORBIDDEN, POLICED, PREVIEW } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
@@ -120,12 +120,16 @@ export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Comm
 
 /** Whether a playbook of the stack that the run was not given has declared the thing since the plan. */
 export function isDeclaredElsewhere({ run }: Write, thing: Thing): boolean {
-  return [run, run.shown].every(({ elsewhere }) => elsewhere.some((one) => declaredLabel(one) === labelOf(thing)));
+  // On Yandex, a step with another logical id means another resource, whatever its name.
+  const id = valueAt(thing.fields, 'labels.infra-resource');
+  const declares = (one: Declared) =>
+    declaredLabel(one) === labelOf(thing) && (id === undefined || (one.step['logical_id'] ?? id) === id);
+  return [run, run.shown].every(({ elsewhere }) => elsewhere.some(declares));
 }
 
 export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
-  const { claims, cameDuringCreate } = ledger.biographyOf(before);
+  const { claims, cameDuringCreate, origin } = ledger.biographyOf(before);
   if (before.name !== after.name && isDeclaredElsewhere(write, before))
     throw breach(write, 2, 'a resource was renamed that another playbook of the stack declares', before);
   for (const dial of ledger.kindOf(after)?.dials ?? []) {
@@ -140,7 +144,8 @@ export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
     else if (complaint === OVERWRITTEN && isHiddenInPlan(write, before, dial))
       ledger.tally.excuse('changed fields', 'an edit of a hidden value');
     else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);
-    if (run.stack === PREVIEW && [...claims].some((stack) => stack !== PREVIEW))
+    // The requests that complete a create belong to it, although another stack has seen the resource by then.
+    if (run.stack === PREVIEW && origin?.command !== run && [...claims].some((stack) => stack !== PREVIEW))
       throw breach(write, 7, "a preview changed a lasting stack's resource", after);
   }
 }
