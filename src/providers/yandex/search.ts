@@ -125,7 +125,12 @@ export class Search {
       found.find((item) => item.id === id && this.#definition.getFlags === undefined) ??
       (await this.#reads.get(this.#definition, id).catch(nullIfGone));
     if (live === null && given === null) return null;
-    if (live === null) throw failure('NOT_FOUND', `resource_id names ${id}, but there is no such ${kind}.`);
+    if (live === null)
+      throw failure(
+        'NOT_FOUND',
+        `resource_id names ${id}, but there is no such ${kind}.`,
+        'Correct resource_id, or remove it.',
+      );
     if (!mayManage(live, declaration)) {
       const detail = `The ${kind} ${id} has labels of another owner (infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
       // A bucket's id is its name, so the logged id may name a later bucket.

@@ -46,6 +46,7 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/Leave the input out of previews/, setting('input.authoritative', undefined)],
   [/set resource_id: (\w+)/, ({ resource, words }) => Object.assign(resource.edits, { resource_id: words[0] })],
   [/set logical_id: ([\w-]+)/, ({ resource, words }) => Object.assign(resource.edits, { logical_id: words[0] })],
+  [/Correct resource_id, or remove it/, setting('resource_id', undefined)],
   [/Remove its delete step/, removeDeleteStep],
   [/Add a step that ensures a secret version/, storeKey],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty/, deleteObstacles],

@@ -69,11 +69,11 @@ test('the step of a folder that waits for its deletion says how to restore it', 
   expect(stdout).not.toContain('undelete');
 });
 
-test('a bucket whose name another stack has taken since is given up by the printed command', async () => {
+test('a bucket whose name another stack has taken since gets the command that gives it up', async () => {
   const cloud = await cloudWith({ bucket: ['storage.bucket', { name: 'assets' }] }, { operationPolls: 0 });
-  cloud.fake.change((state) => Object.assign(state, { services: {} }));
-  await applied(cloud, '--stack', 'other');
-  const [{ hint = '' } = {}] = (await cloud.plan()).plan.steps[0]?.diagnostics ?? [];
+  const services = JSON.parse(JSON.stringify(cloud.fake.state().services).replaceAll('"shop"', '"other"'));
+  cloud.fake.change((state) => Object.assign(state, { services }));
+  const hint = (await cloud.plan()).plan.steps[0]?.diagnostics[0]?.hint;
   expect(hint).toContain(`infra forget yandex:storage:storage_bucket:${FOLDER}/acme/shop/bucket`);
 });
 
