@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 import { type Diagnostic, DiagnosticError } from '../../../src/core/diagnostics.ts';
 import type { Difference } from '../../../src/core/documents/events.ts';
 import type { ApplyReport } from '../../../src/core/documents/plan.ts';
@@ -98,6 +99,8 @@ export class EngineHouse {
   static async open(options: HouseOptions = {}): Promise<EngineHouse> {
     const limit = options.maxPolls === undefined ? '' : `, max_attempts: ${options.maxPolls}`;
     const playbook = await playbookOf(foundationPlaybook(ENDPOINT).replace('interval_ms: 1', `$&${limit}`));
+    // Whose a resource is after a lost response depends on its creation time, so all parties must agree on the time.
+    vi.setSystemTime(START);
     const clock = { ...SYSTEM_CLOCK, now: () => START };
     const emulator = await startGoogleEmulator({ seed: FOUNDATION_SEED, clock, ...options });
     const folder = await mkdtemp(join(tmpdir(), 'infra-safety-'));
@@ -193,7 +196,7 @@ export class EngineHouse {
       path: this.logFile,
       infraFolder: null,
       actor: settingsOf().actor,
-      now: () => new Date(this.#clock),
+      now: () => new Date(START),
     });
   }
 }

@@ -43,7 +43,9 @@ it("writes a bucket's policy, if the guard covers the bucket's project", async (
   expect(stepAt((await cloud.converge()).report, 'g').outcome).toBe('changed');
   expect(cloud.writes).toEqual(['PUT /storage/v1/b/ours/iam']);
   cloud.write({ defaults, steps: [grantOn('//storage.googleapis.com/theirs')] });
-  expectExit(await cloud.run(['apply', '--confirm', (await cloud.plan()).plan.digest ?? '']), 5);
+  const refused = await cloud.fail(['plan', 'playbook.yaml']);
+  expectExit(refused, 5);
+  expect(refused.failure.diagnostics).toMatchObject([{ code: 'GUARD' }]);
 });
 
 it("keeps a container's URN", () => {
