@@ -5,7 +5,9 @@
 import { type Diagnostic, onePerCause } from '../core/diagnostics.ts';
 import { isPending } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
+import type { GuardSpec } from '../core/steps/step.ts';
 import { jsonEquals } from '../core/values/value.ts';
+import type { ReadSession } from '../providers/lifecycle-provider.ts';
 import type { PlanRun } from './plan-run.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -20,6 +22,7 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
   const groups = groupBy([...steps.values()].filter(isGuarded), ({ item: { step } }) =>
     JSON.stringify([step.provider, step.auth, step.endpoint, step.settings, step.guard]),
   );
+  const moves = [...steps.values()].filter((run) => run.change === 'move' && run.held === null);
   const refusals = [...groups.values()].map(async (runs) => {
     const [provider, guard] = [runs[0]?.provider, runs[0]?.item.step.guard];
     if (provider == null || guard == null) return [];
@@ -28,14 +31,39 @@ export async function guardPlan({ steps, sessionOf }: PlanRun, created: NewPlace
     const uses = runs.flatMap((run) => existingPlaces(run, created).map((place) => ({ place, run })));
     // Each place is checked alone, so that its errors go to the right steps. The session caches its reads, so this
     // costs no more requests than checking all places at once.
+    const unguarded = moves.filter(({ item }) => !jsonEquals(item.step.guard, guard));
+    const check = { session, guard, created, moves: unguarded };
     const specific = [...groupBy(uses, ({ place }) => place)].map(async ([place, users]) =>
-      (await session.checkGuard(guard, [place]))
+      [...(await session.checkGuard(guard, [place])), ...(await movesOutOfGuard(check, place))]
         .filter(({ detail }) => !general.some((found) => found.detail === detail))
         .flatMap((found) => users.map(({ run }) => run.locate(found))),
     );
     return [general.flatMap((found) => runs.map((run) => run.locate(found))), ...(await Promise.all(specific))].flat();
   });
   return onePerCause((await Promise.all(refusals)).flat());
+}
+
+interface MoveCheck {
+  readonly session: ReadSession;
+  readonly guard: GuardSpec;
+  readonly created: NewPlaces;
+  /** The plan's moves by steps that don't have this guard. */
+  readonly moves: readonly StepRun[];
+}
+
+/** The errors for each move that would take `place` out of the guard, by itself or with a container. */
+async function movesOutOfGuard({ session, guard, created, moves }: MoveCheck, place: string) {
+  if (moves.length === 0) return [];
+  const ancestry = (await session.ancestryOf?.(place, guard)) ?? [];
+  const checks = moves
+    .filter(({ liveId }) => ancestry.includes(liveId ?? ''))
+    .map(async (move) =>
+      (await session.checkGuard(guard, existingPlaces(move, created, guard))).map((found) => ({
+        ...found,
+        detail: `The step ${move.address} moves ${move.liveId}, and with it this step's resource. ${found.detail}`,
+      })),
+    );
+  return (await Promise.all(checks)).flat();
 }
 
 /**

@@ -113,6 +113,8 @@ export interface ReadSession {
    * read gives a warning, which refuses a write but no plan.
    */
   checkGuard(guard: GuardSpec, parents: readonly string[]): Promise<readonly Diagnostic[]>;
+  /** The cloud ids of a guard's place and of all that it lies in, as far as they can be read. For clouds with moves. */
+  ancestryOf?(place: string, guard: GuardSpec): Promise<readonly string[]>;
 }
 
 /** A provider that can only read. Drift, inventory, import and adopt get this one. */

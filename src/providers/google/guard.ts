@@ -133,8 +133,22 @@ async function nameProblem(organization: string, wanted: string, reads: Reads): 
 /** The name of a deny policy starts with its container, URL-encoded. */
 const ATTACHED = /^policies\/cloudresourcemanager\.googleapis\.com%2F(organizations|folders|projects)%2F/i;
 
-/** The organisation, '' if there is none, or why it is not known. A sub-account belongs where its master does. */
-async function organizationOf(place: string, guard: GuardSpec, reads: Reads): Promise<string | Diagnostic> {
+export async function ancestryOf(place: string, guard: GuardSpec, reads: Reads): Promise<readonly string[]> {
+  const ancestry: string[] = [];
+  await organizationOf(place, guard, reads, ancestry);
+  return ancestry;
+}
+
+/**
+ * The organisation, '' if there is none, or why it is not known. A sub-account belongs where its master does. The name
+ * of each resource on the way is added to `ancestry`.
+ */
+async function organizationOf(
+  place: string,
+  guard: GuardSpec,
+  reads: Reads,
+  ancestry: string[] = [],
+): Promise<string | Diagnostic> {
   let name = place.replace(ATTACHED, '$1/');
   for (let depth = 0; depth < MAX_DEPTH; depth += 1) {
     if (name === '' || /^organizations\/\d+$/.test(name)) return name;
@@ -142,6 +156,7 @@ async function organizationOf(place: string, guard: GuardSpec, reads: Reads): Pr
     const answer = await readOf(name, reads);
     if (answer === null) return outside(`its ancestor ${name} is of an unknown kind.`);
     if (answer.kind === 'failed') return unread(answer.why.detail);
+    ancestry.push(textAt(answer.value, 'name'));
     name = name.startsWith('b/')
       ? `projects/${answer.value['projectNumber']}`
       : textAt(answer.value, 'parent') || textAt(answer.value, 'masterBillingAccount');

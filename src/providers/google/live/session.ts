@@ -8,7 +8,7 @@ import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.t
 import { actionNamed, kindOf } from '../actions.ts';
 import { googleCatalogue } from '../catalogue.ts';
 import { displayPath } from '../definition/inputs.ts';
-import { checkGuardLive } from '../guard.ts';
+import { ancestryOf, checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/places.ts';
 import { lookUpFolder } from '../reads/folder-path.ts';
 import type { Reads } from '../reads/reads.ts';
@@ -29,6 +29,7 @@ export function openGoogleSession(reads: Reads): ReadSession {
     surveyPolicy: async (target, query) =>
       (await import('../watching/live-grants.ts')).surveyPolicy(target, query, reads),
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
+    ancestryOf: (place, guard) => ancestryOf(place, guard, reads),
   };
 }
 

@@ -1,7 +1,7 @@
 // A guard judges each write's own target, and the plan refuses what it can know.
 import { describe, expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, ORG_ID, openCloudInside, stepAt } from '../../../support/e2e/cloud.ts';
-import { google, project, type Step } from '../../../support/e2e/playbooks.ts';
+import { folder, google, project, type Step } from '../../../support/e2e/playbooks.ts';
 
 const OTHER = 'organizations/999999999999';
 const GUARD = { require_org: ORG };
@@ -116,12 +116,23 @@ it.concurrent('a grant is refused on a bucket that an unguarded step creates els
   expectExit(await cloud.converge(), 0);
 });
 
-it.concurrent('a write is refused in a project that an unguarded step has just moved out', async () => {
-  const cloud = await cloudWith();
-  const moved = project('moved', { project_id: 'acme-shop', parent: OTHER });
-  cloud.write({ steps: [moved, topic('acme-shop', { guard: GUARD })] });
-  const { report } = await cloud.converge();
-  expect(report.steps.map(({ outcome }) => outcome)).toEqual(['changed', 'refused']);
+describe('beside an unguarded step that moves something out of the organisation', () => {
+  const movedFolder = folder('moved', { display_name: 'ours', parent: OTHER, was: { parent: ORG } });
+
+  it.each([
+    ['project', project('moved', { project_id: 'acme-shop', parent: OTHER })],
+    ['folder', movedFolder],
+  ])('the plan refuses a write in that %s', async (_, moved) => {
+    const cloud = await cloudWith();
+    cloud.write({ steps: [moved, topic('acme-shop', { guard: GUARD })] });
+    expect(await refused(cloud)).toEqual(['topic']);
+  });
+
+  it('a write elsewhere goes on', async () => {
+    const cloud = await cloudWith();
+    cloud.write({ steps: [movedFolder, folder('team', { display_name: 'team', parent: ORG }, { guard: GUARD })] });
+    expectExit(await cloud.converge(), 0);
+  });
 });
 
 it.concurrent('a create whose name and input show no container is refused', async () => {
