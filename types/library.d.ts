@@ -580,6 +580,7 @@ export interface Fact {
   protect?: boolean;
   step?: string;
   playbook?: string;
+  playbook_stack?: string;
   digest?: string;
   credential?: string;
   forgotten?: boolean;

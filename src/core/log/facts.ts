@@ -36,6 +36,8 @@ export interface ProviderFact {
   readonly step?: string;
   /** The `metadata.name` of the step's playbook. The facts of early releases lack it. */
   readonly playbook?: string;
+  /** The stack of the step's playbook, if the step named another one. Releases up to 0.5.0 did not write this key. */
+  readonly playbook_stack?: string;
   /** The digest that the user confirmed for the run which wrote this fact. */
   readonly digest?: string;
   /** The name of the credential that the run used, and never its secret. */

@@ -48,6 +48,8 @@ export interface Owned {
   readonly isEphemeral?: true | undefined;
   /** The creation mark in the resource's newest fact. All claims on the resource have the same mark. */
   readonly creationMark?: CreationMark | undefined;
+  /** The stack of the step's playbook, if the step named another one. */
+  readonly playbookStack?: string | undefined;
   /** For a grant: the input `authoritative` of its step, as this claim's newest fact has it. */
   readonly authoritative?: Authority | undefined;
   readonly sharing?: Sharing | undefined;
@@ -328,12 +330,21 @@ function claimOf(fact: ProviderFact, before: Owned | undefined): Owned {
     isEphemeral: fact.ephemeral || undefined,
     creationMark: fact.creation_mark,
     authoritative: fact.authoritative,
+    playbookStack: fact.playbook_stack,
   };
 }
 
-function formerPlaybooksOf({ playbook }: ProviderFact, before: Owned | undefined): Owned['formerPlaybooks'] {
-  if (before?.playbook == null || before.playbook === playbook) return before?.formerPlaybooks;
-  return [...new Set([...(before.formerPlaybooks ?? []), before.playbook])];
+/** The other playbooks that have recorded a claim, sorted. `newer` is its newest fact, or its state in a later log. */
+export function formerPlaybooksOf(
+  newer: Partial<Pick<Owned, 'playbook' | 'formerPlaybooks'>>,
+  older: Owned | undefined,
+): Owned['formerPlaybooks'] {
+  const { playbook = null, formerPlaybooks = [] } = newer;
+  if (older === undefined || (older.playbook === playbook && formerPlaybooks.length === 0))
+    return older?.formerPlaybooks;
+  const all = new Set([older.playbook, ...(older.formerPlaybooks ?? []), ...formerPlaybooks]);
+  const others = [...all].flatMap((name) => (name === null || name === playbook ? [] : name));
+  return others.length === 0 ? undefined : others.sort();
 }
 
 function beganBy({ origin, verb, outcome }: ProviderFact, before: Owned | undefined): Owned['began'] {

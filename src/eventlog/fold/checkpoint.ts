@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 14;
+export const CHECKPOINT_FORMAT = 15;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -73,6 +73,8 @@ function packOwned(owned: Owned) {
     owned.isEphemeral ?? null,
     owned.creationMark ?? null,
     owned.authoritative ?? null,
+    owned.playbookStack ?? null,
+    owned.formerPlaybooks ?? null,
   ] as const;
   return [...identity, lastDesired, lastExecutionId, origin, began, credential, step, playbook, ...optional] as const;
 }
@@ -99,6 +101,8 @@ function unpackOwned(urn: string, fields: ReturnType<typeof packOwned>): Owned {
     isEphemeral: fields[16] ?? undefined,
     creationMark: fields[17] ?? undefined,
     authoritative: fields[18] ?? undefined,
+    playbookStack: fields[19] ?? undefined,
+    formerPlaybooks: fields[20] ?? undefined,
   };
 }
 

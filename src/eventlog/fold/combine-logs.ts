@@ -2,6 +2,7 @@ import type { ProviderFact } from '../../core/log/facts.ts';
 import {
   claimsOn,
   contest,
+  formerPlaybooksOf,
   jointProtection,
   type MutableModel,
   type Owned,
@@ -155,6 +156,7 @@ function inheriting(newer: Owned, older: Owned): Owned {
     origin: newer.origin ?? older.origin,
     began: newer.began === 'said' ? 'said' : older.began,
     credential: newer.credential ?? older.credential,
+    formerPlaybooks: formerPlaybooksOf(newer, older),
   };
 }
 

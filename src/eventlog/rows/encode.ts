@@ -19,6 +19,7 @@ const FACT_KEYS = [
   'digest',
   'credential',
   'playbook',
+  'playbook_stack',
   'forgotten',
   'shared',
   'ephemeral',

@@ -96,6 +96,7 @@ const OPTIONAL_TEXTS = [
   'resource_id',
   'step',
   'playbook',
+  'playbook_stack',
   'digest',
   'credential',
   'renamed_to',

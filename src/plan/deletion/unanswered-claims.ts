@@ -4,7 +4,7 @@
 import { advice, type Hint, infra, joinHints, PLAYBOOK } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
-import { claimsOn, isMade, type Owned, stackName } from '../../core/log/fold.ts';
+import { claimsOn, isMade, type Owned } from '../../core/log/fold.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { localAddress, type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import type { Ownership } from '../../ownership/identity.ts';
@@ -12,6 +12,7 @@ import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected } from '../../ownership/selection.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { VerbOptions } from '../ports.ts';
+import { usualStackOf } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
 
 /** The most URNs that one message spells out. */
@@ -87,13 +88,17 @@ function inLeftStacks(
   const elsewhere = own.filter(({ stack }) => !stacks.has(stack));
   if (elsewhere.length === 0) return [];
   const addresses = new Set<string | null>(playbook.steps.map(localAddress));
-  const usual = stackName(playbook.defaults?.[0]?.stack ?? options.stack);
+  const usual = usualStackOf(playbook, options);
   const withOwnStack = new Set(
     playbook.steps.flatMap(({ name, stack }) => (stack === null || stack === usual ? [] : name)),
   );
   const runs = new Set(own.flatMap(({ stack, lastExecutionId }) => (stacks.has(stack) ? [lastExecutionId] : [])));
-  const choseItsStack = ({ step, stack, lastExecutionId }: Owned) =>
-    withOwnStack.has(withoutKeys(step ?? '')) || isNamedAfterKey(stack, step ?? '') || runs.has(lastExecutionId);
+  // The facts of releases up to 0.5.0 don't say so, and leave only these signs.
+  const choseItsStack = ({ step, stack, lastExecutionId, playbookStack }: Owned) =>
+    playbookStack === usual ||
+    withOwnStack.has(withoutKeys(step ?? '')) ||
+    isNamedAfterKey(stack, step ?? '') ||
+    runs.has(lastExecutionId);
   return [...groupBy(elsewhere, ({ stack }) => stack).values()]
     .filter((group) => !group.some(({ step }) => addresses.has(step)) && group.some(choseItsStack))
     .flat();

@@ -62,8 +62,10 @@ export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: Fact
 function claimKeys(run: DecidedStep): Partial<ProviderFact> {
   const entries = entriesOfStep(run);
   const shared = isShared(run, entries);
-  const { authority } = run.item.declaration;
+  const { playbookStack, declaration } = run.item;
+  const { authority } = declaration;
   return {
+    ...(playbookStack && { playbook_stack: playbookStack }),
     ...(shared && { shared }),
     ...creationOf(run, entries, shared),
     ...(authority && { authoritative: authority.role === null ? 'policy' : 'roles' }),

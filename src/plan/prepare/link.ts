@@ -20,6 +20,8 @@ export interface PreparedStep extends LinkedStep {
   readonly catalogue: ProviderCatalogue;
   /** The `metadata.name` of the step's playbook. */
   readonly playbook: string;
+  /** The stack of the step's playbook, if the step names another one. */
+  readonly playbookStack?: string;
   /** The step's reconcile mode, after applying the flag and the defaults. Null for read and delete steps. */
   readonly reconcile: Reconcile | null;
   /** A reason to hold the step that is known before any read, such as `dry_run`. Null if there is none. */

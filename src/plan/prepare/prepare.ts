@@ -1,8 +1,10 @@
 import { byPlace, type Diagnostic, DiagnosticError, hasErrors, isError, throwErrors } from '../../core/diagnostics.ts';
 import { topologicalOrder } from '../../core/graph.ts';
+import { stackName } from '../../core/log/fold.ts';
 import type { Skip } from '../../core/steps/hold.ts';
 import { namedUrls } from '../../core/steps/services.ts';
 import type { PartialPlaybook, Playbook, Step } from '../../core/steps/step.ts';
+import { playbooksIn } from '../../core/steps/step.ts';
 import { once } from '../../core/values/value.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { lacksLogicalId, withLoggedKeys } from '../../ownership/keys.ts';
@@ -45,7 +47,7 @@ export function prepare(
   const request = { catalogues, options, verb };
   const runnable = playbook.steps.filter((step) => step.skip === null);
   const linked = linkSteps(request, runnable, playbook.name);
-  const { items: declared } = linked;
+  const declared = withPlaybookStacks(linked.items, playbook, options);
   const addresses = new Set(runnable.map(({ address }) => address));
   const unlinked = (step: Step) => ({
     ...nodeOf(step, undefined, addresses),
@@ -198,4 +200,20 @@ const originOf = once((url) => new URL(url).origin);
 
 export function targetsOfStep({ endpoint }: Step): readonly string[] {
   return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
+}
+
+function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: Playbook, options: VerbOptions) {
+  const stacks = new Map(playbooksIn(playbook).map((one) => [one.name, usualStackOf(one, options)]));
+  const withStack = (item: PreparedStep): PreparedStep => {
+    const playbookStack = stacks.get(item.playbook);
+    return playbookStack === undefined || playbookStack === (item.stack ?? playbookStack)
+      ? item
+      : { ...item, playbookStack };
+  };
+  return new Map([...items].map(([address, item]) => [address, withStack(item)]));
+}
+
+/** The stack of the playbook's steps that name none of their own. */
+export function usualStackOf({ defaults }: Playbook, options: VerbOptions): string {
+  return stackName(defaults?.[0]?.stack ?? options.stack);
 }

@@ -204,6 +204,19 @@ describe('a claim that no playbook answers for', () => {
     expect(await ownedUrns(cloud)).toMatch(/^(?!.*agency@)(?=.*web@)/);
   });
 
+  it('is listed in the stack of a removed step that was applied on its own', async () => {
+    const cloud = await openCloudInside();
+    write(cloud, 'shop', viewer('ops'));
+    await apply(cloud, 'shop.yaml');
+    write(cloud, 'shop', viewer('ops'), viewer('audit', { stack: 'security' }));
+    await apply(cloud, 'shop.yaml');
+    write(cloud, 'shop', viewer('ops'));
+    const found = await unanswered(cloud, 'destroy', 'shop.yaml');
+    expect(found).toMatchObject([{ detail: expect.stringMatching(/"security".*audit@/) }]);
+    await cleanUp(cloud, found[0]);
+    expect(await ownedUrns(cloud)).not.toContain('audit@');
+  });
+
   it('is not one of the same playbook in another stack', async () => {
     const cloud = await openCloudInside();
     cloud.write({ steps: [viewer('debug')] });

@@ -37,6 +37,8 @@ export const facts: fc.Arbitrary<ProviderFact> = fc
       protect: fc.boolean(),
       creation_mark: fc.constantFrom('uid=1', 'uid=2'),
       authoritative: fc.constantFrom('roles' as const, 'policy' as const),
+      playbook: fc.constantFrom('shop', 'blog'),
+      playbook_stack: fc.constant('org'),
       credential: fc.constantFrom('admin', 'other'),
       forgotten: fc.constant(true),
       renamed_from: fc.constantFrom(factOf('a').urn, factOf('b').urn),

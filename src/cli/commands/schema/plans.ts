@@ -54,6 +54,7 @@ export const FACT_KEYS = {
   protect: z.optional(z.boolean()),
   step: z.optional(text),
   playbook: z.optional(text),
+  playbook_stack: z.optional(text),
   digest: z.optional(digest),
   credential: z.optional(text),
   forgotten: z.optional(z.boolean()),
