@@ -19,6 +19,7 @@ import { manyResources } from './support/many-resources.mjs';
 import { modules } from './support/modules.mjs';
 import { largePlan, plans, smallPlan } from './support/plans.mjs';
 import { policies } from './support/policies.mjs';
+import { rename } from './support/rename.mjs';
 import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { slowApply } from './support/slow-apply.mjs';
@@ -44,6 +45,7 @@ const SUITES = {
   'start-up': startUp,
   'data-file': dataFile,
   'many-resources': manyResources,
+  rename,
   'slow-apply': slowApply,
   watching,
   yandex,
