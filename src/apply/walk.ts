@@ -186,9 +186,13 @@ class Walker {
     const container = this.#execution.postponed.get(run)?.container;
     if (container === undefined) return dependants;
     const onTheWay = closureOf([container.address], this.#edges);
-    const others = dependants.filter((address) => !onTheWay.has(address));
-    this.#dependants.set(run.address, others);
-    return dependants.filter((address) => onTheWay.has(address));
+    const freed = dependants.filter((node) => onTheWay.has(node));
+    // A junction frees all its dependants, so those that are not on the way must now wait for `run` itself.
+    const behind = freed.filter(isJunction).flatMap((junction) => this.#dependants.get(junction) ?? []);
+    const isAside = (node: string) => !onTheWay.has(node);
+    for (const node of behind.filter(isAside)) this.#waiting.set(node, (this.#waiting.get(node) ?? 0) + 1);
+    this.#dependants.set(run.address, [...dependants, ...behind].filter(isAside));
+    return freed;
   }
 }
 

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { diagnostic } from '../../../src/core/diagnostics.ts';
+import { memoryCatalogue } from '../../support/in-memory/catalogue.ts';
 import { House, outcomesOf, rounds, until } from '../../support/in-memory/house.ts';
 import {
   AUTH,
@@ -181,5 +182,28 @@ test('prunes start once all the writes of the playbook have ended, even if one h
     failing: 'failed',
     [boxUrn('old1')]: 'deleted',
     [boxUrn('old2')]: 'deleted',
+  });
+});
+
+test('only the prunes on the way to its container go ahead of a postponed delete step', async () => {
+  const house = new House();
+  await house.applied(playbookOf([box('outer'), box('other'), grant('held', { box: 'outer' })]));
+  const container = house.log.facts.find(({ urn }) => urn === boxUrn('outer'))?.resource_id ?? '';
+  const { traitsOf } = memoryCatalogue;
+  vi.spyOn(memoryCatalogue, 'traitsOf').mockImplementation((type) => ({ ...traitsOf(type), yieldsToContainer: true }));
+  vi.spyOn(memoryCatalogue, 'containersOf').mockImplementation((type) => (type === 'box' ? [] : [container]));
+  onTestFinished(() => void vi.restoreAllMocks());
+  house.cloud.forgetCalls();
+  house.cloud.mishap(grantUrn('outer'), { kind: 'fail', why: diagnostic('IN_USE', 'The grant is in use.') });
+  const gate = house.cloud.hold(boxUrn('outer'));
+  const running = house.applied(playbookOf([dropGrant('drop', { box: 'outer' })]), { options: { prune: true } });
+  await gate.reached;
+  await rounds(20);
+  expect(house.cloud.written).toEqual([grantUrn('outer'), boxUrn('outer')]);
+  gate.open();
+  expect(outcomesOf(await running)).toEqual({
+    drop: 'absent',
+    [boxUrn('outer')]: 'deleted',
+    [boxUrn('other')]: 'deleted',
   });
 });
