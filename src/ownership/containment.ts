@@ -54,10 +54,10 @@ export class Containment {
    */
   possibleParents(placed: Placed): readonly ResourceKey[] {
     const { catalogues, model } = this.#ownership;
-    const mayBeInside = catalogues.get(placed.provider)?.mayBeInside;
-    if (mayBeInside === undefined || this.#namedParents(placed).length > 0) return [];
+    const mayBeInside = catalogues.get(placed.provider)?.mayBeInside?.(placed) ?? null;
+    if (mayBeInside === null || this.#namedParents(placed).length > 0) return [];
     return [...model.owned.values()]
-      .filter((outer) => outer.urn !== placed.urn && outer.provider === placed.provider && mayBeInside(placed, outer))
+      .filter((outer) => outer.urn !== placed.urn && outer.provider === placed.provider && mayBeInside(outer))
       .map(({ urn }) => this.#ownership.keyOf(urn));
   }
 

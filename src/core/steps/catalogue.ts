@@ -114,10 +114,10 @@ export interface OwnershipCatalogue {
   /** The URNs or cloud ids of a resource's containers and dependencies, as far as its fact shows them. */
   containersOf(resourceType: string, urn: string, desired: Json): readonly string[];
   /**
-   * Whether `inner` might be inside `outer` although `containersOf` does not list `outer`, as a project might be in a
-   * folder further up. Default: false.
+   * Returns a test for whether `inner` might be inside `outer` although `containersOf` does not list `outer`, as a
+   * project might be in a folder further up. Null, the default, if that is true of no resource.
    */
-  mayBeInside?(inner: Placed, outer: Identified): boolean;
+  mayBeInside?(inner: Placed): ((outer: Identified) => boolean) | null;
   /**
    * Returns a function that lists the URNs of the `candidates` that a given resource uses: its enabled API, and the
    * resources that its fields name.

@@ -92,11 +92,10 @@ export const googleCatalogue: ProviderCatalogue = {
     const known = (one: typeof user) => ({ ...one, ...readFact(one) });
     return candidates.filter((one) => pinnedMayNeed(known(user), known(one))).map(({ urn }) => urn);
   },
-  mayBeInside: (inner, outer) => {
-    const nesting = definitionOf(outer.resourceType, outer.urn)?.nesting;
-    if (nesting === undefined || definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return false;
-    const { desired } = fromForeign(inner.resourceType, inner.urn, inner.lastDesired);
-    return nesting.mayHold(outer, { ...inner, lastDesired: desired });
+  mayBeInside: (inner) => {
+    if (definitionOf(inner.resourceType, inner.urn)?.placeKey !== 'parent') return null;
+    const placed = { ...inner, lastDesired: fromForeign(inner.resourceType, inner.urn, inner.lastDesired).desired };
+    return (outer) => definitionOf(outer.resourceType, outer.urn)?.nesting?.mayHold(outer, placed) === true;
   },
   successionOf: (resourceType) => SUCCESSORS.get(resourceType),
   stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
