@@ -9,7 +9,7 @@ import type {
 } from '../../core/steps/resource.ts';
 import { baseUrlOf, cloudUrl } from '../../core/steps/services.ts';
 import type { EndpointSpec } from '../../core/steps/step.ts';
-import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../core/values/value.ts';
+import { isJsonObject, type Json, type JsonObject, objectOf, once, textAt } from '../../core/values/value.ts';
 import { fieldDangers } from '../kit/dangers.ts';
 import {
   ACTIONS,
@@ -101,7 +101,7 @@ export const googleCatalogue: ProviderCatalogue = {
   stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
   canonicalUrn,
   namedWithin,
-  traitsOf: (resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits }),
+  traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
   withGuardOff: ({ action, desired }) => withGuardOff(RULE_BOOK.ofKind(action.resourceType), desired),
   titleOf: (resourceType) => {
