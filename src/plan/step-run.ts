@@ -88,8 +88,8 @@ export interface StepEnd {
 
 type Filled<Key extends keyof StepRun> = Readonly<Pick<StepRun, Key>>;
 
-// The four types below are views of a `StepRun` after each pass of the planner. A function that takes such a view can't
-// read the fields that only a later pass fills in.
+// The four types below are views of a `StepRun` after each stage of `planStep`. A function that takes such a view can't
+// read the fields that only a later stage fills in.
 
 /** A step after `prepare`, once the steps that it depends on are planned. Its resource has not been read yet. */
 export type DeclaredStep = Filled<
