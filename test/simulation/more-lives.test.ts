@@ -16,7 +16,7 @@ test('a seed tells the same story each time', { timeout: 180_000 }, async () => 
     return output
       .split('\n')
       .filter((line) => line.startsWith('  '))
-      .map((line) => line.replace(/--confirm \S+|: (yc|[A-Z]+ \/).*/, ''));
+      .map((line) => line.replace(/--confirm \S+|(:|while) (yc|[A-Z]+ \/).*/, ''));
   };
   const first = await story();
   expect(first.length).toBeGreaterThan(40);
