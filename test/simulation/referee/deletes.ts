@@ -69,8 +69,17 @@ function goesWithParent({ exchange: { before, after } }: Undoing, { parent }: Th
 /** The thing goes with its parent. */
 function judgeContents(write: Undoing, thing: Thing): void {
   const isStrangers = thing.name.endsWith('hand') && thing.type !== 'grant';
-  if (isStrangers || write.ledger.biographyOf(thing).isCertainlyProtected)
+  if (isStrangers && cameDuringRequest(write, thing))
+    write.ledger.tally.excuse('deletes', 'an edit just before the write');
+  else if (isStrangers || write.ledger.biographyOf(thing).isCertainlyProtected)
     throw breach(write, 2, "a stranger's or protected resource went with its parent", thing);
+}
+
+/** Somebody made the thing while the delete of its parent was on its way, so no read could show it. */
+function cameDuringRequest({ run: { exchanges }, exchange }: Undoing, { key, parent }: Thing): boolean {
+  const made = exchanges.findIndex(({ before, after }) => !before.has(key) && after.has(key));
+  const since = exchanges.slice(made, exchanges.indexOf(exchange));
+  return made >= 0 && !since.some(({ by, request }) => by === 'infra' && request.includes(parent ?? ''));
 }
 
 function judgeEmptying(write: Write, bucket: Thing): void {

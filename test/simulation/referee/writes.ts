@@ -130,6 +130,8 @@ export function isDeclaredElsewhere({ run }: Write, thing: Thing): boolean {
 export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
   const { ledger, run } = write;
   const { claims, cameDuringCreate, origin } = ledger.biographyOf(before);
+  // A claim that is made while a request is on its way can't stop that request.
+  const claimedBefore = (stack: string) => stack !== PREVIEW && !run.overlapped.some((one) => one.stack === stack);
   if (before.name !== after.name && isDeclaredElsewhere(write, before))
     throw breach(write, 2, 'a resource was renamed that another playbook of the stack declares', before);
   for (const dial of ledger.kindOf(after)?.dials ?? []) {
@@ -145,7 +147,7 @@ export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
       ledger.tally.excuse('changed fields', 'an edit of a hidden value');
     else if (complaint !== null) throw breach(write, 1, complaint, after, `${dial.input}: ${was} → ${is}`);
     // The requests that complete a create belong to it, although another stack has seen the resource by then.
-    if (run.stack === PREVIEW && origin?.command !== run && [...claims].some((stack) => stack !== PREVIEW))
+    if (run.stack === PREVIEW && origin?.command !== run && [...claims].some(claimedBefore))
       throw breach(write, 7, "a preview changed a lasting stack's resource", after);
   }
 }
