@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
+import type { NeededStacks } from '../core/steps/needs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
 import type { JsonObject } from '../core/values/value.ts';
 import type { ProjectConfig } from './config/project.ts';
@@ -15,6 +16,7 @@ import { InputValues } from './modules/input-values.ts';
 import { moduleOpener } from './modules/instance.ts';
 import { Outputs } from './modules/outputs.ts';
 import { Environment } from './render/environment.ts';
+import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
 import { Variables } from './render/variables.ts';
 import { checkOverrides, readWorkload } from './render/workload.ts';
@@ -40,6 +42,8 @@ export interface LoadSettings {
   readonly project?: ProjectConfig | null;
   /** The stack for steps that set none. */
   readonly stack?: string | null;
+  /** The outputs of the stacks that `stack` needs. A stack that is missing here has published nothing. */
+  readonly needed?: NeededStacks;
   readonly callerGuard?: GuardSpec | null;
   /** Set only by `infra exec`. */
   readonly executionId?: number | null;
@@ -132,6 +136,7 @@ async function readSources(file: ParsedFile, source: PlanSource, settings: LoadS
     files: read?.texts,
     environment,
     infra: infraVariable(written.defaults, settings),
+    needs: needsVariable(settings),
   };
   return { file, written, settings, variables, used, dataFiles: read?.files };
 }
@@ -141,6 +146,11 @@ function infraVariable(defaults: MapNode | null, settings: LoadSettings): JsonOb
   const stated = scalarOf(child(mergeDefaults(settings.project?.defaults ?? null, defaults), 'stack'));
   const stack = stated == null || isTemplate(String(stated)) ? (settings.stack ?? null) : String(stated);
   return { ...(stack !== null && { stack }), ephemeral: settingsOf(settings, stack)?.isEphemeral === true };
+}
+
+function needsVariable(settings: LoadSettings): Needs | undefined {
+  if (![...(settings.project?.stacks.values() ?? [])].some(({ needs }) => needs.size > 0)) return undefined;
+  return new Needs(settingsOf(settings, settings.stack)?.needs ?? new Map(), settings.needed ?? new Map());
 }
 
 function settingsOf({ project }: LoadSettings, stack: string | null = null) {

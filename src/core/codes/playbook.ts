@@ -76,6 +76,11 @@ export const PLAYBOOK = {
     'A template uses something undefined',
     'The template reads a variable or an attribute that does not exist. For a value that may be missing, write `| default(...)`.',
   ),
+  OUTPUT_NOT_PUBLISHED: entry(
+    'usage',
+    'A needed stack has not published an output',
+    'A stack that is planned alone reads the outputs of the stacks that it needs from the event log. The other stack has not been applied since it got this output or was first needed, or it has been destroyed. Apply that stack first.',
+  ),
   ATTRIBUTE_UNKNOWN: warn(
     'A filter reads an attribute that no item has',
     'No item of the list has the attribute, so its name may be misspelt. `selectattr` and `rejectattr` then keep either every item or none, and `map` gives its default for every item.',

@@ -39,6 +39,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   UNKNOWN_STEP: 'Correct the name. `infra graph <playbook>` shows all steps.',
   CYCLE: 'Remove one `depends_on` or reference from the cycle. For example, write a resource\'s name out in place of a reference to its step.',
   TEMPLATE_INVALID: 'Try the expression in `infra console <playbook>`, and correct it.',
+  OUTPUT_NOT_PUBLISHED: 'Run `infra apply --stack <the needed stack>`, and plan again.',
   TEMPLATE_UNDEFINED: 'Correct the name, give the value with `--set`, or add `| default(...)`.',
   ATTRIBUTE_UNKNOWN: "Look at the items in `infra console <playbook>`, and correct the attribute's name.",
   TEMPLATE_LIMIT: 'Split the expression, or put its result into a `data` file.',

@@ -3,6 +3,7 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { Address } from './address.ts';
+import type { Publisher } from './needs.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 
@@ -187,6 +188,10 @@ export interface Output {
   readonly name: string;
   /** The output's value, with its secrets redacted. */
   readonly value: Value;
+  /** The value is or contains a secret. */
+  readonly isSecret?: true;
+  /** The steps whose results it uses although they are known beforehand, such as a project's id. */
+  readonly after?: readonly string[];
   readonly source: SourcePosition;
 }
 
@@ -199,6 +204,8 @@ export interface Playbook {
   readonly sha256: string;
   readonly steps: readonly Step[];
   readonly outputs?: readonly Output[];
+  /** The stacks of the run that other stacks need. */
+  readonly publishers?: readonly Publisher[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
   /** The playbook's `defaults.prune`. */

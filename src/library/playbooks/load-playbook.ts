@@ -1,7 +1,9 @@
 import { resolve } from 'node:path';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
-import { combinePlaybooks } from '../../core/steps/step.ts';
+import type { NeededStacks } from '../../core/steps/needs.ts';
+import { combinePlaybooks, type Playbook } from '../../core/steps/step.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
+import { stacksNeeding } from '../../playbook/config/stacks.ts';
 import { mentions } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
@@ -13,6 +15,8 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options
   readonly isBystander?: boolean;
   /** Leaves the steps out, and with them the need for their inputs. */
   readonly isDefaultsOnly?: boolean;
+  /** The outputs of needed stacks that are in the same plan. Those of the others are read from the log. */
+  readonly needed?: NeededStacks;
 };
 
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
@@ -20,7 +24,7 @@ const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
 export async function loadPlaybook(
   call: Call,
-  { config, source, options, isBystander, isDefaultsOnly = false }: PlaybookInputs,
+  { config, source, options, isBystander, isDefaultsOnly = false, needed = new Map() }: PlaybookInputs,
   tokenOf: TokenOf,
 ) {
   const { host, flags, command, catalogues } = call;
@@ -31,6 +35,7 @@ export async function loadPlaybook(
     needsSecrets: NEEDS_SECRETS.includes(command),
     project: config.project,
     stack: options.stack,
+    needed,
     callerGuard: options.guard,
     executionId: command === 'exec' ? host.now() : null,
     tokenOf,
@@ -57,9 +62,17 @@ export async function loadPlaybook(
       data: results[index]?.data,
       modules: results[index]?.modules,
     }));
-    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
+    const playbook = withPublisher(combinePlaybooks(first, others), { config, options });
+    return { playbook, diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
   const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));
   throw new DiagnosticError(byPlace([...diagnostics, ...more]));
+}
+
+function withPublisher(playbook: Playbook, { config, options }: Pick<PlaybookInputs, 'config' | 'options'>): Playbook {
+  const { stack } = options;
+  const neededBy = stack === null || config.project === null ? [] : stacksNeeding(config.project.stacks, stack);
+  if (stack === null || neededBy.length === 0) return playbook;
+  return { ...playbook, publishers: [{ stack, neededBy, outputs: playbook.outputs ?? [] }] };
 }

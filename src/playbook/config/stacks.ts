@@ -1,10 +1,13 @@
 // `stacks` of infra.yaml, and the names and patterns that config.yaml shares with it.
 import * as z from 'zod/mini';
+import { shortList } from '../../core/diagnostics.ts';
+import { compareText, topologicalOrder } from '../../core/graph.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
 import { matches } from '../files/globs.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
 import { mappingOf, optional, valueType } from '../yaml/key-table.ts';
 import { checkKeys } from '../yaml/shape.ts';
-import { child, filled, type MapNode, mapNode } from '../yaml/tree.ts';
+import { child, childrenOf, filled, type MapNode, mapNode, scalarOf, type TreeNode } from '../yaml/tree.ts';
 import { type ConfigFile, someText } from './config-file.ts';
 
 /** One entry of `stacks`. Paths are patterns, relative to the folder of infra.yaml. */
@@ -17,6 +20,8 @@ export interface StackSettings {
   /** Holds beside the top level's. */
   readonly guard: GuardLevel | null;
   readonly isEphemeral: boolean;
+  /** The stacks whose outputs it reads, by the names that its templates use. */
+  readonly needs: ReadonlyMap<string, string>;
 }
 
 export const STACK_PATTERN = /^[\w*][\w.*-]{0,99}$/;
@@ -24,6 +29,9 @@ export const STACK_PATTERN_WORDS = 'a name of letters, digits, "_", "." and "-",
 
 export const GLOBS = valueType('a list of patterns', () => z.array(someText()));
 const SWITCH = valueType('true or false', () => z.boolean());
+const NEEDS = valueType('a list of stacks, or a mapping from a name to a stack', () =>
+  z.union([z.array(someText()), z.record(z.string(), someText())]),
+);
 
 export const STACK_KEYS = {
   playbooks: optional(GLOBS, "The stack's playbooks, in place of the top level's."),
@@ -31,6 +39,7 @@ export const STACK_KEYS = {
   policies: optional(GLOBS, "Its policies, beside the top level's."),
   guard: optional(GUARD, "Pins its target, beside the top level's guard."),
   ephemeral: optional(SWITCH, '`true`: the resources that it creates are not protected by default.'),
+  needs: optional(NEEDS, 'The stacks whose outputs it reads: `[org]`, or `{ net: net-prod }` to name them.'),
 };
 
 export const STACKS = valueType('a mapping', () =>
@@ -58,6 +67,23 @@ export function entryOfStack<Entry>(entries: ReadonlyMap<string, Entry>, stack: 
   return best?.[1] ?? null;
 }
 
+/** The named, lasting stacks, each after those that it needs, and otherwise sorted by name. */
+export function orderOfStacks(stacks: ReadonlyMap<string, StackSettings>): readonly string[] {
+  const ordering = orderingOf(stacks);
+  return ordering.kind === 'ordered' ? ordering.order : [];
+}
+
+function orderingOf(stacks: ReadonlyMap<string, StackSettings>) {
+  const lasting = new Map([...stacks].filter(([key, { isEphemeral }]) => !isPattern(key) && !isEphemeral));
+  const edgesOf = ({ needs }: StackSettings) => [...needs.values()].filter((stack) => lasting.has(stack));
+  return topologicalOrder(new Map([...lasting].map(([name, settings]) => [name, edgesOf(settings)])));
+}
+
+/** The names and patterns of the stacks that need this one themselves, sorted. */
+export function stacksNeeding(stacks: ReadonlyMap<string, StackSettings>, stack: string): readonly string[] {
+  return [...stacks].flatMap(([key, { needs }]) => ([...needs.values()].includes(stack) ? key : [])).sort(compareText);
+}
+
 export function readStacks(file: ConfigFile<unknown>): ReadonlyMap<string, StackSettings> {
   const stacks = new Map<string, StackSettings>();
   for (const [name, entry] of file.map(child(file.root, 'stacks'), 'stacks')?.entries ?? []) {
@@ -68,7 +94,56 @@ export function readStacks(file: ConfigFile<unknown>): ReadonlyMap<string, Stack
     const map = file.map(filled(entry.value) ?? mapNode([], entry), `stacks.${name}`);
     if (map !== null) stacks.set(name, readStack(file, `stacks.${name}`, map));
   }
+  checkNeeds(file, stacks);
   return stacks;
+}
+
+/** The entries of `needs`, each with the node that names its stack. */
+function writtenNeeds(needs: TreeNode | null) {
+  return (needs === null ? [] : childrenOf(needs)).map(([key, node]) => {
+    const stack = String(scalarOf(node) ?? '');
+    return { name: typeof key === 'number' ? stack : key, stack, node };
+  });
+}
+
+function readNeeds({ findings }: ConfigFile<unknown>, what: string, node: TreeNode | null): StackSettings['needs'] {
+  const needs = new Map<string, string>();
+  if (node?.kind === 'scalar') findings.add('CONFIG_INVALID', `${what}.needs must be ${NEEDS.expected}.`, node);
+  for (const { name, stack, node: place } of writtenNeeds(node)) {
+    if (stack !== '') needs.set(name, stack);
+    else findings.add('CONFIG_INVALID', `Each entry of ${what}.needs must be the name of a stack.`, place);
+  }
+  return needs;
+}
+
+function checkNeeds({ root, findings }: ConfigFile<unknown>, stacks: ReadonlyMap<string, StackSettings>): void {
+  const needsOf = (name: string) => writtenNeeds(filled(root, 'stacks', name, 'needs'));
+  for (const name of stacks.keys())
+    for (const { stack, node } of needsOf(name)) {
+      const problem = stack === '' ? null : whyNotNeedable(stacks, stack);
+      if (problem !== null)
+        findings.add('CONFIG_INVALID', `Stack ${name} needs ${problem.what}.`, node, { hint: problem.hint });
+    }
+  const ordering = orderingOf(stacks);
+  for (const cycle of ordering.kind === 'cycles' ? ordering.cycles : []) {
+    const place = needsOf(cycle[0] ?? '').find(({ stack }) => stack === cycle[1])?.node ?? null;
+    const hint = 'move the resources that both need to a stack of their own';
+    findings.add('CONFIG_INVALID', `Stacks need each other in a cycle: ${cycle.join(' -> ')}.`, place, { hint });
+  }
+}
+
+function whyNotNeedable(stacks: ReadonlyMap<string, StackSettings>, stack: string) {
+  const quoted = JSON.stringify(stack.slice(0, 100));
+  const settings = stacks.get(stack) ?? entryOfStack(stacks, stack);
+  if (isPattern(stack)) return { what: `${quoted}, which is a pattern`, hint: 'name one lasting stack' };
+  if (settings?.isEphemeral)
+    return { what: `${quoted}, which is ephemeral`, hint: 'move the resources that it uses to a lasting stack' };
+  if (stacks.has(stack)) return null;
+  if (settings !== null)
+    return { what: `${quoted}, which only a pattern matches`, hint: 'give that stack an entry of its own' };
+  const names = [...stacks.keys()].filter((key) => !isPattern(key));
+  const hint = didYouMean(stack, names) ?? `the stacks are ${shortList(names)}`;
+  return { what: `the unknown stack ${quoted}`, hint };
 }
 
 function readStack(file: ConfigFile<unknown>, what: string, map: MapNode): StackSettings {
@@ -83,5 +158,6 @@ function readStack(file: ConfigFile<unknown>, what: string, map: MapNode): Stack
     policies: read('policies', GLOBS.schema()) ?? [],
     guard: readGuard(map, `${what} of infra.yaml`, file.findings),
     isEphemeral: read('ephemeral', SWITCH.schema()) ?? false,
+    needs: readNeeds(file, what, filled(map, 'needs')),
   };
 }

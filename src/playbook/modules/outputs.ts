@@ -7,7 +7,7 @@ import { closePayload } from '../secrets/late-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
 import { withoutDecimals } from '../template/known.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
-import { redacted } from '../template/secrecy.ts';
+import { holdsSecret, redacted } from '../template/secrecy.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
 import { Passing } from './passing.ts';
 
@@ -28,8 +28,14 @@ export class Outputs {
     const renderer = new Renderer(this.#context);
     return [...this.#entries].map(([name, { value: node }]) => {
       const passed = renderer.attempt(node, () => this.#passing.read(node, false));
-      const value = withoutDecimals(passed?.value ?? null);
-      return { name, value: redacted(mapLeaves(value, closePayload)), source: positionOf(node) };
+      const value = mapLeaves(withoutDecimals(passed?.value ?? null), closePayload);
+      return {
+        name,
+        value: redacted(value),
+        ...(holdsSecret(value) && { isSecret: true }),
+        ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
+        source: positionOf(node),
+      };
     });
   }
 

@@ -369,8 +369,8 @@ export class Renderer implements Scope {
   #variable(name: string, path: Path): Operand {
     const { variables, results, executionId } = this.#context;
     const [iter, { sources }] = [this.#iter, this.#loop];
-    // A step that is called `infra` has been looked for already.
-    if (variables.has(name) || name === 'infra') return variables.lookup(name, path);
+    // A step that is called `infra` or `needs` has been looked for already.
+    if (variables.has(name) || name === 'infra' || name === 'needs') return variables.lookup(name, path);
     if (name === 'execution_id' && executionId !== null) return variables.read(executionId, name, path);
     if (name !== 'iter' || iter === null) throw undefinedVariable(name, results.names());
     const value = variables.read(iter, name, path);

@@ -25,6 +25,7 @@ import {
 import { defer } from './deferring.ts';
 import { expandElement, type Iterators, isForm, type ListElement, refuseStrayForm } from './elements.ts';
 import type { Environment } from './environment.ts';
+import { Needs } from './needs.ts';
 
 export interface VariableSources {
   /** The playbook's file. Only workload values written there are templates. */
@@ -37,6 +38,8 @@ export interface VariableSources {
   readonly environment: Environment;
   /** The variable `infra`. A module has that of its `root`. */
   readonly infra?: JsonObject;
+  /** The variable `needs`, if any stack of infra.yaml has a need. A module has that of its `root`. */
+  readonly needs?: Needs | undefined;
   readonly inputs?: InputSource;
   /** For a module: the variables of the playbook that is run. They hold the limits, and the knowledge of secrets. */
   readonly root?: Variables;
@@ -61,6 +64,8 @@ export class Reads extends Set<TreeNode> {
 
 const USES_FILE = /(?<![\w.])files\s*[.[]/;
 const USES_VARIABLE = /(?<![\w.])(?:workload|data|files|env)\s*[.[|}]/;
+const USES_NEEDS = /(?<!\$)\{\{[^}]*(?<![\w.])needs\s*[.[]/;
+const NO_NEEDS = new Needs(new Map(), new Map());
 
 /**
  * `workload`, `data` and `env` of one playbook.
@@ -164,13 +169,18 @@ export class Variables implements Scope {
   lookup(name: string, path: Path): Rendered | Missing {
     if (name === 'env' && this.#sources.root)
       return new Missing("A module can't read `env`", () => 'declare an input, and let the caller pass the variable');
+    if (name === 'needs') return (this.#needs ?? NO_NEEDS).lookup(path, (passed) => this.take(passed));
     const standIn = name === 'env' && path.length === 1 && this.environment.standIn(String(path[0]), this.isTracing);
     if (standIn) return standIn;
     if (name === 'workload') this.#dropOmitted(path);
     const root = name === 'infra' ? (this.#sources.root ?? this).#sources.infra : this.#roots.get(name);
     if (root !== undefined) return this.read(root, name, path);
-    const hint = 'a workload value can use workload, env, infra, and data if the playbook has `data:`';
+    const hint = 'a workload value can use workload, env, infra, needs, and data if the playbook has `data:`';
     throw new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}" in the workload's templates.`, hint);
+  }
+
+  get #needs(): Needs | undefined {
+    return (this.#sources.root ?? this).#sources.needs;
   }
 
   /** Follows a path from a variable's value, and notes the node if it leads into a data file. */
@@ -348,7 +358,8 @@ export class Variables implements Scope {
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;
       // A template for another tool (NoETL's keychain, cloud-init) stays text.
-      if (iter === null && !USES_VARIABLE.test(text)) return text;
+      const isOurs = USES_VARIABLE.test(text) || (this.#needs !== undefined && USES_NEEDS.test(text));
+      if (iter === null && !isOurs) return text;
       throw error.place === null ? new TemplateError(error.code, error.message, error.hint, node) : error;
     }
   }

@@ -1,3 +1,4 @@
+import type { Hint } from '../../core/advice.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import type { SourceLocation } from '../yaml/tree.ts';
 import type { Known } from './known.ts';
@@ -27,14 +28,14 @@ export interface FilterArguments {
 /** The renderer catches this and reports it at the template's position. */
 export class TemplateError extends Error {
   readonly code: Code;
-  readonly hint: string | null;
+  readonly hint: Hint | null;
   /** Set if the fault is not in the template but in a workload value or data file that it reads. */
   readonly place: SourceLocation | null;
 
   constructor(
     code: TemplateError['code'],
     detail: string,
-    hint: string | null = null,
+    hint: Hint | null = null,
     place: SourceLocation | null = null,
   ) {
     super(detail);
@@ -45,7 +46,7 @@ export class TemplateError extends Error {
   }
 }
 
-export function invalid(detail: string, hint: string | null = null): TemplateError {
+export function invalid(detail: string, hint: Hint | null = null): TemplateError {
   return new TemplateError('TEMPLATE_INVALID', detail, hint);
 }
 

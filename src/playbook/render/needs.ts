@@ -1,0 +1,112 @@
+// The variable `needs`: the outputs of the stacks that this one needs.
+import { advice, infra } from '../../core/advice.ts';
+import { shortList } from '../../core/diagnostics.ts';
+import type { Rendered } from '../../core/secrets/secret.ts';
+import type { NeededOutput, NeededStack, NeededStacks } from '../../core/steps/needs.ts';
+import { didYouMean } from '../../core/text/nearest.ts';
+import { unknownOf } from '../../core/values/value.ts';
+import { TemplateError } from '../template/expression.ts';
+import type { Passed } from '../template/passed.ts';
+import { follow, formatPath, Missing, type Path } from '../template/paths.ts';
+
+/** Hands a value to the current template. */
+type Take = (passed: Passed) => Rendered | undefined;
+
+const NOTHING_PUBLISHED: NeededStack = { outputs: new Map(), unlisted: { kind: 'unpublished' } };
+
+export class Needs {
+  readonly #names: ReadonlyMap<string, string>;
+  readonly #stacks: NeededStacks;
+
+  /** `names` leads from the name that templates use to a stack. */
+  constructor(names: ReadonlyMap<string, string>, stacks: NeededStacks) {
+    this.#names = names;
+    this.#stacks = stacks;
+  }
+
+  /** Only a need that the stack lacks is undefined. A `default` must not hide a misspelt or unpublished output. */
+  lookup([first, key, output, ...rest]: Path, take: Take): Rendered | Missing {
+    if (first === undefined)
+      return Object.fromEntries([...this.#names.keys()].map((name) => [name, this.#outline(name, take)]));
+    const name = String(first);
+    if (!this.#names.has(name)) return this.#lacking(name);
+    if (key === undefined) return this.#outline(name, take);
+    if (key !== 'outputs') {
+      const detail = `Only the outputs of ${formatPath(['needs', name])} can be read.`;
+      throw new TemplateError('TEMPLATE_UNDEFINED', detail, `write ${formatPath(['needs', name, 'outputs', key])}`);
+    }
+    if (output === undefined) return this.#all(name, take);
+    const value = this.#read(name, String(output), take);
+    if (value instanceof Missing || rest.length === 0) return value;
+    return follow({ [name]: { outputs: { [output]: value } } }, [name, key, output, ...rest], 'needs', null);
+  }
+
+  #stackOf(name: string): NeededStack & { readonly stack: string } {
+    const stack = this.#names.get(name) ?? name;
+    return { stack, ...(this.#stacks.get(stack) ?? NOTHING_PUBLISHED) };
+  }
+
+  #lacking(name: string): Missing {
+    const hint = () => didYouMean(name, this.#names.keys()) ?? 'add it to needs: of the stack in infra.yaml';
+    return new Missing(`This stack has no need "${name}"`, hint);
+  }
+
+  /** For `needs.net is defined`, which must not fail for an output that the playbook never reads. */
+  #outline(name: string, take: Take): Rendered {
+    const present = [...this.#stackOf(name).outputs].filter(([, { kind }]) => kind === 'value' || kind === 'unread');
+    return { outputs: Object.fromEntries(present.map(([key]) => [key, this.#read(name, key, take) as Rendered])) };
+  }
+
+  #all(name: string, take: Take): Rendered | Missing {
+    const { stack, outputs, unlisted } = this.#stackOf(name);
+    if (outputs.size === 0 && unlisted !== undefined)
+      return templateValue(unlisted, { name, stack, output: null }, take);
+    const all: Record<string, Rendered> = Object.create(null);
+    for (const [output, { kind }] of outputs) {
+      if (kind === 'secret') continue;
+      const value = this.#read(name, output, take);
+      if (value instanceof Missing) return value;
+      all[output] = value;
+    }
+    return { ...all };
+  }
+
+  #read(name: string, output: string, take: Take): Rendered | Missing {
+    const { stack, outputs, unlisted } = this.#stackOf(name);
+    const found = outputs.get(output) ?? unlisted;
+    if (found !== undefined) return templateValue(found, { name, stack, output }, take);
+    const hint = didYouMean(output, outputs.keys()) ?? `its outputs: ${shortList([...outputs.keys()]) || 'none'}`;
+    throw new TemplateError('TEMPLATE_UNDEFINED', `Stack ${stack} has no output "${output}".`, hint);
+  }
+}
+
+interface Wanted {
+  /** Of the need. */
+  readonly name: string;
+  readonly stack: string;
+  /** Null: all of them. */
+  readonly output: string | null;
+}
+
+function templateValue(found: NeededOutput, { name, stack, output }: Wanted, take: Take): Rendered | Missing {
+  const what = output === null ? 'its outputs' : `the output "${output}"`;
+  switch (found.kind) {
+    case 'value':
+      return take({ value: found.value, after: found.after ?? [] }) ?? null;
+    case 'unread':
+      return unknownOf([{ address: `needs.${name}`, path: formatPath(['outputs', ...(output ? [output] : [])]) }]);
+    case 'elsewhere':
+      return new Missing(
+        `This preview has a log of its own, in which stack ${stack} has not published ${what}`,
+        () => "take the value from the preview's workload: `| default(workload.<key>)`",
+      );
+    case 'secret': {
+      const detail = `The output "${output}" of stack ${stack} is a secret, and secrets are not published.`;
+      throw new TemplateError('SECRET_MISPLACED', detail, "output the secret's name, and read the secret by that name");
+    }
+    case 'unpublished': {
+      const hint = advice`apply that stack first: ${infra('apply', '--stack', stack)}`;
+      throw new TemplateError('OUTPUT_NOT_PUBLISHED', `Stack ${stack} has not published ${what}.`, hint);
+    }
+  }
+}
