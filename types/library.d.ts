@@ -2119,6 +2119,11 @@ type OtherService =
   | 'youtubereporting';
 
 type Call =
+  | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersResourcesEnsureCall
+  | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesEnsureCall
+  | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesDeleteCall
+  | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesEnsureCall
+  | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesDeleteCall
   | GoogleCloudbillingProjectsLinkCall
   | GoogleCloudbillingProjectsUnlinkCall
   | GoogleIamAuditConfigsEnsureCall
@@ -2511,6 +2516,36 @@ type ModuleCall =
   | InfraYandexMachineCall
   | InfraYandexPostgresCall
   | OwnModuleCall;
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersResourcesEnsureCall {
+  action: 'google.accesscontextmanager.accessPolicies.servicePerimeters.resources.ensure' | 'google.accesscontextmanager.accessPolicies.servicePerimeters.resources.delete' | 'accessPolicies.servicePerimeters.resources.ensure' | 'accessPolicies.servicePerimeters.resources.delete';
+  input?: GoogleAccesscontextmanagerAccessPoliciesServicePerimetersResourcesEnsureInput | Open;
+  service?: Service<'accesscontextmanager'>;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesEnsureCall {
+  action: 'google.accesscontextmanager.accessPolicies.servicePerimeters.ingressPolicies.ensure' | 'accessPolicies.servicePerimeters.ingressPolicies.ensure';
+  input?: GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesEnsureInput | Open;
+  service?: Service<'accesscontextmanager'>;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesDeleteCall {
+  action: 'google.accesscontextmanager.accessPolicies.servicePerimeters.ingressPolicies.delete' | 'accessPolicies.servicePerimeters.ingressPolicies.delete';
+  input?: GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesDeleteInput | Open;
+  service?: Service<'accesscontextmanager'>;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesEnsureCall {
+  action: 'google.accesscontextmanager.accessPolicies.servicePerimeters.egressPolicies.ensure' | 'accessPolicies.servicePerimeters.egressPolicies.ensure';
+  input?: GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesEnsureInput | Open;
+  service?: Service<'accesscontextmanager'>;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesDeleteCall {
+  action: 'google.accesscontextmanager.accessPolicies.servicePerimeters.egressPolicies.delete' | 'accessPolicies.servicePerimeters.egressPolicies.delete';
+  input?: GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesDeleteInput | Open;
+  service?: Service<'accesscontextmanager'>;
+}
 
 interface GoogleCloudbillingProjectsLinkCall {
   action: 'google.cloudbilling.projects.link' | 'projects.link';
@@ -4862,6 +4897,58 @@ interface InfraYandexPostgresCall {
     /** With `true`, Yandex Cloud refuses to delete the cluster. A cluster that an ephemeral stack creates does not get this protection. */
     deletion_protection?: Flag;
   } | Open;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersResourcesEnsureInput {
+  /** Required. */
+  perimeter?: Scalar;
+  config?: 'status' | 'spec' | Open;
+  /** Required. */
+  resource?: Scalar;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesEnsureInput {
+  /** Required. */
+  perimeter?: Scalar;
+  config?: 'status' | 'spec' | Open;
+  /** Required. */
+  title?: Scalar;
+  /** Required. */
+  ingressFrom?: Mapping<unknown> | Open;
+  /** Required. */
+  ingressTo?: Mapping<unknown> | Open;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersIngressPoliciesDeleteInput {
+  /** Required. */
+  perimeter?: Scalar;
+  config?: 'status' | 'spec' | Open;
+  /** Required. */
+  title?: Scalar;
+  ingressFrom?: Mapping<unknown> | Open;
+  ingressTo?: Mapping<unknown> | Open;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesEnsureInput {
+  /** Required. */
+  perimeter?: Scalar;
+  config?: 'status' | 'spec' | Open;
+  /** Required. */
+  title?: Scalar;
+  /** Required. */
+  egressFrom?: Mapping<unknown> | Open;
+  /** Required. */
+  egressTo?: Mapping<unknown> | Open;
+}
+
+interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEgressPoliciesDeleteInput {
+  /** Required. */
+  perimeter?: Scalar;
+  config?: 'status' | 'spec' | Open;
+  /** Required. */
+  title?: Scalar;
+  egressFrom?: Mapping<unknown> | Open;
+  egressTo?: Mapping<unknown> | Open;
 }
 
 interface GoogleCloudbillingProjectsLinkInput {

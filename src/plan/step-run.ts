@@ -169,7 +169,7 @@ export class StepRun {
   provider: LifecycleProvider | null = null;
   observation: ComparedObservation | null = null;
   history: Target['history'];
-  grants: Target['grants'];
+  entries: Target['entries'];
   /** When the resource was last read, in milliseconds since the epoch. */
   observedAt = 0;
   /** The time of the resource's newest fact before this run, if the log has one. */
@@ -311,7 +311,7 @@ export class StepRun {
       recorded: owned?.lastDesired,
       history: this.history,
       checksUndeclared: this.makesBaseline,
-      grants: this.grants,
+      entries: this.entries,
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
     };

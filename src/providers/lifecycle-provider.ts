@@ -78,8 +78,8 @@ export interface Target {
   readonly interrupted?: ProviderFact | undefined;
   /** The open intent's request, if `findLostOperation` did not find its operation. */
   readonly untraced?: LostRequest | undefined;
-  /** The desired values of the grants that a stack owns or the playbook declares. */
-  readonly grants?: (() => readonly JsonObject[]) | undefined;
+  /** The desired values of the grants and list elements that a stack owns or the playbook declares. */
+  readonly entries?: (() => readonly JsonObject[]) | undefined;
   /** The id that the resource had when the log recorded its deletion. */
   readonly deletedId?: string | undefined;
   /** The URNs that the log has for a cloud id. */

@@ -18,7 +18,7 @@ import { matchesPattern } from '../core/text/pattern.ts';
 import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
-import { ownedGrants } from '../ownership/grants.ts';
+import { ownedEntries } from '../ownership/entries.ts';
 import { hasOtherId, isNameTaken, isRenamable, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
@@ -185,7 +185,7 @@ function ownedSubject(
   const observe: Subject['observe'] = async (peers): Promise<ComparedObservation> => {
     if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
     const opened = await openReader(request, stack, declaration);
-    const target = { ...recordedTarget(declaration, resourceId, owned.memory), grants: () => ownedGrants(ownership) };
+    const target = { ...recordedTarget(declaration, resourceId, owned.memory), entries: () => ownedEntries(ownership) };
     const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
     const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
     return isReplaced ? { kind: 'absent' } : seen;

@@ -411,6 +411,8 @@ export interface ResourceTraits {
   readonly isKey?: boolean;
   /** The resource is a grant: it gives a member access. The provider reads the IAM policy as part of every write. */
   readonly isGrant?: boolean;
+  /** The resource is one element of another resource's list. An update of that resource leaves it alone. */
+  readonly isElement?: boolean;
   /**
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */

@@ -13,7 +13,8 @@ import {
   type Reference,
   referencesIn,
 } from '../../core/values/value.ts';
-import { ownedGrants } from '../../ownership/grants.ts';
+import { isEntry, ownedEntries } from '../../ownership/entries.ts';
+import type { Ownership } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
@@ -86,7 +87,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   const session = context.sessionOf(opened.provider);
   const named = targetOf(context, run);
   run.history = named.history;
-  run.grants = named.grants;
+  run.entries = named.entries;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed' && isRejectedAuth(run, resolved.why))
     return { kind: 'auth_rejected', why: resolved.why };
@@ -186,13 +187,15 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     logged: ownership.model,
     adopts: run.item.reconcile === 'adopt',
     storesNewKey: run.storesNewKey,
-    grants: () => [...ownedGrants(ownership), ...declaredGrants(context)],
+    entries: () => [...ownedEntries(ownership), ...declaredEntries(context, ownership)],
   };
 }
 
-function declaredGrants({ prepared }: PlanContext): readonly JsonObject[] {
-  const grants = [...prepared.declared.values()].filter(({ spec }) => spec.isGrant && spec.kind === 'ensure');
-  return grants.map(({ declaration }) => displayObject(declaration.desired));
+function declaredEntries({ prepared }: PlanContext, ownership: Ownership): readonly JsonObject[] {
+  const entries = [...prepared.declared.values()].filter(
+    ({ spec }) => spec.kind === 'ensure' && isEntry(ownership, spec),
+  );
+  return entries.map(({ declaration }) => displayObject(declaration.desired));
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { ComparedObservation } from '../../core/steps/resource.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
-import { ownedGrants } from '../../ownership/grants.ts';
+import { ownedEntries } from '../../ownership/entries.ts';
 import { recordedTarget } from '../../ownership/readers.ts';
 import type { LifecycleProvider, OperationFinding, Target } from '../../providers/lifecycle-provider.ts';
 import type { Author } from '../facts/log-entries.ts';
@@ -131,7 +131,7 @@ export async function readEvidence(
     declaration: operation === 'update' ? withDroppedLabels(author) : logged.declaration,
     recorded: ownership.model.owned.get(urn)?.lastDesired,
     interrupted: operation === 'delete' ? undefined : fact,
-    grants: () => ownedGrants(ownership),
+    entries: () => ownedEntries(ownership),
     urnsOf: (id: string) => ownership.withId(id).map((owned) => owned.urn),
     deletedId: ownership.model.tombstones.get(urn)?.resource_id,
     pendingCreate: operation === 'create' ? open.operationName : null,

@@ -42,10 +42,15 @@ it('answers yes to an administrator for the example of each documented kind', as
       // Their examples name a policy or a project that does not exist here.
       'accesscontextmanager.accessPolicies.accessLevels',
       'accesscontextmanager.accessPolicies.servicePerimeters',
+      'accesscontextmanager.accessPolicies.servicePerimeters.egressPolicies',
+      'accesscontextmanager.accessPolicies.servicePerimeters.ingressPolicies',
+      'accesscontextmanager.accessPolicies.servicePerimeters.resources',
       'compute.sharedVpcServiceProjects',
       // No predefined role has a permission of their name.
       'firestore.databases.collectionGroups.indexes',
       'serviceusage.serviceIdentities',
-    ].map((kind) => `google.${kind}.ensure unknown`),
+    ]
+      .map((kind) => `google.${kind}.ensure unknown`)
+      .sort(),
   );
 });

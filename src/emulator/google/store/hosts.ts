@@ -11,6 +11,7 @@ import {
   withNumber,
 } from './request.ts';
 import { create, read } from './resources.ts';
+import { PERIMETERS } from './services/accesscontextmanager.ts';
 import { BIGQUERY } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
@@ -177,7 +178,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   accesscontextmanager: {
     keepsZeros: [],
     ...LONG,
-    collections: { accessPolicies: {} },
+    collections: { accessPolicies: {}, servicePerimeters: PERIMETERS },
   },
   artifactregistry: {
     givenParents: ['packages'],

@@ -89,6 +89,8 @@ export interface OrderRules {
   readonly stage: Stage;
   /** The id of the resource's project, or '' if it has none. */
   readonly project?: (desired: ValueObject) => string;
+  /** The id of a project that has to exist first, although the resource is not in it. */
+  readonly afterProject?: (desired: ValueObject) => string;
   /** The API that the project needs for this kind: `pubsub.googleapis.com`. */
   readonly api?: string;
   /** Further APIs through which it is used. They stay enabled while it is kept. */

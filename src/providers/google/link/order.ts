@@ -34,6 +34,10 @@ export class Order {
     const inProjects = written.filter((draft) => draft.project !== '' && !isRead(draft));
     this.#orderFolders(written);
     for (const members of groupBy(inProjects, ({ project }) => project).values()) this.#orderProject(members);
+    for (const draft of written.filter(isEnsure)) {
+      const project = this.#projects.get(draft.resource?.order.afterProject?.(draft.desired) ?? '');
+      if (project !== undefined) this.#edges.addUnlessCyclic(draft, project);
+    }
     this.#orderEnsuresByName(written.filter(isEnsure));
     this.#orderDeletesByName(written.filter(isDelete));
     this.#orderSiblingDeletes(written.filter(isDelete));

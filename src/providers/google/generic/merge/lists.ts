@@ -47,12 +47,14 @@ export function splitShared({ input, fits }: Merger, node: FieldNode, declared: 
   const live = field.isIn('sets') ? distinct(listOf(node.live)) : listOf(node.live);
   const mayBeTheirs = field.rules.lists.shared?.[field.path];
   if (mayBeTheirs === undefined) return { ours: live, foreign: [] };
-  const claimed = [declared, listOf(node.applied)].flatMap((list) => [...pairSurely(field, list, live, fits).values()]);
-  const remembered = input.history?.memory?.dropped?.map(({ path }) => path) ?? [];
+  const { handsOver } = field.rules.lists;
+  const applied = handsOver ? [] : listOf(node.applied);
+  const claimed = [declared, applied].flatMap((list) => [...pairSurely(field, list, live, fits).values()]);
+  const remembered = handsOver ? [] : (input.history?.memory?.dropped?.map(({ path }) => path) ?? []);
   const isForeign = (element: Json, index: number) =>
     !claimed.includes(index) &&
     !remembered.includes(sharedPath(node, element)) &&
-    (mayBeTheirs === true || mayBeTheirs(element, input.declared));
+    (mayBeTheirs === true || mayBeTheirs(element, input.declared, input.numberOf));
   const foreign = live.filter(isForeign).flatMap((element) => copiesOf(element, node));
   return { ours: live.filter((element, index) => !isForeign(element, index)), foreign };
 }

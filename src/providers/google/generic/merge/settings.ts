@@ -193,7 +193,7 @@ class SettingsWalk {
 
   #isTheirs(element: Json, field: Field): boolean {
     const isTheirs = field.rules.lists.shared?.[field.path];
-    return isTheirs === true || isTheirs?.(element, this.#input.declared) === true;
+    return isTheirs === true || isTheirs?.(element, this.#input.declared, this.#input.numberOf) === true;
   }
 
   /** Counts the other elements as left out. */

@@ -136,6 +136,10 @@ interface CompareRules {
   readonly keptByPrune?: ByPath<true | ((declared: JsonObject) => boolean)>;
 }
 
+export type SharedLists = ByPath<
+  true | ((element: Json, declared: JsonObject, numberOf: (projectId: string) => string | undefined) => boolean)
+>;
+
 /** How a list's elements are matched. */
 interface ListRules {
   /** Lists in which a repeated element counts once. Order is ignored in other lists too. */
@@ -147,11 +151,13 @@ interface ListRules {
   /** For elements without keys: the paths by which an edited or moved one is known, the surest first. */
   readonly knownBy?: ByPath<Paths>;
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
-  readonly shared?: ByPath<true | ((element: Json, declared: JsonObject) => boolean)>;
+  readonly shared?: SharedLists;
   /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
   readonly loginKeys?: string;
-  /** The lists that grant steps add to, as `shared` has them. `grants` are those of all resources. */
-  readonly sharedWithGrants?: (name: string, grants: readonly JsonObject[]) => Rules['lists']['shared'];
+  /** The lists that steps of their own add to, as `shared` has them. `entries` are those of all resources. */
+  readonly sharedWithEntries?: (name: string, entries: readonly JsonObject[]) => SharedLists | undefined;
+  /** An element that this step applied earlier stays too, once it is another step's entry. */
+  readonly handsOver?: true;
 }
 
 /** Fields that exclude each other. */

@@ -198,7 +198,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
   const mergeHistory: MergeHistory = {
     recorded,
     history,
-    shared: resource.rules.lists.sharedWithGrants?.(resource.name, target.grants?.() ?? []),
+    shared: resource.rules.lists.sharedWithEntries?.(resource.name, target.entries?.() ?? []),
     droppedLabels: droppedKeys(declaration.fields, 'labels'),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),

@@ -57,8 +57,8 @@ export function effectsOfRequests(planned: ComparedResource, written: readonly s
   return { hasMoved: ({ field, path }) => written.includes(field) && wasPlanned(path) };
 }
 
-export function isConflict({ status }: ApiFailure): boolean {
-  return status === 409 || status === 412;
+export function isConflict({ status, diagnostic: { code } }: ApiFailure): boolean {
+  return status === 409 || status === 412 || (status === 400 && code === 'CONFLICT');
 }
 
 export const UNCONFIRMED = diagnostic(

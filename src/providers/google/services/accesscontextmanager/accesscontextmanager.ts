@@ -5,6 +5,7 @@ import { admitsIf, allowsOnly, guardsUntilDeleted, widening } from '../../../kit
 import { synonyms, within } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { CONFIGS, elementsOfSteps, letsNoMoreThrough, PERIMETER, plainIdentity } from './perimeter-lists.ts';
 
 export const service = describeService('accesscontextmanager', {
   product: 'Access Context Manager',
@@ -69,24 +70,14 @@ const level = refine('accesscontextmanager.accessPolicies.accessLevels', {
   },
 });
 
-const IDENTITIES = ['status', 'spec'].flatMap((config) =>
+const IDENTITIES = CONFIGS.flatMap((config) =>
   within(config, ['ingressPolicies.ingressFrom.identities', 'egressPolicies.egressFrom.identities']),
 );
 
-/** An e-mail address has no case. The subject of a federated principal has. */
-const sameIdentity = synonyms((one) => (/^(user|group|serviceAccount):[^[]+$/.test(one) ? one.toLowerCase() : one));
+const sameIdentity = synonyms(plainIdentity);
+const CROSSES = exemptsBeyond(letsNoMoreThrough);
 
-/** In a perimeter's rule a further key lets more through, so both rules must have the same ones. */
-const CROSSES = exemptsBeyond((known, rule) =>
-  ['ingressFrom', 'ingressTo', 'egressFrom', 'egressTo'].every((part) => {
-    const [former, now] = [objectOf(objectOf(known)[part]), objectOf(objectOf(rule)[part])];
-    const settled = former['identityType'] === 'ANY_IDENTITY' ? ['identityType', 'identities'] : [];
-    const [had, has] = [omit(former, settled), omit(now, settled)];
-    return Object.keys(has).every((key) => key in had) && selectsNoMore(had, has);
-  }),
-);
-
-const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters', {
+const perimeter = refine(PERIMETER, {
   example: {
     policy: POLICY,
     name: 'data',
@@ -96,7 +87,11 @@ const perimeter = refine('accesscontextmanager.accessPolicies.servicePerimeters'
   naming: { templates: '{policy}/servicePerimeters/{name}' },
   changes: { knownInDepth: true, fixed: ['perimeterType'] },
   compare: { same: Object.fromEntries(IDENTITIES.map((path) => [path, sameIdentity])) },
-  lists: { sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'] },
+  lists: {
+    sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'],
+    sharedWithEntries: elementsOfSteps,
+    handsOver: true,
+  },
   lock: { per: 'run', with: 'accessPolicies' },
   dangers: {
     'status.resources': [

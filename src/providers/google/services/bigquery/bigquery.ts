@@ -42,7 +42,7 @@ const dataset = refine('bigquery.datasets', {
       'access.groupByEmail': ignoreCase,
     },
   },
-  lists: { sets: ['access'], sharedWithGrants: grantedEntries },
+  lists: { sets: ['access'], sharedWithEntries: grantedEntries },
   requests: { rewrite: guardingAccess },
   dangers: {
     defaultTableExpirationMs: expiresAfter,

@@ -1,0 +1,385 @@
+// A perimeter's projects, networks and rules as steps of their own. Google has no method for one element, so a step
+// reads the perimeter and writes the whole list back under its etag.
+import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { textsIn, valueAt } from '../../../../core/paths.ts';
+import { REDACTED } from '../../../../core/secrets/redaction.ts';
+import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
+import { inlineValue } from '../../../../core/text/inline-value.ts';
+import {
+  displayObject,
+  isKnown,
+  isUnknown,
+  type Json,
+  type JsonObject,
+  jsonEquals,
+  lazily,
+  listOf,
+  objectOf,
+  omit,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import {
+  choiceField,
+  type InputField,
+  type LinkProblem,
+  mapField,
+  problem,
+  readInput,
+  textField,
+} from '../../../kit/inputs.ts';
+import { guardsUntilDeleted, isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
+import type { Target, WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import { apiAction, linkName } from '../../definition/api-action.ts';
+import {
+  type LinkedStep,
+  type ResourceDefinition,
+  resultShape,
+  type Writing,
+} from '../../definition/define-resource.ts';
+import { projectIdFormat } from '../../definition/inputs.ts';
+import { Validator } from '../../generic/input/validate.ts';
+import { ApiKind } from '../../generic/model/collections.ts';
+import { Field } from '../../generic/model/field.ts';
+import { NO_RULES } from '../../generic/model/refine.ts';
+import { numberedName } from '../../generic/read/lookups.ts';
+import { nameSegments, projectUrn } from '../../names.ts';
+import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
+import type { Answer, Reads } from '../../reads/reads.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { failed, noop, notSent } from '../../writes/results.ts';
+import {
+  CONFIGS,
+  idOf,
+  keyOf,
+  type List,
+  letsNoMoreThrough,
+  numberedIn,
+  PERIMETER,
+  plainRule,
+  projectIdIn,
+  SIDES,
+} from './perimeter-lists.ts';
+
+const SERVICE = 'accesscontextmanager';
+const API = `${SERVICE}.googleapis.com`;
+const UPDATE = ['accesscontextmanager.servicePerimeters.update'];
+/** Attempts at a perimeter that others keep changing. */
+const MAX_ROUNDS = 8;
+const COMPUTE = '//compute.googleapis.com/';
+const NETWORK = /^\/\/compute\.googleapis\.com\/(projects\/[^/]+)\/global\/networks\/[^/]+$/;
+const EXAMPLE = 'accessPolicies/1001/servicePerimeters/data';
+
+const PERIMETER_FIELD = textField('perimeter', {
+  required: true,
+  rule: (name) =>
+    /^accessPolicies\/\d+\/servicePerimeters\/\w[\w-]*$/.test(name)
+      ? null
+      : `"${name}" is not a perimeter; expected accessPolicies/<number>/servicePerimeters/<name>.`,
+});
+const CONFIG_FIELD = choiceField('config', CONFIGS, { isStatic: true });
+
+const RESOURCE_FIELD = textField('resource', {
+  required: true,
+  normalize: (text) =>
+    text.includes('/')
+      ? text.replace(/^(?:https:\/\/\w+\.googleapis\.com\/compute\/\w+\/)?(?=projects\/[^/]+\/global\/)/, COMPUTE)
+      : `projects/${text}`,
+  rule: (name) =>
+    NETWORK.test(name) || (name.startsWith('projects/') && projectIdFormat(name.slice('projects/'.length)) === null)
+      ? null
+      : `"${name}" is neither a project nor a network; expected projects/<id> or projects/<id>/global/networks/<name>.`,
+});
+
+const TITLE_FIELD = textField('title', {
+  required: true,
+  rule: (title) => (title.length <= 100 ? null : 'The "title" of a rule can have at most 100 characters.'),
+});
+
+const perimeterSchema = lazily(() => new ApiKind(PERIMETER, () => NO_RULES).collections().map(Field.of));
+
+/** One half of a rule, which the API table checks. */
+function sideField(list: List, side: string): InputField {
+  const field = mapField(side, (value, path) => {
+    const validator = new Validator(`${PERIMETER}.${list}`);
+    const schema = perimeterSchema()[0]?.at('status').at(list).item.at(side);
+    const read = schema === undefined ? value : validator.value(value, schema, path);
+    return { value: read, problems: validator.problems };
+  });
+  return { ...field, required: true };
+}
+
+/** A rule is shown and recorded whole, and it is sent as written. */
+function refusedValues(values: ValueObject): LinkProblem[] {
+  return Object.entries(values).flatMap(([key, value]) => {
+    const texts = textsIn(value);
+    if (texts.some((text) => text.includes(REDACTED)))
+      return problem([key], `"${key}" takes no secret.`, 'SECRET_MISPLACED', 'use a public value');
+    const byId = /(From|To)$/.test(key) ? texts.find((text) => /^projects\/[a-z][^/]*$/.test(text)) : undefined;
+    const hint = 'write projects/<number>, or "{{ steps.<step>.resource.name }}" of a step for the project';
+    return byId ? problem([key], `A rule takes a project only by its number, not as ${byId}.`, undefined, hint) : [];
+  });
+}
+
+type Own = Pick<ResourceDefinition, 'noun' | 'notes' | 'example'> & Partial<ResourceDefinition>;
+
+/** `key` identifies the element, and `sides` are its other fields. */
+function elementKind(list: List, key: InputField, sides: readonly InputField[], own: Own): ResourceDefinition {
+  const type = `${PERIMETER}.${list}`;
+  const prefix = `google:${SERVICE}:${type.slice(SERVICE.length + 1)}:`;
+  const identity = [PERIMETER_FIELD, CONFIG_FIELD, key];
+  const sideKeys = sides.map((side) => side.key);
+  const fields: Declaration['fields'] = Object.fromEntries([
+    ...identity.map((one) => [one.key, 'identity']),
+    ...sideKeys.map((side) => [side, 'mutable']),
+  ]);
+  const action = (kind: 'ensure' | 'delete', input: readonly InputField[]) => {
+    const desired = (values: ValueObject) => ({ config: 'status', ...omit(values, kind === 'ensure' ? [] : sideKeys) });
+    const reparse = (late: ValueObject) => {
+      const { values, problems } = readInput(input, late);
+      return { desired: desired(values), problems: [...problems, ...refusedValues(values)] };
+    };
+    return { ...apiAction(fields, { name: `${type}.${kind}`, kind, input, desired, check: refusedValues }), reparse };
+  };
+  const element = new Element(list);
+  return {
+    type,
+    service: SERVICE,
+    fields,
+    result: resultShape(['perimeter', 'config', key.key], sideKeys),
+    actions: [
+      action('ensure', [...identity, ...sides]),
+      action('delete', [...identity, ...sides.map((side) => ({ ...side, required: false }))]),
+    ],
+    traits: { isElement: true },
+    // No `project`: Google charges these requests to the quota project, and not to the project that joins.
+    order: {
+      stage: 'resource',
+      api: API,
+      parent: perimeterOf,
+      afterProject: (desired) => projectOf(desired).slice('projects/'.length),
+      references: (desired) => textsIn(omit(desired, ['config', 'title'])),
+    },
+    permissions: { create: UPDATE, update: UPDATE, delete: UPDATE, read: [`${SERVICE}.servicePerimeters.get`] },
+    urn: (desired) => (identity.every((one) => isKnown(desired[one.key] ?? null)) ? prefix + pathOf(desired) : null),
+    linkSteps: linkName('perimeter', PERIMETER),
+    places: (desired) => ({ perimeter: desired['perimeter'] }),
+    fromForeign: (urn, desired) => (urn.startsWith(prefix) ? { urn, desired } : null),
+    containers: (_urn, desired) => [perimeterOf(desired)],
+    removal: (desired) => ({ input: omit(desired, sideKeys) }),
+    observe: element.observe,
+    requests: (context) => [element.shownRequest(context)],
+    // The lock of the policy's other kinds.
+    batchKey: () => `${SERVICE}:accessPolicies`,
+    batchLimit: () => 1,
+    write: (operation, writing) => element.write(operation, writing),
+    ...own,
+  };
+}
+
+function perimeterOf(desired: ValueObject): string {
+  return textAt(desired, 'perimeter');
+}
+
+/** A project comes first, as in other URNs, so that its id and its number are known as one resource. */
+function pathOf(desired: ValueObject): string {
+  const within = `${perimeterOf(desired)}/${textAt(desired, 'config')}`;
+  if ('title' in desired) return `${within}/${textAt(desired, 'title')}`;
+  return `${textAt(desired, 'resource').replace(COMPUTE, '')}/${within}`;
+}
+
+/** `projects/<id or number>`, also of a network. */
+function projectOf(desired: ValueObject): string {
+  const resource = textAt(desired, 'resource');
+  return NETWORK.exec(resource)?.[1] ?? resource;
+}
+
+/** Reads and writes the elements of one list. */
+class Element {
+  readonly #list: List;
+  readonly #sides: readonly string[];
+
+  constructor(list: List) {
+    this.#list = list;
+    this.#sides = list === 'resources' ? [] : SIDES[list];
+  }
+
+  readonly observe = async (target: Target, reads: Reads): Promise<Observation> => {
+    const { desired, pending } = target;
+    const late = ['perimeter', 'resource', 'title'].find((key) => isUnknown(desired[key]));
+    if (isInsidePending(target) || (late !== undefined && pending.size > 0)) return ABSENT;
+    if (late !== undefined) return placeUnknown(target, late);
+    const perimeter = await readPerimeter(desired, reads);
+    if (perimeter.kind === 'failed' && perimeter.status !== 404) return unreadable(perimeter, target);
+    if (perimeter.kind === 'failed')
+      return { kind: 'absent', warnings: pending.size > 0 ? [] : [noPerimeter(desired)] };
+    const key = await liveKey(desired, target.resourceId, reads);
+    if (key.kind === 'failed') return pending.size > 0 ? ABSENT : invisible(key, target, projectOf(desired));
+    const live = this.#elementsIn(perimeter.value, desired).find((one) => keyOf(one) === key.value);
+    if (live === undefined) return ABSENT;
+    const declared = displayObject(desired);
+    const sides = this.#sides.map((side) => {
+      const [ours = null, theirs = {}] = [declared[side], objectOf(live)[side]];
+      return [side, side in declared && jsonEquals(plainRule(ours), plainRule(theirs)) ? ours : theirs];
+    });
+    const actual = { ...declared, ...Object.fromEntries(sides) };
+    return found(this.#list === 'resources' ? { ...actual, resource: key.value } : actual, {
+      id: idOf(perimeterOf(desired), textAt(desired, 'config'), this.#list, key.value),
+      actual,
+      blockers: this.#whyOfPerimeter(target, key.value),
+    });
+  };
+
+  /** An element that the perimeter's own step lists belongs to that step. */
+  #whyOfPerimeter({ desired, logged, declaration }: Target, key: string): Diagnostic[] {
+    const owner = logged?.owned.get(`google:${SERVICE}:accessPolicies.servicePerimeters:${perimeterOf(desired)}`);
+    const names = [key, textAt(desired, 'resource')];
+    const listed = this.#elementsIn(objectOf(owner?.lastDesired), desired).some((one) => names.includes(keyOf(one)));
+    if (owner === undefined || !listed) return [];
+    const detail = `The perimeter's own step, in stack ${JSON.stringify(owner.stack)}, declares it too.`;
+    const hint = advice`Remove it from that step and apply that first, or give it up here: ${infra('forget', declaration.urn ?? SOME_URN)}`;
+    return [diagnostic('NOT_OURS', detail, { hint })];
+  }
+
+  #elementsIn(perimeter: JsonObject, desired: ValueObject): readonly Json[] {
+    return listOf(valueAt(perimeter, `${textAt(desired, 'config')}.${this.#list}`));
+  }
+
+  shownRequest(context: ChangeContext): ApiRequest {
+    const declared = displayObject(context.desired);
+    const key = textAt(declared, 'resource') || textAt(declared, 'title');
+    const shown = projectIdIn(key) === undefined ? key : `(the number of ${key})`;
+    return this.#request(context, shown, ['(the other elements, as read)']);
+  }
+
+  #request({ change, desired }: ChangeContext, key: string, live: readonly Json[], etag = ''): ApiRequest {
+    const declared = displayObject(desired);
+    const config = textAt(declared, 'config');
+    const element = this.#list === 'resources' ? key : omit(declared, ['perimeter', 'config']);
+    const others = live.filter((one) => keyOf(one) !== key);
+    const position = live.findIndex((one) => keyOf(one) === key);
+    const elements = change === 'delete' ? others : others.toSpliced(position < 0 ? live.length : position, 0, element);
+    return {
+      service: API,
+      method: 'PATCH',
+      path: `v1/${isKnown(desired['perimeter'] ?? null) ? nameSegments(perimeterOf(desired)) : perimeterOf(declared)}`,
+      query: { updateMask: `${config}.${this.#list}` },
+      body: {
+        [config]: { [this.#list]: elements },
+        ...(config === 'spec' && { useExplicitDryRunSpec: true }),
+        ...(etag !== '' && { etag }),
+      },
+    };
+  }
+
+  async write(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+    const { CheckedWrite } = await import('../../writes/checked-write.ts');
+    const { readAgain, whyNotToSend } = await import('../../writes/rereading.ts');
+    const { backOff } = await import('../../writes/writing.ts');
+    const { isConflict } = await import('../../generic/write/write-verdicts.ts');
+    const checked = new CheckedWrite(operation, writing);
+    const { desired, change, pendingOperation, observation } = operation;
+    const { observe } = this;
+    for (let round = 1; round <= MAX_ROUNDS; round += 1) {
+      // All three reads share one answer, so the list that is checked is the list that is sent.
+      const reads = checked.reads();
+      const perimeter = await readPerimeter(desired, reads);
+      if (perimeter.kind === 'failed')
+        return perimeter.status === 404 && change === 'delete' ? noop() : failed(operation, perimeter.why);
+      const key = await liveKey(desired, observation?.id, reads);
+      if (key.kind === 'failed') return failed(operation, key.why);
+      const now = await readAgain(operation, observe, reads);
+      if (pendingOperation === null) {
+        if (change === 'delete' && now.kind === 'absent') return noop();
+        if (change !== 'delete' && now.kind === 'present' && now.change.kind === 'none') return noop(now);
+        const whyNot = whyNotToSend(operation, now);
+        if (whyNot) return notSent(operation, whyNot);
+      }
+      const live = this.#elementsIn(perimeter.value, desired);
+      const request = this.#request(operation, key.value, live, textAt(perimeter.value, 'etag'));
+      const sent = await checked.send(request, { observe, operations: { prefix: 'v1/' } });
+      const isOvertaken = sent.kind === 'refused' && pendingOperation === null && isConflict(sent.failure);
+      if (!isOvertaken || sent.failure.diagnostic.code === 'ALREADY_EXISTS') return checked.conclude(sent, observe);
+      await backOff(writing, round);
+    }
+    const detail = `Somebody else changed the access policy in each of ${MAX_ROUNDS} attempts.`;
+    return failed(operation, diagnostic('CONFLICT', detail, { retryable: true, hint: 'Run again.' }));
+  }
+}
+
+function readPerimeter(desired: ValueObject, reads: Reads): Promise<Answer<JsonObject>> {
+  return reads.get({ service: API, method: 'GET', path: `v1/${nameSegments(perimeterOf(desired))}` });
+}
+
+/** The element's key as Google has it. A project keeps its number, so the log's `id` saves the read. */
+async function liveKey(desired: ValueObject, id: string | null | undefined, reads: Reads): Promise<Answer<string>> {
+  const resource = textAt(desired, 'resource');
+  if (projectIdIn(resource) === undefined) return { kind: 'ok', value: resource || textAt(desired, 'title') };
+  const numbered = numberedIn(id);
+  return numbered === undefined ? await numberedName(resource, reads) : { kind: 'ok', value: numbered };
+}
+
+function noPerimeter(desired: ValueObject): Diagnostic {
+  const hint = 'Correct "perimeter", or apply the stack that makes it first.';
+  return diagnostic('NOT_FOUND', `${perimeterOf(desired)} does not exist.`, { severity: 'warning', hint });
+}
+
+/** A project's step declares its id, so the element has its URN before the project has a number. */
+function linkProject(desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined): ValueObject {
+  const value = desired['resource'];
+  const [ref] = isUnknown(value) && value.parts?.length === 1 ? value.refs : [];
+  const step = ref !== undefined && /^resource(_id|\.name)?$/.test(ref.path) ? stepAt(ref.address) : undefined;
+  const id = step?.resource?.order.stage === 'creation' ? step.desired['project_id'] : undefined;
+  return typeof id === 'string' ? { ...desired, resource: `projects/${id}` } : desired;
+}
+
+const isEnforced = (fields: JsonObject) => fields['config'] === 'status';
+
+const member = elementKind('resources', RESOURCE_FIELD, [], {
+  noun: 'perimeter member',
+  notes:
+    "One project or VPC network of a service perimeter. `resource` takes a project's id or number. `config: spec` adds it to the dry run. The other members stay.",
+  words: { subject: '{resource} of {perimeter}', verbs: ['add', 'remove'] },
+  example: { perimeter: EXAMPLE, resource: 'projects/acme-web' },
+  // A deleted project stays in the list, and a kept one must stay guarded.
+  traits: { isElement: true, isUpkeep: true, endsWithContainer: false },
+  dangers: { resource: guardsUntilDeleted('the perimeter no longer guards it', isEnforced) },
+  linkSteps: (desired, stepAt) => linkProject(linkName('perimeter', PERIMETER)(desired, stepAt), stepAt),
+  places: (desired) => ({ perimeter: desired['perimeter'], resource: projectOf(desired) }),
+  containers: (_urn, desired) => [perimeterOf(desired), projectUrn(projectOf(desired).slice('projects/'.length))],
+});
+
+function ruleKind(list: keyof typeof SIDES, direction: string, example: JsonObject): ResourceDefinition {
+  const sides = SIDES[list];
+  const crosses = wideningOfWhole((had, has) => {
+    if (!isEnforced(has) || (!isEmptySide(had) && letsNoMoreThrough(had, has))) return [];
+    const rule = inlineValue(omit(has, ['perimeter', 'config', 'title']));
+    return [`it lets ${isEmptySide(had) ? 'requests' : 'more requests'} through the perimeter: ${rule}`];
+  }, 'protection-off');
+  const fields = sides.map((side) => sideField(list, side));
+  return elementKind(list, TITLE_FIELD, fields, {
+    noun: `perimeter ${direction} rule`,
+    notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` have the API's fields, and are managed whole. \`config: spec\` adds it to the dry run. The other rules stay.`,
+    words: { subject: '{title} of {perimeter}', verbs: ['add', 'remove'] },
+    example: { perimeter: EXAMPLE, ...example },
+    dangers: { title: crosses },
+  });
+}
+
+const IDENTITIES = ['serviceAccount:deployer@acme-ci.iam.gserviceaccount.com'];
+const OPERATIONS = [{ serviceName: 'storage.googleapis.com', methodSelectors: [{ method: '*' }] }];
+
+export const kind = [
+  member,
+  ruleKind('ingressPolicies', 'ingress', {
+    title: 'deployer',
+    ingressFrom: { identities: IDENTITIES, sources: [{ accessLevel: '*' }] },
+    ingressTo: { resources: ['*'], operations: OPERATIONS },
+  }),
+  ruleKind('egressPolicies', 'egress', {
+    title: 'exports',
+    egressFrom: { identities: IDENTITIES },
+    egressTo: { resources: ['projects/555000111222'], operations: OPERATIONS },
+  }),
+];

@@ -1,0 +1,216 @@
+import { expect, it } from 'vitest';
+import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../../../support/e2e/cloud.ts';
+import { google, project, type Step } from '../../../../support/e2e/playbooks.ts';
+import { applySteps, FOREIGN_PROJECT, openProject, PROJECT } from '../../../../support/e2e/resources.ts';
+import { confirmed, deviations, expectGuarded, planSteps, refusalOf } from '../../../../support/e2e/verbs.ts';
+
+const KIND = 'accesscontextmanager.accessPolicies.servicePerimeters';
+const NET = { stack: 'net' };
+const OWN = 'projects/555';
+const OWN_RULE = {
+  title: 'admins',
+  ingressFrom: { identityType: 'ANY_USER_ACCOUNT' },
+  ingressTo: { resources: ['*'] },
+};
+const FROM = { identities: ['serviceAccount:ci@acme-logs.iam.gserviceaccount.com'], sources: [{ accessLevel: '*' }] };
+const RULE = { title: 'ci', ingressFrom: FROM, ingressTo: { resources: ['*'] } };
+
+const owner = (status: object, rest = {}) => [
+  google('policy', 'accesscontextmanager.accessPolicies.ensure', { parent: ORG, title: 'default' }),
+  google('perimeter', `${KIND}.ensure`, {
+    policy: '{{ steps.policy.resource.name }}',
+    name: 'prod',
+    title: 'Production',
+    status: { restrictedServices: ['storage.googleapis.com'], ...status },
+    ...rest,
+  }),
+];
+
+/** A perimeter of the stack `net`, and the steps with which the stack `prod` adds to it. */
+async function openPerimeter(status: object = { resources: [OWN], ingressPolicies: [OWN_RULE] }, rest = {}) {
+  const cloud = await openProject();
+  const { writes } = await applySteps(cloud, owner(status, rest), NET);
+  const perimeter = `${/accessPolicies\/\d+/.exec(writes.at(-1)?.path ?? '')}/servicePerimeters/prod`;
+  const call = (method: string, query = '', body?: object) =>
+    cloud.outOfBand(method, `/v1/${perimeter}${query}`, body, 'accesscontextmanager');
+  return {
+    cloud,
+    number: cloud.projectOf('acme-logs').name,
+    member: (input = {}) => google('member', `${KIND}.resources.ensure`, { perimeter, resource: PROJECT, ...input }),
+    rule: (input = {}) => google('rule', `${KIND}.ingressPolicies.ensure`, { perimeter, ...RULE, ...input }),
+    live: () => call('GET') as Promise<Record<string, unknown>>,
+    setByHand: (list: string, elements: unknown[]) =>
+      call('PATCH', `?updateMask=status.${list}`, { status: { [list]: elements } }),
+  };
+}
+
+async function planOwner(cloud: Cloud, steps: readonly Step[], ...flags: string[]) {
+  cloud.write({ steps, defaults: { ...NET, poll: { interval_ms: 1 } } });
+  return (await cloud.plan(...flags)).plan;
+}
+
+const dangersOf = (step: object) => (step as { dangers?: string[] }).dangers ?? [];
+
+it("adds, changes, prunes and destroys its own elements, and leaves the owner's alone", async () => {
+  const { cloud, number, member, rule, live } = await openPerimeter();
+  const { plan, writes } = await applySteps(cloud, [member(), rule()]);
+  expect(plan.steps.map(dangersOf)).toEqual([[], ['protection-off']]);
+  expect(writes.map(({ body }) => body)).toMatchObject([{ etag: expect.any(String) }, { etag: expect.any(String) }]);
+  expect(await live()).toMatchObject({ status: { resources: [OWN, number], ingressPolicies: [OWN_RULE, RULE] } });
+
+  const narrow = { ingressTo: { resources: [number] } };
+  await applySteps(cloud, [member(), rule(narrow)]);
+  const pruned = await planSteps(cloud, [rule(narrow)], '--prune');
+  expect(pruned.steps.flatMap(dangersOf)).toContain('protection-off');
+  expectExit(await cloud.apply(pruned.digest, '--prune'), 0);
+  expect(await live()).toMatchObject({ status: { resources: [OWN], ingressPolicies: [OWN_RULE, narrow] } });
+  await confirmed(cloud, 'destroy');
+  expect(await live()).toMatchObject({ status: { resources: [OWN], ingressPolicies: [OWN_RULE] } });
+});
+
+it.each([
+  ['declares the lists', { resources: [OWN], ingressPolicies: [OWN_RULE] }, { resources: [], ingressPolicies: [] }],
+  ['drops the lists', { resources: [OWN], ingressPolicies: [OWN_RULE] }, {}],
+  ['never had the lists', {}, {}],
+])('survives an update by an owner that %s, and is no drift of it', async (_, before, after) => {
+  const { cloud, number, member, rule, live } = await openPerimeter(before);
+  await applySteps(cloud, [member(), rule()]);
+  cloud.deny('/v3/projects/acme-logs');
+  await planOwner(cloud, owner(before));
+  expect(await deviations(cloud)).toEqual([]);
+  const restrictedServices = ['bigquery.googleapis.com'];
+  const plan = await planOwner(cloud, owner({ ...after, restrictedServices }), '--prune');
+  expectExit(await cloud.apply(plan.digest, '--prune'), 0);
+  expect((await live())['status']).toEqual({ restrictedServices, resources: [number], ingressPolicies: [RULE] });
+  expect(await deviations(cloud)).toEqual([]);
+});
+
+it('does not shelter an element that no step has', async () => {
+  const { cloud, number, member, live, setByHand } = await openPerimeter();
+  await applySteps(cloud, [member()]);
+  await setByHand('resources', [OWN, number, 'projects/666']);
+  await applySteps(cloud, owner({ resources: [OWN] }), NET);
+  expect(await live()).toMatchObject({ status: { resources: [OWN, number] } });
+});
+
+it("moves from the owner's list to a step without leaving the perimeter", async () => {
+  const { cloud, number, member, rule } = await openPerimeter();
+  await applySteps(cloud, owner({ resources: [number], ingressPolicies: [RULE] }), NET);
+  const moved = await applySteps(cloud, [...owner({ resources: [], ingressPolicies: [] }), member(), rule()], NET);
+  expect(moved.writes).toEqual([]);
+});
+
+it("does not change a rule that the owner's step declares", async () => {
+  const { cloud, rule } = await openPerimeter();
+  const step = stepAt(await planSteps(cloud, [rule({ title: 'admins' })]), 'rule');
+  expect([step.change, codesOf(step.diagnostics)]).toEqual(['blocked', ['NOT_OURS']]);
+});
+
+it.each(['{{ steps.team.resource.name }}', 'acme-team'])(
+  'puts the new project %s into a new perimeter in one apply, and destroys both',
+  async (resource) => {
+    const cloud = await openProject(1);
+    const perimeter = '{{ steps.perimeter.resource.name }}';
+    const steps = [
+      google('member', `${KIND}.resources.ensure`, { perimeter, resource }),
+      google('out', `${KIND}.egressPolicies.ensure`, {
+        perimeter,
+        title: 'out',
+        egressFrom: { identityType: 'ANY_IDENTITY' },
+        egressTo: { resources: ['{{ steps.team.resource.name }}'] },
+      }),
+      ...owner({ resources: [] }),
+      project('team', { project_id: 'acme-team', parent: ORG }),
+    ];
+    const { writes } = await applySteps(cloud, steps, { protect: false, guard: { require_org: ORG } });
+    const resources = [cloud.projectOf('acme-team').name];
+    expect(writes.map(({ body }) => body)).toContainEqual({ status: { resources }, etag: expect.any(String) });
+    expect(await deviations(cloud)).toEqual([]);
+    await confirmed(cloud, 'destroy');
+    expect(cloud.projectOf('acme-team').state).toBe('DELETE_REQUESTED');
+  },
+);
+
+it('keeps a protected project in its perimeter, until its own step goes', async () => {
+  const { cloud, member, live } = await openPerimeter();
+  const team = project('team', { project_id: 'acme-team', parent: ORG });
+  await applySteps(cloud, [team, member({ resource: 'acme-team' })]);
+  expect(await confirmed(cloud, 'destroy', 2)).toEqual([]);
+  expectExit(await cloud.apply((await planSteps(cloud, [team], '--prune')).digest, '--prune'), 0);
+  expect(await live()).toMatchObject({ status: { resources: [OWN] } });
+});
+
+it.each(['member', 'rule'] as const)("keeps a perimeter that has another stack's %s", async (which) => {
+  const { cloud, ...steps } = await openPerimeter();
+  await applySteps(cloud, [steps[which]()]);
+  const plan = await planOwner(cloud, [{ step: 'end' }], '--prune');
+  expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
+});
+
+it('is one resource by the id and by the number of its project', async () => {
+  const { cloud, number, member } = await openPerimeter();
+  await applySteps(cloud, [member()]);
+  const plan = await planSteps(cloud, [member({ resource: number })], '--prune');
+  expect(plan.steps.map(({ change }) => change)).toEqual(['none']);
+});
+
+it('adds a network, and writes to the dry run', async () => {
+  const { cloud, member, rule, live } = await openPerimeter({}, { useExplicitDryRunSpec: true });
+  const network = `${PROJECT}/global/networks/main`;
+  const { plan } = await applySteps(cloud, [member({ config: 'spec', resource: network }), rule({ config: 'spec' })]);
+  expect(plan.steps.flatMap(dangersOf)).toEqual([]);
+  expect((await live())['spec']).toEqual({
+    resources: [`//compute.googleapis.com/${network}`],
+    ingressPolicies: [RULE],
+  });
+});
+
+it('shows in drift, but not for order or case', async () => {
+  const { cloud, member, rule, setByHand } = await openPerimeter();
+  await applySteps(cloud, [
+    member(),
+    rule({ ingressFrom: { identities: ['user:Ann@acme.example', 'user:bo@acme.example'] } }),
+  ]);
+  const ingressFrom = { identities: ['user:bo@acme.example', 'user:ann@acme.example'] };
+  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, ingressFrom }]);
+  expect(await deviations(cloud)).toEqual([]);
+  await setByHand('ingressPolicies', [OWN_RULE, { ...RULE, ingressFrom: { ...ingressFrom, sources: FROM.sources } }]);
+  await setByHand('resources', [OWN]);
+  expect((await deviations(cloud)).toSorted()).toEqual(['missing', 'modified ingressFrom']);
+});
+
+it('keeps what another writer added between its read and its write', async () => {
+  const { cloud, number, member, live, setByHand } = await openPerimeter();
+  const { digest } = await planSteps(cloud, [member()]);
+  const body = await live();
+  await setByHand('resources', [OWN, 'projects/777']);
+  for (const nth of [1, 2])
+    cloud.emulator.addFault({
+      method: 'GET',
+      path: `/v1/${body['name']}`,
+      nth,
+      action: { kind: 'respond', status: 200, body },
+    });
+  expectExit(await cloud.apply(digest), 0);
+  expect(cloud.writes).toHaveLength(2);
+  expect(await live()).toMatchObject({ status: { resources: [OWN, 'projects/777', number] } });
+});
+
+it('obeys a guard', async () => {
+  const { cloud, member } = await openPerimeter();
+  cloud.resetRequests();
+  await expectGuarded(cloud, member({ resource: FOREIGN_PROJECT }));
+});
+
+it('refuses bad input', async () => {
+  const { cloud, member, rule } = await openPerimeter();
+  const cases = [
+    [member({ perimeter: 'prod' }), 'INVALID_VALUE'],
+    [member({ resource: 'folders/1' }), 'INVALID_VALUE'],
+    [member({ config: 'dry' }), 'INVALID_VALUE'],
+    [rule({ title: null }), 'MISSING_KEY'],
+    [rule({ ingressFrom: { identity: [] } }), 'UNKNOWN_KEY'],
+    [rule({ ingressTo: { resources: [PROJECT] } }), 'INVALID_VALUE'],
+  ] as const;
+  for (const [step, code] of cases) expect(await refusalOf(cloud, [step])).toMatchObject([{ code }]);
+});
