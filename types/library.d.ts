@@ -635,6 +635,7 @@ export interface Plan {
     name: string;
     sha256: string;
   }>;
+  other_stacks?: Array<string>;
   batches: Array<{
     request: string;
     addresses: Array<string>;
@@ -676,7 +677,7 @@ export interface Plan {
       accepted: unknown;
       left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | 'pending' | null;
       shared_with: Array<string>;
-      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
     }>;
     files: Array<string>;
     diff: string;
@@ -772,12 +773,12 @@ export interface PlannedStep {
     path: string;
     before: unknown;
     actual: unknown;
-    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
   }>;
   kind: string | null;
-  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
   danger_details: Array<{
-    name: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
+    name: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
     path: string | null;
     text: string;
   }>;
@@ -802,6 +803,7 @@ export interface ApplyReport {
     name: string;
     sha256: string;
   }>;
+  other_stacks?: Array<string>;
   batches: Array<{
     request: string;
     addresses: Array<string>;
@@ -843,7 +845,7 @@ export interface ApplyReport {
       accepted: unknown;
       left_alone: 'secret' | 'template' | 'shared' | 'not_in_your_files' | 'not_written' | 'pending' | null;
       shared_with: Array<string>;
-      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+      dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
     }>;
     files: Array<string>;
     diff: string;
@@ -942,12 +944,12 @@ export interface AppliedStep {
     path: string;
     before: unknown;
     actual: unknown;
-    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
   }>;
   kind: string | null;
-  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
+  dangers: Array<'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change'>;
   danger_details: Array<{
-    name: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
+    name: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change';
     path: string | null;
     text: string;
   }>;
@@ -977,7 +979,7 @@ export interface DriftEntry {
     path: string;
     before: unknown;
     actual: unknown;
-    danger: 'data-loss' | 'replacement' | 'deletion' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
+    danger: 'data-loss' | 'replacement' | 'deletion' | 'other-stack' | 'data-expiry' | 'stopped-workload' | 'public-access' | 'protection-off' | 'move' | 'role-gained' | 'role-lost' | 'dropped-field' | 'outside-change' | null;
   }>;
   changed_by?: Array<{
     who: string;

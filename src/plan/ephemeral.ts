@@ -3,14 +3,14 @@
 
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
-import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
+import { isMade, type Owned } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
 import { namesakeOf, type Ownership } from '../ownership/identity.ts';
-import { contentsOf } from './deletion/deletion-guards.ts';
 import { isInEphemeralStack } from './facts/creation.ts';
-import { otherClaims, ownEntry } from './facts/log-entries.ts';
+import { otherClaims } from './facts/log-entries.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
+import { claimsOnContents, claimsWithoutWrite, isShareable } from './wall.ts';
 
 function hasDisposableResource({ ownership, urn }: StepRun): boolean {
   return urn !== null && ownership.isDisposable(urn);
@@ -54,14 +54,10 @@ export function markDisposable(run: StepRun): void {
 /**
  * Whether an ensure step with nothing to change would record this stack's first claim on a resource that another stack
  * created or adopted. `others` are the other stacks' claims. The resource would stop being disposable, and its maker
- * could no longer delete it. False for grants, enabled APIs and service identities: they have no name that a preview
- * could vary and no protection, so stacks may share them.
+ * could no longer delete it.
  */
 function wouldShare(run: StepRun, others: readonly Owned[]): boolean {
-  const { kind, change, held, item, ownership } = run;
-  const recordsClaim = kind === 'ensure' && change === 'none' && held === null && item.reconcile !== 'adopt';
-  const isShareable = ownership.hasTrait(item.spec, 'isGrant') || ownership.hasTrait(item.spec, 'isProjectWide');
-  return recordsClaim && !isShareable && ownEntry(run) === null && others.some(isMade);
+  return claimsWithoutWrite(run) && !isShareable(run) && others.some(isMade);
 }
 
 /**
@@ -79,10 +75,7 @@ export function whyTouchesOtherStack(run: StepRun): readonly Diagnostic[] {
     const detail = `It is claimed by ${stackWords(claims)}, and an ephemeral stack never changes or takes another stack's resource.`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
-  if (run.change !== 'delete' || run.held !== null) return [];
-  const theirs = contentsOf(run)
-    .flatMap(claimsOn)
-    .filter(({ stack }) => stack !== run.stack);
+  const theirs = claimsOnContents(run);
   if (theirs.length === 0) return [];
   const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
   return [diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' })];

@@ -47,6 +47,8 @@ export interface EnginePorts {
   readonly otherPlaybooks?: OtherPlaybooks;
   /** The policies that each write must satisfy. Undefined if the run has no policies. */
   readonly policies?: Policies | undefined;
+  /** `exclusive` of infra.yaml: no step writes or claims another stack's resource without `--take-over`. */
+  readonly isExclusive?: boolean;
   /**
    * Checks that this machine has what a step needs: the files that the step uploads, or an emulator that serves its
    * kind.

@@ -12,6 +12,7 @@ import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
 import { ownEntry } from './facts/log-entries.ts';
 import type { PlannedStep } from './step-run.ts';
+import { reachedStacks } from './wall.ts';
 
 export function showStep(run: PlannedStep): PlanStep {
   const { item, desired, urn, live, observation } = run;
@@ -68,14 +69,9 @@ export function showStep(run: PlannedStep): PlanStep {
   return shown;
 }
 
-export function dangerContextOf({
-  item: { catalogue, spec },
-  live,
-  observation,
-  dependencies,
-  kind,
-  change,
-}: PlannedStep): DangerContext {
+export function dangerContextOf(run: PlannedStep): DangerContext {
+  const { live, observation, dependencies, kind, change } = run;
+  const { catalogue, spec } = run.item;
   const traits = kind === 'delete' || change === 'replace' ? catalogue.traitsOf(spec.resourceType) : null;
   const holdsData =
     traits?.holdsData && !catalogue.dataStateOf?.(spec.resourceType, objectOf(live?.resource)).storesNothing;
@@ -85,6 +81,7 @@ export function dangerContextOf({
     hasData: traits !== null && (holdsData || traits.losesData || traits.takesContents),
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
+    otherStacks: reachedStacks(run),
   };
 }
 

@@ -8,6 +8,7 @@ export const DANGER_KINDS = [
   'data-loss',
   'replacement',
   'deletion',
+  'other-stack',
   'data-expiry',
   'stopped-workload',
   'public-access',
@@ -36,10 +37,18 @@ export interface DescribedDanger {
   readonly path: string | null;
   readonly text: string;
   readonly isRelative?: true;
+  /** For `other-stack`: the stacks that own the resource or its contents. */
+  readonly stacks?: readonly string[];
 }
 
 export function ranked<T extends { readonly kind: DangerKind }>(dangers: readonly T[]): readonly T[] {
   return dangers.toSorted((a, b) => DANGER_KINDS.indexOf(a.kind) - DANGER_KINDS.indexOf(b.kind));
+}
+
+/** The stacks whose resources these steps update or delete, sorted. */
+export function otherStacksOf(steps: readonly { readonly dangers: readonly Danger[] }[]): readonly string[] {
+  const stacks = steps.flatMap(({ dangers }) => dangers.flatMap((one) => ('text' in one && one.stacks) || []));
+  return [...new Set(stacks)].sort();
 }
 
 /** The distinct kinds of these dangers, gravest first. */

@@ -64,16 +64,19 @@ export async function withPlaybookRun<T>(
     // Progress lines show no hints.
     listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
   };
+  const isExclusive = [opened.config.project, opened.config.rules].some((file) => file?.isExclusive);
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
   return withPorts({ call, workspace: loaded, playbooks: [loaded], ...access }, (ports, sharedPlans) =>
-    body({ ...run, sharedPlans, ports: { ...ports, emit, policies, ...otherPlaybooksPort(call, loaded) } }).catch(
-      (error: unknown) => {
-        if (error instanceof MethodFailure) throw error;
-        // A look-alike character is often the cause of the error.
-        const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
-        throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
-      },
-    ),
+    body({
+      ...run,
+      sharedPlans,
+      ports: { ...ports, emit, policies, isExclusive, ...otherPlaybooksPort(call, loaded) },
+    }).catch((error: unknown) => {
+      if (error instanceof MethodFailure) throw error;
+      // A look-alike character is often the cause of the error.
+      const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
+      throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
+    }),
   );
 }
 

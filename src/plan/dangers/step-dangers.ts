@@ -11,6 +11,7 @@ import {
 } from '../../core/changes/dangers.ts';
 import type { Code } from '../../core/diagnostics.ts';
 import { goesWithContainer, hasPendingWrite, type PlanStep } from '../../core/documents/plan.ts';
+import { stackList } from '../../core/steps/phrases.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { outsideChanges } from './outside-changes.ts';
 
@@ -30,6 +31,8 @@ export interface DangerContext {
   readonly followsReplacement: boolean;
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
+  /** The other stacks that claim the resource, and those that claim contents which its delete takes along. */
+  readonly otherStacks?: { readonly own: readonly string[]; readonly contents: readonly string[] } | undefined;
 }
 
 /**
@@ -54,6 +57,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
   const isUnfinished = context.catalogue.leftByRuns?.some((field) => field in step.diff) === true;
   return ranked([
     ...removalDangers(step, context),
+    ...otherStackDangers(context),
     ...warningDangers(step),
     ...valueDangers(step, context),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
@@ -105,6 +109,13 @@ function removalDangers(step: Step, { hasData }: DangerContext): readonly Danger
   if (!isReplaced) return [{ kind: losesData ? 'data-loss' : 'deletion', contents }];
   const replacement = { kind: 'replacement', contents: '' } as const;
   return losesData ? [{ kind: 'data-loss', contents }, replacement] : [replacement];
+}
+
+function otherStackDangers({ otherStacks }: DangerContext): readonly Danger[] {
+  const { own = [], contents = [] } = otherStacks ?? {};
+  const danger = (stacks: readonly string[], words: string): readonly Danger[] =>
+    stacks.length === 0 ? [] : [{ kind: 'other-stack', path: null, text: `${words} ${stackList(stacks)}`, stacks }];
+  return [...danger(own, 'it belongs to'), ...danger(contents, 'it contains resources of')];
 }
 
 function warningDangers({ diagnostics }: Step): readonly Danger[] {

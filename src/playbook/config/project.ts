@@ -13,7 +13,7 @@ import { MAPPING } from '../syntax/value-types.ts';
 import { optional, type ValuesOf, valueType } from '../yaml/key-table.ts';
 import { child, entryOf, type MapNode } from '../yaml/tree.ts';
 import { ConfigFile, type ConfigResult, someText, textThat, unreadableConfig } from './config-file.ts';
-import { GLOBS, readStacks, STACKS, type StackSettings } from './stacks.ts';
+import { GLOBS, readStacks, STACKS, type StackSettings, SWITCH } from './stacks.ts';
 
 export const CONFIG_NAME = 'infra.yaml';
 
@@ -43,6 +43,8 @@ export interface ProjectConfig {
   readonly stack: string | null;
   /** By name or pattern. */
   readonly stacks: ReadonlyMap<string, StackSettings>;
+  /** No stack changes or claims another stack's resource without `--take-over`. */
+  readonly isExclusive: boolean;
   readonly defaults: MapNode | null;
   readonly guard: GuardLevel | null;
   readonly ignore: readonly DriftIgnore[];
@@ -107,6 +109,7 @@ export const PROJECT_KEYS = {
   playbooks: optional(GLOBS, "The repository's playbooks: `[org/*.yaml]`."),
   stack: optional(TEXT, 'The stack for steps that set none.'),
   stacks: optional(STACKS, 'The environments, by name or pattern: `{ prod: { workload: [envs/prod.yaml] } }`.'),
+  exclusive: optional(SWITCH, "`true`: no stack changes another stack's resource without `--take-over`."),
   defaults: optional(MAPPING, 'Tool keys for every playbook, except `auth` and `endpoint`.'),
   ignore: optional(IGNORES, 'Drift to ignore: `[{ urn, field, reason, until }]`.'),
   policies: optional(GLOBS, 'The rules that no write may break: `[infra/baseline, policies/*.yaml]`.'),
@@ -128,6 +131,7 @@ export async function parseProjectConfig(path: string, text: string): Promise<Co
     playbooks: file.setting('playbooks') ?? [],
     stack: file.setting('stack'),
     stacks: readStacks(file),
+    isExclusive: file.setting('exclusive') ?? false,
     defaults: readDefaults(file),
     ignore: readIgnores(file),
     policies: file.setting('policies') ?? [],

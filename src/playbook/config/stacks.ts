@@ -28,7 +28,7 @@ export const STACK_PATTERN = /^[\w*][\w.*-]{0,99}$/;
 export const STACK_PATTERN_WORDS = 'a name of letters, digits, "_", "." and "-", or a pattern with "*"';
 
 export const GLOBS = valueType('a list of patterns', () => z.array(someText()));
-const SWITCH = valueType('true or false', () => z.boolean());
+export const SWITCH = valueType('true or false', () => z.boolean());
 const NEEDS = valueType('a list of stacks, or a mapping from a name to a stack', () =>
   z.union([z.array(someText()), z.record(z.string(), someText())]),
 );

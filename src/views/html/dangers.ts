@@ -13,6 +13,7 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   'data-loss': 'Deleted with their contents.',
   replacement: 'Deleted, then created again.',
   deletion: 'Not known to hold data.',
+  'other-stack': 'Another stack owns them.',
   'data-expiry': 'The cloud deletes data later.',
   'stopped-workload': 'May stop or restart.',
   'public-access': 'Open to the whole internet.',
@@ -23,7 +24,7 @@ const MEANINGS: Readonly<Record<DangerKind, string>> = {
   'dropped-field': 'Still live, but not declared.',
   'outside-change': 'Edits by others are overwritten.',
 };
-const GRAVE: readonly DangerKind[] = ['data-loss', 'replacement', 'deletion', 'public-access'];
+const GRAVE: readonly DangerKind[] = ['data-loss', 'replacement', 'deletion', 'other-stack', 'public-access'];
 export const dangerTone = (kind: DangerKind) => (GRAVE.includes(kind) ? 'remove' : 'warning');
 
 export function dangerFlag(kind: DangerKind): Markup {

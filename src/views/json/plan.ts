@@ -1,5 +1,5 @@
 import type { FieldDetails } from '../../core/changes/change.ts';
-import { dangerNames } from '../../core/changes/dangers.ts';
+import { dangerNames, otherStacksOf } from '../../core/changes/dangers.ts';
 import type { Gap } from '../../core/documents/gaps.ts';
 import {
   type AppliedStep,
@@ -124,6 +124,11 @@ function sharedKeys(plan: Plan | ApplyReport, summary: object, steps: readonly o
   const { mode, target, digest, stack, stacks, playbooks } = plan;
   const { path, name, sha256 } = plan.playbook;
   const keys = { mode, target, digest, stack, stacks, playbook: { path, name, sha256 }, playbooks, summary, steps };
+  const others = otherStacksOf(plan.steps);
   const batches = plan.batches.map(({ request, addresses }) => ({ request, addresses }));
-  return { ...envelope(plan.command, keys, plan.diagnostics), batches };
+  return {
+    ...envelope(plan.command, keys, plan.diagnostics),
+    batches,
+    ...(others.length > 0 && { other_stacks: others }),
+  };
 }

@@ -11,6 +11,7 @@ export const DANGERS = {
   'data-loss': { title: 'Data lost', isKept: true, isPlain: false },
   replacement: { title: 'Replacements', isKept: true, isPlain: true },
   deletion: { title: 'Deletions', isKept: true, isPlain: true },
+  'other-stack': { title: 'Resources of other stacks', isKept: true, isPlain: false },
   'data-expiry': { title: 'Rules that delete data', isKept: true, isPlain: false },
   'stopped-workload': { title: 'Stopped workloads', isKept: false, isPlain: true },
   'public-access': { title: 'Public access', isKept: true, isPlain: false },

@@ -1,10 +1,11 @@
 import { distinctHints, type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
-import { type Danger, ranked } from '../../core/changes/dangers.ts';
+import { type Danger, otherStacksOf, ranked } from '../../core/changes/dangers.ts';
 import type { FieldGrant } from '../../core/changes/field-dangers.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { PlanStep } from '../../core/documents/plan.ts';
 import type { DriftEntry } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
+import { stackList } from '../../core/steps/phrases.ts';
 import { objectOf } from '../../core/values/value.ts';
 import { escapeHint, escapeText } from '../text.ts';
 import { lastAuthorText } from './authors.ts';
@@ -33,6 +34,12 @@ export function stepDangerLines<Step extends PlanStep>(
     }),
   );
   return ranked(lines);
+}
+
+/** A sentence for the end of a summary, with a space before it. Empty unless a step has the danger `other-stack`. */
+export function otherStacksSentence(steps: readonly PlanStep[], verb: 'changes' | 'changed'): string {
+  const stacks = otherStacksOf(steps);
+  return stacks.length === 0 ? '' : escapeText(` It ${verb} resources of ${stackList(stacks)}.`);
 }
 
 function isQuotedBy(danger: Danger, { severity, detail }: Diagnostic): boolean {
@@ -84,8 +91,8 @@ export function dangerWording(step: PlanStep, danger: Danger): Wording {
   if (danger.kind === 'dropped-field')
     return { text: escapeText(danger.text), parts: [step.address, danger.path ?? ''].map(escapeText) };
   const text = `${subject}: ${escapeText(danger.text)}`;
-  // Only the text says which access comes or goes.
-  return { text, parts: [danger.kind === 'role-lost' || danger.kind === 'role-gained' ? text : subject] };
+  // Only the text says which access comes or goes, and which stack is the owner.
+  return { text, parts: [['role-lost', 'role-gained', 'other-stack'].includes(danger.kind) ? text : subject] };
 }
 
 function grantWording({ resource, condition, ...grant }: FieldGrant, verb: string, subject: string): Wording {

@@ -189,6 +189,7 @@ const PLAN_KEYS = {
   stacks: texts,
   playbook,
   playbooks: z.array(playbook),
+  other_stacks: z.optional(texts),
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
   outputs: z.optional(object),

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { AppliedStep, ApplyReport, Outcome } from '../../../core/documents/plan.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
-import { stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from '../outcome.ts';
 import { outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
@@ -57,7 +57,9 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     diagnostics: report.diagnostics,
-    summary: verdictLine(resultLine(report), report.gaps),
+    summary:
+      verdictLine(resultLine(report), report.gaps) +
+      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed'),
     closing: [
       ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),

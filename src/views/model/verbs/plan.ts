@@ -6,7 +6,7 @@ import { policyErrorsOf } from '../../../core/policies/findings.ts';
 import { reasonText } from '../../../core/steps/hold.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { type Verdict, verdictLine } from '../all-clear.ts';
-import { stepDangerLines, withoutQuoted } from '../dangers.ts';
+import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { keptLines, keptSections } from '../kept.ts';
 import { outputsSection } from '../outputs.ts';
@@ -70,7 +70,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
-    summary: summaryLine(plan),
+    summary: summaryLine(plan) + otherStacksSentence(plan.steps, 'changes'),
     closing: [
       ...keptLines(plan, options.verbose),
       ...gapLines(plan),

@@ -7,6 +7,9 @@ __stackLines__
 # The stack of a command without --stack.
 stack: __stackValue__
 
+# No stack changes another stack's resource without --take-over.
+exclusive: true
+
 # List every playbook, so that --prune keeps what the others declare.
 playbooks: [playbook.yaml]
 

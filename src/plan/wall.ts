@@ -1,0 +1,59 @@
+// A stack is a wall: a write to another stack's resource is a danger, and `exclusive` in infra.yaml refuses it.
+
+import { quoteArgument } from '../core/advice.ts';
+import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { hasPendingWrite } from '../core/documents/plan.ts';
+import { claimsOn, type Owned } from '../core/log/fold.ts';
+import { stackWords } from '../ownership/claims.ts';
+import type { DangerContext } from './dangers/step-dangers.ts';
+import { contentsOf } from './deletion/deletion-guards.ts';
+import { otherClaims, ownEntry } from './facts/log-entries.ts';
+import type { DecidedStep, StepRun } from './step-run.ts';
+
+/** Grants, enabled APIs and service identities have no name that a stack could vary, so stacks may share them. */
+export function isShareable({ ownership, item }: DecidedStep): boolean {
+  return ownership.hasTrait(item.spec, 'isGrant') || ownership.hasTrait(item.spec, 'isProjectWide');
+}
+
+/** Whether an ensure step with nothing to change would record this stack's first claim on its resource. */
+export function claimsWithoutWrite(run: DecidedStep): boolean {
+  const { kind, change, held, item } = run;
+  return kind === 'ensure' && change === 'none' && held === null && item.reconcile !== 'adopt' && !ownEntry(run);
+}
+
+/** The claims of other stacks on the resources that the step's delete takes along. */
+export function claimsOnContents(run: DecidedStep): readonly Owned[] {
+  if (run.change !== 'delete' || run.held !== null) return [];
+  return contentsOf(run)
+    .flatMap(claimsOn)
+    .filter(({ stack }) => stack !== run.stack);
+}
+
+/** The other stacks that the step's update or delete reaches, also that of `--take-over`. */
+export function reachedStacks(run: DecidedStep): DangerContext['otherStacks'] {
+  if (!hasPendingWrite(run) || run.change === 'create') return undefined;
+  const stacksOf = (claims: readonly Owned[]) => [...new Set(claims.map(({ stack }) => stack))];
+  return { own: stacksOf(otherClaims(run)), contents: stacksOf(claimsOnContents(run)) };
+}
+
+/**
+ * The `NOT_OURS` error under `exclusive`, for a step that would write or claim another stack's resource. A second
+ * claim would block the owner's own next update. `takeOver` is the stack of `--take-over`.
+ */
+export function whyNotExclusive(run: StepRun, takeOver: string | null): readonly Diagnostic[] {
+  if (run.kind === 'read') return [];
+  const isStaying = ({ stack }: Owned) => stack !== takeOver;
+  const reaches = (hasPendingWrite(run) || claimsWithoutWrite(run)) && !(run.kind === 'ensure' && isShareable(run));
+  const claims = reaches ? otherClaims(run).filter(isStaying) : [];
+  const contents = claimsOnContents(run).filter(isStaying);
+  const [first] = [...claims, ...contents];
+  if (first === undefined) return [];
+  const flag = `--take-over ${quoteArgument(first.stack)}`;
+  const rule = 'and infra.yaml has exclusive: true.';
+  if (claims.length > 0) {
+    const hint = `Check this stack's values, or read the resource with a describe step. To move it to this stack, plan with ${flag}.`;
+    return [diagnostic('NOT_OURS', `It belongs to ${stackWords(claims)}, ${rule}`, { hint })];
+  }
+  const detail = `It contains ${shortList(contents.map(({ urn }) => urn))} of ${stackWords(contents)}, ${rule}`;
+  return [diagnostic('NOT_OURS', detail, { hint: `Remove those in their own stack first, or plan with ${flag}.` })];
+}
