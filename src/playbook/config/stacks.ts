@@ -50,10 +50,10 @@ export function isPattern(key: string): boolean {
   return key.includes('*');
 }
 
-/** The stacks that a pipeline plans and applies. It never applies its own bootstrap. */
-export function pipelineStacks(stacks: ReadonlyMap<string, StackSettings>): readonly string[] {
+/** The stacks that a pipeline plans and applies. It never applies its own stack, `bootstrap`. */
+export function pipelineStacks(stacks: ReadonlyMap<string, StackSettings>, bootstrap: string): readonly string[] {
   return [...stacks].flatMap(([key, { isEphemeral }]) =>
-    isPattern(key) || isEphemeral || key === 'bootstrap' ? [] : key,
+    isPattern(key) || isEphemeral || key === bootstrap ? [] : key,
   );
 }
 

@@ -78,7 +78,7 @@ test.each([
   ['--ci', 'jenkins'],
   ['--repository-id', '4711'],
   ['--previews', '--yes'],
-  ['--stack', 'bootstrap'],
+  ['--stack', 'a b'],
   ['--ci', 'github', '--repository-id', 'acme/shop'],
   ['--ci', 'github', '--branch', "ann's branch"],
   ['--ci', 'github', '--source', 'infra'],
@@ -206,19 +206,32 @@ test('the advice about placeholders names only the new files for deletion', asyn
 
 test('dev and prod stand side by side, and share no resource', async () => {
   await succeed('init', { cwd });
+  expect(parse(read('infra.yaml')).exclusive).toBe(true);
   for (const stack of ['dev', 'prod']) await planAndApply(`--stack ${stack} --emulator`, { cwd });
   for (const stack of ['dev', 'prod'])
     expect(await succeed(`plan --stack ${stack} --emulator --detailed-exitcode`, { cwd })).not.toContain('OTHER_STACK');
 });
 
 test("the pipeline's matrix has the lasting stacks of infra.yaml", async () => {
-  const stacks = '{ eu: {}, us: { playbooks: [us.yaml] }, "pr-*": {}, demo: { ephemeral: true }, bootstrap: {} }';
+  const stacks = '{ eu: {}, us: { playbooks: [us.yaml] }, "pr-*": {}, demo: { ephemeral: true } }';
   writeFileSync(join(cwd, 'infra.yaml'), `stacks: ${stacks}\n`);
   await succeed('init --ci github', { cwd });
   const { jobs } = parse(read('.github/workflows/infra.yml'));
   for (const name of Object.keys(jobs))
     expect(jobs[name].strategy.matrix.include).toEqual([{ stack: 'eu' }, { stack: 'us' }]);
   expect(readdirSync(cwd)).not.toContain('envs');
+});
+
+test.each([
+  ['infra.yaml', 'stacks: { bootstrap: { playbooks: [stage0.yaml] }, org: {} }\n', ['bootstrap', 'org']],
+  ['bootstrap.yaml', 'workflow: []\n', ['dev', 'prod']],
+])('the pipeline takes another name than the bootstrap of your own %s', async (file, text, stacks) => {
+  writeFileSync(join(cwd, file), text);
+  expect(await succeed('init --ci github', { cwd })).toContain('infra apply infra-bootstrap.yaml');
+  expect(parse(read('infra-bootstrap.yaml')).defaults.stack).toBe('infra-bootstrap');
+  const { jobs } = parse(read('.github/workflows/infra-drift.yml'));
+  expect(jobs.drift.strategy.matrix.include).toEqual(stacks.map((stack) => ({ stack })));
+  expect(JSON.parse(await succeed('init --ci github --format json', { cwd })).written).toEqual([]);
 });
 
 test('previews are refused for a bootstrap that has no identity for them', async () => {

@@ -4,6 +4,7 @@ import { diagnostic, shortList, throwErrors } from '../../../core/diagnostics.ts
 import { type ConfigurationRequest, readConfiguration } from '../../../library/workspace/configuration.ts';
 import { pipelineStacks } from '../../../playbook/config/stacks.ts';
 import { readTextFile } from '../../../playbook/files/playbook-files.ts';
+import { USUAL_BOOTSTRAP, writtenBootstrap } from '../init/bootstrap-name.ts';
 
 /** `matrix:`, and the lines below it. It is read as text, because a line that is commented out counts too. */
 const MATRIX = /^( *)matrix:.*(?:\r?\n(?:\1[ -].*| *#.*| *$))*/gm;
@@ -14,7 +15,7 @@ export async function requireStacksInMatrix(job: ConfigurationRequest): Promise<
   const file = env['INFRA_PIPELINE'];
   if (!file) return;
   const { project } = await readConfiguration(job);
-  const stacks = pipelineStacks(project?.stacks ?? new Map());
+  const stacks = pipelineStacks(project?.stacks ?? new Map(), (await writtenBootstrap(cwd)) ?? USUAL_BOOTSTRAP);
   if (stacks.length === 0) return;
   const { text } = await readTextFile(resolve(cwd, file), `${file} of INFRA_PIPELINE`);
   throwErrors(

@@ -25,8 +25,8 @@ const QUESTIONS = {
   },
   stack: {
     prompt: 'Stack',
-    pattern: /^(?!bootstrap$)\w[\w.-]{0,62}$/,
-    expected: 'a name of letters, digits, dots and hyphens, other than bootstrap',
+    pattern: /^\w[\w.-]{0,62}$/,
+    expected: 'a name of letters, digits, dots and hyphens',
     fallback: 'prod',
   },
   ci: {

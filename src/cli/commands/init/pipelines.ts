@@ -26,7 +26,12 @@ const INCLUDE_STEPS = [
 /** Starts another item of `conditions` in the bootstrap playbook. */
 const NEXT_CONDITION = '\n        - ';
 
-export function githubPipeline({ branch, issuer }: Answers, stacks: readonly string[], hasPreviews: boolean): Pipeline {
+export function githubPipeline(
+  { branch, issuer }: Answers,
+  bootstrap: string,
+  stacks: readonly string[],
+  hasPreviews: boolean,
+): Pipeline {
   return {
     file: GITHUB_FILE,
     files: {
@@ -57,14 +62,14 @@ export function githubPipeline({ branch, issuer }: Answers, stacks: readonly str
     settings: [
       `Protect the branch ${branch}, and require ${stacks.map((stack) => `the check "plan (${stack})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
       'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
-      'For a private repository on GitHub Free, delete the condition on assertion.environment from bootstrap.yaml. Everyone who can push can then apply.',
+      `For a private repository on GitHub Free, delete the condition on assertion.environment from ${bootstrap}. Everyone who can push can then apply.`,
     ],
     variable: "the repository's variable INFRA_PROJECT_NUMBER",
   };
 }
 
 /** GitLab reads one file, so a repository that has other jobs must include ours. */
-export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolean): Pipeline {
+export function gitlabPipeline({ branch, issuer }: Answers, bootstrap: string, hasOtherJobs: boolean): Pipeline {
   const file = hasOtherJobs ? GITLAB_INCLUDE : GITLAB_FILE;
   return {
     file,
@@ -91,7 +96,7 @@ export function gitlabPipeline({ branch, issuer }: Answers, hasOtherJobs: boolea
     settings: [
       ...(hasOtherJobs ? INCLUDE_STEPS : []),
       `Protect the branch ${branch} and the environment infra-apply, turn "Pipelines must succeed" on, and add a nightly schedule for that branch.`,
-      'The Free tier has no protected environments: there, delete the condition on assertion.environment_protected from bootstrap.yaml.',
+      `The Free tier has no protected environments: there, delete the condition on assertion.environment_protected from ${bootstrap}.`,
       "Set the masked, unprotected variable GITLAB_TOKEN, for the environments infra-*, to a project access token (Reporter, api). On GitLab.com's Free tier, use a service account's token.",
       'Under Settings > CI/CD > Variables, set "Minimum role to use pipeline variables" to "No one allowed". Otherwise whoever starts a job can change what it runs, so apply and drift refuse to start.',
       'Then set the masked, protected variable GITLAB_SETTINGS_TOKEN, for the environment infra-settings alone, to an access token (Maintainer, read_api). GitLab shows that setting to no lower role.',

@@ -6,6 +6,7 @@ import { packageRoot } from '../../../library/system/package-root.ts';
 import { entryOfStack, pipelineStacks, type StackSettings } from '../../../playbook/config/stacks.ts';
 import { shellQuote } from '../../../views/shell.ts';
 import type { Answers } from './answers.ts';
+import { USUAL_BOOTSTRAP } from './bootstrap-name.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
 import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
 
@@ -31,15 +32,16 @@ interface Request {
   readonly answers: Answers;
   readonly hasPreviews: boolean;
   readonly existing: Existing;
+  /** The name of the pipeline's own playbook and stack. */
+  readonly bootstrap: string;
 }
 
 const TEMPLATES = 'src/cli/commands/init/templates';
 const STARTER = 'playbook.yaml';
-const BOOTSTRAP = 'bootstrap.yaml';
 
 export async function scaffoldOf(request: Request): Promise<Scaffold> {
-  const { answers, existing } = request;
-  const own = existing.playbooks.filter((path) => path !== BOOTSTRAP);
+  const { answers, existing, bootstrap } = request;
+  const own = existing.playbooks.filter((path) => path !== `${bootstrap}.yaml`);
   const playbooks = own.length === 0 && !existing.stacks?.size ? [STARTER] : own;
   const stackValue = yamlText(answers.stack);
   const newStacks = [
@@ -75,41 +77,47 @@ async function withoutPipeline(answers: Answers, playbooks: readonly string[]): 
 }
 
 async function withPipeline(request: Request, playbooks: readonly string[]): Promise<Part> {
-  const { cwd, answers, existing, hasPreviews } = request;
+  const { cwd, answers, existing, hasPreviews, bootstrap } = request;
+  const bootstrapFile = `${bootstrap}.yaml`;
   const named =
-    existing.stacks === null ? lastingStacks(answers).map(({ key }) => key) : pipelineStacks(existing.stacks);
+    existing.stacks === null
+      ? lastingStacks(answers).map(({ key }) => key)
+      : pipelineStacks(existing.stacks, bootstrap);
   const stacks = named.length === 0 ? [answers.stack] : named;
   if (named.length === 0) playbooks.forEach(requirePlainPath);
   const { file, files, trust, settings, variable } =
     answers.ci === 'github'
-      ? githubPipeline(answers, stacks, hasPreviews)
-      : gitlabPipeline(answers, await hasOtherGitlabJobs(cwd));
+      ? githubPipeline(answers, bootstrapFile, stacks, hasPreviews)
+      : gitlabPipeline(answers, bootstrapFile, await hasOtherGitlabJobs(cwd));
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
-  const projectSteps = `  # ${BOOTSTRAP} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
-  const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${BOOTSTRAP} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
+  const projectSteps = `  # ${bootstrapFile} declares the project and its APIs. Apply it first, also on the emulator.\n  # Use the module infra/project only for other projects.`;
+  const handOver = `If your playbooks declare the project ${answers.project} or its APIs, as infra/project does, remove those steps, and apply ${bootstrapFile} with --take-over ${answers.stack}. Or delete the new files, and give the pipeline a --project of its own.`;
+  const otherName = `Your repository uses the name ${USUAL_BOOTSTRAP}, so the pipeline's own resources are in the stack ${bootstrap}.`;
   const otherProjects = `The identities have roles only in ${answers.project}. Give them the same in the project of each other stack.`;
   return {
-    templates: { [BOOTSTRAP]: `${TEMPLATES}/bootstrap.yaml`, ...files },
+    templates: { [bootstrapFile]: `${TEMPLATES}/bootstrap.yaml`, ...files },
     values: {
       ...trust,
       ...previews.values,
       ...matrixValues(stacks, named.length === 0 ? playbooks : null),
+      bootstrap,
       bucket,
       pipelineFile: file,
       billingAccount: answers.billingAccount || 'null',
       projectSteps,
     },
     nextSteps: [
-      ...(existing.playbooks.some((path) => path !== BOOTSTRAP) ? [handOver] : []),
+      ...(bootstrap === USUAL_BOOTSTRAP ? [] : [otherName]),
+      ...(existing.playbooks.some((path) => path !== bootstrapFile) ? [handOver] : []),
       ...(existing.stacks !== null && stacks.length > 1 ? [otherProjects] : []),
       ...previews.nextSteps,
-      tryOut([BOOTSTRAP, ...playbooks]),
+      tryOut([bootstrapFile, ...playbooks]),
       ...settings,
-      advice`As an administrator: ${finished(`infra apply ${BOOTSTRAP}`)}`,
+      advice`As an administrator: ${finished(`infra apply ${bootstrapFile}`)}`,
       advice`Share the log: ${finished(`infra log copy ${shellQuote(existing.eventlog)} gs://${bucket}/infra`)}`,
       `Set in infra.yaml: eventlog: gs://${bucket}/infra`,
-      advice`Set ${variable} to the result of: ${finished(`infra output ${BOOTSTRAP} project_number`)}`,
+      advice`Set ${variable} to the result of: ${finished(`infra output ${bootstrapFile} project_number`)}`,
       `Run npm pack in a clone of infra, and put the tarball at ${answers.source}`,
       ...(answers.source.startsWith('./')
         ? [advice`A .gitignore often hides it, so: ${finished(`git add --force ${answers.source}`)}`]
@@ -120,7 +128,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
 }
 
 async function previewPart(
-  { cwd, answers, existing, hasPreviews }: Request,
+  { cwd, answers, existing, hasPreviews, bootstrap }: Request,
   trust: Texts,
 ): Promise<Omit<Part, 'templates'>> {
   if (!hasPreviews) return { values: { previewValues: '', previewSteps: '', previewJobs: '' }, nextSteps: [] };
@@ -131,14 +139,14 @@ async function previewPart(
     previewSteps: `${TEMPLATES}/preview-steps.yaml`,
     previewJobs: `${TEMPLATES}/gitlab-previews.yml`,
   };
-  const bootstrap = await readFile(join(cwd, BOOTSTRAP), 'utf8').catch(() => null);
-  if (bootstrap !== null && !bootstrap.includes('preview')) {
+  const written = await readFile(join(cwd, `${bootstrap}.yaml`), 'utf8').catch(() => null);
+  if (written !== null && !written.includes('preview')) {
     const hint = "move it and the pipeline's file away, run this again, and bring your own changes back";
-    throw failure('USAGE', `${BOOTSTRAP} has no identity for previews, and init never changes a file.`, hint);
+    throw failure('USAGE', `${bootstrap}.yaml has no identity for previews, and init never changes a file.`, hint);
   }
   const lacksStack = existing.stacks !== null && entryOfStack(existing.stacks, 'pr-1')?.isEphemeral !== true;
   return {
-    values: { ...names, ...(await fill(fragments, { ...answers, ...trust, ...names })) },
+    values: { ...names, ...(await fill(fragments, { ...answers, ...trust, ...names, bootstrap })) },
     nextSteps: lacksStack
       ? [
           `List your stacks under stacks: in infra.yaml, with ${stackLine(stack)}. docs/guides/environments.md of infra shows how.`,

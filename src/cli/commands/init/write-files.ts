@@ -9,6 +9,7 @@ import { eventlogSource } from '../../../library/workspace/workspace.ts';
 import type { Invocation } from '../../command.ts';
 import { playbookSchemaText } from '../schema/playbook.ts';
 import { type Ask, collectAnswers } from './answers.ts';
+import { bootstrapName, USUAL_BOOTSTRAP } from './bootstrap-name.ts';
 import { scaffoldOf } from './scaffold.ts';
 
 export interface Initialised {
@@ -34,13 +35,17 @@ export async function init(request: Pick<Invocation, 'host' | 'flags'>, ask: Ask
   if (flags.previews && answers.ci === 'none')
     throw failure('USAGE', '--previews is for a pipeline.', 'add --ci github or --ci gitlab');
   if (answers.ci !== 'none') await requireRepositoryRoot(host.cwd);
+  const stacks = config?.project?.stacks ?? null;
+  const playbooks = config === null ? [] : await configuredPaths(host.cwd, config);
+  const names = [answers.stack, ...(stacks?.keys() ?? [])];
   const { files: filled, nextSteps } = await scaffoldOf({
     cwd: host.cwd,
     answers,
     hasPreviews: flags.previews,
+    bootstrap: answers.ci === 'none' ? USUAL_BOOTSTRAP : await bootstrapName(host.cwd, names, playbooks),
     existing: {
-      stacks: config?.project?.stacks ?? null,
-      playbooks: config === null ? [] : await configuredPaths(host.cwd, config),
+      stacks,
+      playbooks,
       hasOtherStack: config !== null && config.stack !== answers.stack,
       eventlog: presentLog(host, config),
     },

@@ -2,7 +2,7 @@
 # What the pipeline needs: the log's bucket, keyless sign-in and its identities.
 # An administrator applies this playbook. The pipeline can't, so it can't widen its own access.
 apiVersion: infra/v1
-metadata: { name: bootstrap }
+metadata: { name: __bootstrap__ }
 
 workload:
   project: __project__
@@ -44,7 +44,7 @@ workload:
         - __watchCondition__
 __previewValues__
 defaults:
-  stack: bootstrap
+  stack: __bootstrap__
   reconcile: enforce
   auth: { type: gcp_adc }
 

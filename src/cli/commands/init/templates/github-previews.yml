@@ -1,5 +1,5 @@
 # Applies the stack pr-<number> for each pull request of this repository, and destroys it when that is closed.
-# Nobody has reviewed what these jobs run. So they have their own identity, project and log, from bootstrap.yaml.
+# Nobody has reviewed what these jobs run. So they have their own identity, project and log, from __bootstrap__.yaml.
 name: infra previews
 
 on:

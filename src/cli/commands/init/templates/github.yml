@@ -1,5 +1,5 @@
 # Plans each pull request, and applies the reviewed digest after the merge. infra-drift.yml looks for drift.
-# bootstrap.yaml creates the bucket and the identities.
+# __bootstrap__.yaml creates the bucket and the identities.
 # Each job's matrix has one line for each stack: keep them alike, also in infra-drift.yml. __matrixNote__
 # The second checkout is the protected branch before the merge: policies, exempt and ephemeral come from there. Protect this file too.
 name: infra

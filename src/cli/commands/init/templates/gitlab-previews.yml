@@ -1,6 +1,6 @@
 
 # The stack pr-<number> for each merge request of this project. GitLab stops its environment at the merge or the close.
-# Nobody has reviewed what these jobs run. So they have their own identity, project and log, from bootstrap.yaml.
+# Nobody has reviewed what these jobs run. So they have their own identity, project and log, from __bootstrap__.yaml.
 .infra-preview:
   extends: .infra
   parallel: null

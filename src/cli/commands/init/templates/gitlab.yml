@@ -1,5 +1,5 @@
 # Plans each merge request, applies the reviewed digest after the merge, and looks for drift on a schedule.
-# bootstrap.yaml creates the bucket and the identities.
+# __bootstrap__.yaml creates the bucket and the identities.
 
 # Once a merge request has a pipeline of its own, GitLab checks only that one.
 # These rules put the jobs that have no rules into it, so that your tests still decide the merge.
