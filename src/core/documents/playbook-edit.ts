@@ -10,7 +10,7 @@ export type EditObstacle = (typeof EDIT_OBSTACLES)[number];
 export interface EditedValue {
   readonly address: string;
   readonly path: string;
-  /** The file position that is edited. If the value is left alone, the position of its step. */
+  /** The file position that is edited. If the value is left alone, the position where it is written. */
   readonly source: SourcePosition;
   readonly declared: Json;
   readonly accepted: Json;
@@ -18,6 +18,8 @@ export interface EditedValue {
   /** If the value is left alone as `shared`: the other stacks of infra.yaml that read it too, by name or pattern. */
   readonly sharedWith: readonly string[];
   readonly dangers: readonly DescribedDanger[];
+  /** No step declares the field, so no apply reverts it. Not part of the JSON. */
+  readonly isUndeclared?: boolean;
 }
 
 /** A run of whole lines of a file, before and after the edit. `line` is the number of the first line. */

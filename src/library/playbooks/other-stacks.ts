@@ -42,11 +42,11 @@ export async function otherStacksReading(
     const read = new Set([...paths.playbooks, ...paths.workloads, ...includedBy(stack?.source)].map(real));
     const shared = editable.filter((path) => read.has(real(path)));
     if (stack !== null && shared.length > 0) {
-      const stackOf = ({ stack: named }: Step) => {
+      const stackOf = ({ stack: named }: Pick<Step, 'stack'>) => {
         const name = named === null || named === sampleOf(entry) ? entry.name : named;
         return own.has(name) ? null : name;
       };
-      loaded.push({ ...stack, stackOf });
+      loaded.push({ ...stack, files: shared, stackOf });
     } else if (stack === null && entry.name !== null && !own.has(entry.name))
       unloaded.push({ name: entry.name, files: [...shared, ...(await mayInclude(run, paths.playbooks, editable))] });
   }

@@ -6,11 +6,15 @@ import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { displayObject, isJsonObject, type Json, type JsonObject, once } from '../../core/values/value.ts';
+import { DATA_ENDING } from '../files/data-files.ts';
 import { isObjectPath, type PlanSource } from '../files/playbook-files.ts';
 import { SHELL_PIPE } from '../files/read-bytes.ts';
-import { positionOf } from '../yaml/tree.ts';
+import { Findings } from '../yaml/findings.ts';
+import { readYaml } from '../yaml/read.ts';
+import { positionOf, type SourceLocation } from '../yaml/tree.ts';
 import { type Difference, holderOf, inputEdits, placeOfField } from './input-edits.ts';
-import { type EditableTexts, TemplateReads, traceEdit } from './sources.ts';
+import { type TracedEdit, traceEdit } from './node-edits.ts';
+import { overrideOf } from './overrides.ts';
 import { type EditableFile, type EditedFile, type OtherStack, type Proposal, type Reader, Trial } from './trial.ts';
 
 export interface StepDifference extends Difference {
@@ -20,7 +24,7 @@ export interface StepDifference extends Difference {
 }
 
 interface Verdict {
-  /** The edited place, or the step's own place where there is an obstacle. */
+  /** The edited place, or else the place where the value is written. */
   readonly source: SourcePosition;
   readonly obstacle: EditObstacle | null;
   /** The other stacks that read the value. */
@@ -50,39 +54,73 @@ export interface Editing extends Reader {
   othersReading(paths: readonly string[]): Promise<OtherStacks>;
 }
 
+/** The edits for one difference, or the reason why there are none. */
+interface Attempt {
+  /** Where the value is written. Null if that is in none of the editable files. */
+  readonly source: SourceLocation | null;
+  readonly proposal: Proposal | EditObstacle;
+  readonly traces: readonly TracedEdit[];
+}
+
 export async function acceptLiveValues<D extends StepDifference>(
   editing: Editing,
   differences: readonly D[],
 ): Promise<Acceptance<D>> {
   const files = editableFiles(editing.source, editing.cwd);
-  const texts = new Map(files.map(({ path, text }) => [path, new TemplateReads(text)]));
+  const paths = new Set(files.map(({ path }) => path));
   const inputOf = once((step: Step) => displayObject(step.input));
   const holderKey = ({ step, path }: D) => JSON.stringify([step.address, holderOf(inputOf(step), path)]);
   const withNewMember = new Set(differences.filter(isNewMember).map(holderKey));
   // If a grant's `groupByEmail` has taken the place of its `userByEmail`, the removal alone would leave it no member.
   const isDisplaced = (one: D) => isRemovedMember(one) && !one.isPending && withNewMember.has(holderKey(one));
-  const proposals = new Map(
-    differences.map((one) => [one, isDisplaced(one) ? 'not_written' : propose(one, inputOf(one.step), texts)] as const),
-  );
-  const proposed = [...proposals.values()].filter((proposal) => typeof proposal !== 'string');
-  const touched = [...new Set(proposed.flatMap(filesOf))];
-  const { loaded = [], unloaded = [] } = touched.length === 0 ? {} : await editing.othersReading(touched);
-  const trial = new Trial(editing, loaded, files, editing.cwd);
-  const unloadedReaders = (proposal: Proposal) =>
-    unloaded.flatMap(({ name, files: read }) => (filesOf(proposal).some((path) => read.includes(path)) ? name : []));
-  const refused = await trial.refusedAmong(proposed);
-  const isProven = (proposal: Proposal) => !refused.has(proposal) && unloadedReaders(proposal).length === 0;
-  const values = [...proposals].map(([difference, proposal]): D & Verdict => {
-    const leftAlone = (obstacle: EditObstacle, sharedWith: readonly string[]) => {
-      const source = placeOfField(difference.step, difference.path, inputOf(difference.step));
-      return { ...difference, source, obstacle, sharedWith };
-    };
-    if (typeof proposal === 'string') return leftAlone(proposal, []);
-    const node = isProven(proposal) ? proposal.nodeEdits[0]?.node : undefined;
-    if (node !== undefined) return { ...difference, source: positionOf(node), obstacle: null, sharedWith: [] };
-    return leftAlone('shared', [...(refused.get(proposal) ?? []), ...unloadedReaders(proposal)]);
+  const attempts = differences.map((difference) => {
+    const attempt = attemptFor(difference, inputOf(difference.step), paths);
+    return { difference, ...attempt, ...(isDisplaced(difference) && { proposal: 'not_written' as const }) };
   });
-  return { values, files: trial.filesWith(proposed.filter(isProven)) };
+  const { trial, made, readers } = await prove(editing, files, attempts);
+  const values = attempts.map((attempt): D & Verdict => {
+    const { difference, proposal, source } = attempt;
+    const [edit] = made.get(attempt)?.nodeEdits ?? [];
+    const place = edit?.kind === 'override' ? edit.node : source;
+    const { step, path } = difference;
+    return {
+      ...difference,
+      source: place === null ? placeOfField(step, path, inputOf(step)) : positionOf(place),
+      obstacle: edit !== undefined ? null : typeof proposal === 'string' ? proposal : 'shared',
+      sharedWith: edit !== undefined || typeof proposal === 'string' ? [] : readers(proposal),
+    };
+  });
+  return { values, files: trial.filesWith([...made.values()]) };
+}
+
+/** Tries each edit in its place. If another stack reads that place, it tries an override for this stack. */
+async function prove(editing: Editing, files: readonly EditableFile[], attempts: readonly Attempt[]) {
+  const proposed = new Map(attempts.flatMap((one) => (typeof one.proposal === 'string' ? [] : [[one, one.proposal]])));
+  const workloads = editing.source.workloads.flatMap(({ path }) => files.find((file) => file.path === path) ?? []);
+  const touched = new Set([...[...proposed.values()].flatMap(filesOf), ...workloads.map(({ path }) => path)]);
+  const { loaded = [], unloaded = [] } = proposed.size === 0 ? {} : await editing.othersReading([...touched]);
+  const trial = new Trial(editing, loaded, files, editing.cwd);
+  const refused = await trial.refusedAmong([...proposed.values()]);
+  const readers = (proposal: Proposal) => [
+    ...(refused.get(proposal) ?? []),
+    ...unloaded.flatMap(({ name, files: read }) => (filesOf(proposal).some((path) => read.includes(path)) ? name : [])),
+  ];
+  const made = new Map([...proposed].filter(([, one]) => !refused.has(one) && readers(one).length === 0));
+
+  const own = workloads.findLast(({ path }) => ![...loaded, ...unloaded].some((other) => other.files.includes(path)));
+  const shared = [...proposed].filter(([, proposal]) => readers(proposal).length > 0);
+  const tree = own === undefined || shared.length === 0 ? null : readYaml(own.text, own.path, new Findings());
+  if (tree === null) return { trial, made, readers };
+  const overrides = shared.flatMap(([attempt, proposal]) => {
+    const nodeEdits = attempt.traces.flatMap(({ trace, edit }) => overrideOf(trace, edit, tree) ?? []);
+    return nodeEdits.length === attempt.traces.length ? { attempt, override: { ...proposal, nodeEdits } } : [];
+  });
+  const unproven = await trial.refusedAmong(
+    overrides.map(({ override }) => override),
+    [...made.values()],
+  );
+  for (const { attempt, override } of overrides) if (!unproven.has(override)) made.set(attempt, override);
+  return { trial, made, readers };
 }
 
 /** No edit adds a member to a map. A label that has left the playbook looks the same, but is pending. */
@@ -98,17 +136,22 @@ function filesOf({ nodeEdits }: Proposal): readonly string[] {
   return nodeEdits.map(({ node }) => node.origin.file);
 }
 
-function propose(difference: StepDifference, input: JsonObject, texts: EditableTexts): Proposal | EditObstacle {
-  const { step, desired, actual } = difference;
-  if (holdsSecret(desired) || holdsSecret(actual)) return 'secret';
-  if (difference.isPending) return 'pending';
-  // A live text with braces would be read as a template.
-  if (JSON.stringify(actual).includes('{{')) return 'template';
+function attemptFor(difference: StepDifference, input: JsonObject, editable: ReadonlySet<string>): Attempt {
+  const { step } = difference;
   const edits = inputEdits(input, difference) ?? [];
-  if (edits.length === 0) return 'not_written';
-  const traced = edits.map((edit) => traceEdit(step, edit, texts));
-  const nodeEdits = traced.filter((edit) => typeof edit !== 'string');
-  return traced.find((edit) => typeof edit === 'string') ?? { address: step.address, inputEdits: edits, nodeEdits };
+  const traces = edits.map((edit) => traceEdit(step, edit, editable));
+  const nodeEdits = traces.flatMap(({ nodeEdit }) => (typeof nodeEdit === 'string' ? [] : nodeEdit));
+  const failed = traces.find(({ nodeEdit }) => typeof nodeEdit === 'string');
+  const obstacle = obstacleOfValue(difference) ?? (edits.length === 0 ? 'not_written' : failed?.nodeEdit);
+  const proposal = typeof obstacle === 'string' ? obstacle : { address: step.address, inputEdits: edits, nodeEdits };
+  return { source: (failed ?? traces[0])?.place ?? null, proposal, traces };
+}
+
+function obstacleOfValue({ desired, actual, isPending }: StepDifference): EditObstacle | null {
+  if (holdsSecret(desired) || holdsSecret(actual)) return 'secret';
+  if (isPending) return 'pending';
+  // A live text with braces would be read as a template.
+  return JSON.stringify(actual).includes('{{') ? 'template' : null;
 }
 
 function holdsSecret(value: Json): boolean {
@@ -116,20 +159,29 @@ function holdsSecret(value: Json): boolean {
   return (Array.isArray(value) || isJsonObject(value)) && Object.values(value).some(holdsSecret);
 }
 
-/** The playbooks, their workload files and their own modules. A package's files are not the caller's to edit. */
+/** The playbooks, their own modules, and their data and workload files. A package's files are not the caller's. */
 export function editableFiles({ files, workloads }: PlanSource, cwd: string): readonly EditableFile[] {
   const modules = files.flatMap((playbook) =>
     Object.values(playbook.modules ?? {})
-      .filter(({ home, path }) => home !== null && !path.split(sep).includes('node_modules'))
-      .map(({ path, text }) => ({
+      .filter(({ home, path }) => home !== null && !isInPackage(path))
+      .map(({ path, text, data }) => ({
         path: join(dirname(playbook.path), path),
         fullPath: resolve(dirname(playbook.fullPath), path),
         text,
+        data,
       })),
   );
-  const all = [...files, ...workloads.map((file) => ({ ...file, fullPath: resolve(cwd, file.path) })), ...modules];
+  const data = [...files, ...modules]
+    .flatMap((file) => Object.values(file.data ?? {}).flat())
+    .filter(({ path }) => DATA_ENDING.test(path) && !isInPackage(path));
+  const withFullPath = (file: PlanSource['workloads'][number]) => ({ ...file, fullPath: resolve(cwd, file.path) });
+  const all = [...files, ...workloads.map(withFullPath), ...modules, ...data.map(withFullPath)];
   const onDisk = all.flatMap(({ path, fullPath, text }) =>
     text === null || isObjectPath(path) || SHELL_PIPE.test(fullPath) ? [] : { path, fullPath, text },
   );
   return [...new Map(onDisk.map((file) => [file.path, file])).values()];
+}
+
+function isInPackage(path: string): boolean {
+  return path.split(sep).includes('node_modules');
 }

@@ -168,7 +168,7 @@ function elementEdit(old: Json, successor: Json | undefined, keys: Keys): InputE
 }
 
 /** Google answers large numbers as text, and takes both. */
-function typedLike(declared: Json, live: Json): Json {
+export function typedLike(declared: Json, live: Json): Json {
   if (typeof declared === 'number' && typeof live === 'string' && `${Number(live)}` === live) return Number(live);
   return typeof declared === 'string' && typeof live === 'number' ? `${live}` : live;
 }

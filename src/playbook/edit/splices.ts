@@ -21,9 +21,14 @@ import { decodeText, encodingOf } from '../../core/text/text-encoding.ts';
 import { isJsonObject, type Json } from '../../core/values/value.ts';
 import type { TreeNode } from '../yaml/tree.ts';
 
+/** A map can also be named by the place of one of its keys. */
+export type NodePlace = Pick<TreeNode, 'kind' | 'origin' | 'offset'>;
+
 /** `node` is the value to replace, or the collection that loses or gains a member. */
-export type NodeEdit = { readonly node: TreeNode } & (
+export type NodeEdit = { readonly node: NodePlace } & (
   | { readonly kind: 'replace'; readonly value: Json }
+  /** Changes a part of a text. The splice counts in the text as it is read. */
+  | { readonly kind: 'splice'; readonly splice: Splice }
   | { readonly kind: 'remove'; readonly key: string | number }
   /** In a list, the value goes before the element at `key`. */
   | { readonly kind: 'insert'; readonly key: string | number; readonly value: Json }
@@ -42,7 +47,7 @@ type Span = Pick<Splice, 'start' | 'end'>;
 interface Reshaping {
   readonly members: readonly Span[];
   readonly removed: ReadonlySet<number>;
-  /** As written in a flow collection: `value`, or `key: value`. */
+  /** `value`, or `key: value`. Only a block map's may have several lines. */
   readonly inserted: readonly { readonly before: number; readonly text: string }[];
 }
 
@@ -106,21 +111,24 @@ export class YamlText {
     this.#text = text;
     this.#lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
     this.#isJson = isJson(text);
-    visit(parseDocument(text), {
+    // The text has been read already, and the check of a large map's keys takes quadratic time.
+    visit(parseDocument(text, { uniqueKeys: false }), {
       Pair: (_, pair) => void this.#pairOf.set(pair.value, pair),
       Node: (role, node) => {
         const kind = isMap(node) ? 'map' : isSeq(node) ? 'list' : 'scalar';
         if (role !== 'key') this.#nodes.set(`${kind} ${spanOf(node).start}`, node);
+        for (const pair of isMap(node) ? node.items : []) this.#nodes.set(`map ${spanOf(pair).start}`, node);
       },
     });
   }
 
   /** An edit that fits no node of the text gives no splice. The caller checks the result by reading it. */
   splicesFor(edits: readonly NodeEdit[]): readonly Splice[] {
-    return [...groupBy(edits, ({ node }) => `${node.kind} ${node.offset}`)].flatMap(([place, own]) => {
-      const node = this.#nodes.get(place);
+    return [...groupBy(edits, ({ node }) => this.#nodes.get(`${node.kind} ${node.offset}`))].flatMap(([node, own]) => {
       const replacement = own.find((edit) => edit.kind === 'replace');
       if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
+      const parts = own.flatMap((edit) => (edit.kind === 'splice' ? edit.splice : []));
+      if (isScalar(node) && parts.length > 0) return this.#replace(node, spliced(String(node.value), parts));
       if (!isCollection(node)) return [];
       const reshaping = this.#reshapingOf(node, own);
       return node.flow
@@ -165,7 +173,9 @@ export class YamlText {
     const inserted = edits.flatMap((edit) => {
       if (edit.kind !== 'insert') return [];
       if (isSeq(collection)) return { before: Number(edit.key), text: this.#flowText(edit.value) };
-      return { before: items.length, text: `${this.#flowText(String(edit.key))}: ${this.#flowText(edit.value)}` };
+      const [key, { value }] = [String(edit.key), edit];
+      const text = collection.flow ? `${this.#flowText(key)}: ${this.#flowText(value)}` : blockEntry(key, value);
+      return { before: items.length, text };
     });
     return {
       members: items.map((item) => this.#trimmed(spanOf(item))),
@@ -177,6 +187,7 @@ export class YamlText {
   #reshapeBlock(collection: Collection, { members, removed, inserted }: Reshaping): readonly Splice[] {
     const { start } = spanOf(collection);
     const lead = ' '.repeat(start - this.#lineStart(start)) + (isSeq(collection) ? '- ' : '');
+    const [startsFile, firstKept] = [this.#lineStart(start) === 0, members.findIndex((_, at) => !removed.has(at))];
     const removals = members.flatMap((member, index) => {
       if (!removed.has(index)) return [];
       const lineStart = this.#lineStart(member.start);
@@ -184,12 +195,16 @@ export class YamlText {
       // The first key of a list's element shares its line with the element's dash.
       const followsDash = isMap(collection) && this.#text.slice(lineStart, member.start).trim() !== '';
       if (followsDash && next !== undefined) return { start: member.start, end: next.start, text: '' };
+      // The first line of a file has no line end before it to go with it.
+      if (startsFile && index < firstKept) return { start: lineStart, end: this.#nextLine(member.end), text: '' };
       return { start: this.#endOfLineBefore(lineStart), end: this.#endOfLine(member.end), text: '' };
     });
     const insertions = inserted.map(({ before, text }) => {
       const next = members[before];
+      const lines = lead + text.replaceAll('\n', this.#lineEnd + lead);
+      if (startsFile && before === 0) return { start: 0, end: 0, text: lines + this.#lineEnd };
       const at = next ? this.#endOfLineBefore(this.#lineStart(next.start)) : this.#endOfLine(members.at(-1)?.end ?? 0);
-      return { start: at, end: at, text: this.#lineEnd + lead + text };
+      return { start: at, end: at, text: this.#lineEnd + lines };
     });
     const isEmptied = removals.length === members.length && insertions.length === 0;
     return [...removals, ...insertions, ...(isEmptied ? this.#writeEmpty(collection) : [])];
@@ -209,7 +224,11 @@ export class YamlText {
   }
 
   #lineStart(offset: number): number {
-    return this.#text.lastIndexOf('\n', offset - 1) + 1;
+    return offset && this.#text.lastIndexOf('\n', offset - 1) + 1;
+  }
+
+  #nextLine(offset: number): number {
+    return this.#text.indexOf('\n', offset) + 1;
   }
 
   #endOfLine(offset: number): number {
@@ -259,6 +278,14 @@ function spanOf(item: unknown): Span {
 function textLike({ type }: Scalar, value: string): string {
   if (type === 'QUOTE_SINGLE' && !/\p{Cc}/u.test(value)) return `'${value.replaceAll("'", "''")}'`;
   return type === 'PLAIN' ? flowText(value, false) : JSON.stringify(value);
+}
+
+/** A map's members, and the maps of a list, each get a line. */
+function blockEntry(key: string, value: Json): string {
+  const members = isJsonObject(value) ? Object.entries(value).map(([name, member]) => blockEntry(name, member)) : [];
+  const elements = Array.isArray(value) && value.some(isJsonObject) ? value : [];
+  const lines = [...members, ...elements.map((element) => `- ${flowText(element, false)}`)].join('\n');
+  return `${flowText(key, false)}:${lines === '' ? ` ${flowText(value, false)}` : `\n${lines}`.replaceAll('\n', '\n  ')}`;
 }
 
 /** One line that is valid in a block and in a flow collection. */

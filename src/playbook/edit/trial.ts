@@ -3,12 +3,13 @@ import { realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { groupBy } from '../../core/graph.ts';
 import type { Playbook, Step } from '../../core/steps/step.ts';
-import { displayObject, once } from '../../core/values/value.ts';
+import { display, displayObject, once } from '../../core/values/value.ts';
 import type { DataFiles, PlanSource, TextFile } from '../files/playbook-files.ts';
-import type { TreeNode } from '../yaml/tree.ts';
-import { differingKeys, edited, type InputEdit } from './input-edits.ts';
-import { nodesRead } from './sources.ts';
-import { type NodeEdit, type Splice, spliced, YamlText } from './splices.ts';
+import { revealed } from '../template/secrecy.ts';
+import { differingKeys, edited, type InputEdit, type Keys } from './input-edits.ts';
+import { insertionsFor, type Override } from './overrides.ts';
+import { Trace } from './sources.ts';
+import { type NodeEdit, type NodePlace, type Splice, spliced, YamlText } from './splices.ts';
 
 export interface EditableFile {
   /** As positions and messages name it. */
@@ -30,18 +31,20 @@ export interface Reader {
 }
 
 export interface OtherStack extends Reader {
+  /** The editable files that it reads. */
+  readonly files: readonly string[];
   /** The name or pattern of a step's stack. Null if it is one of the run's own. */
-  stackOf(step: Step): string | null;
+  stackOf(step: Pick<Step, 'stack'>): string | null;
 }
 
 /** The edits that make one step declare one live value. */
 export interface Proposal {
   readonly address: string;
   readonly inputEdits: readonly InputEdit[];
-  readonly nodeEdits: readonly NodeEdit[];
+  readonly nodeEdits: readonly (NodeEdit | Override)[];
 }
 
-/** A step that the edits would change in a way that nobody proposed. */
+/** A step or an output that the edits would change in a way that nobody proposed. */
 interface Objection {
   /** Null for a step of the run. */
   readonly stack: string | null;
@@ -67,9 +70,13 @@ export class Trial {
   }
 
   /** The proposals that can't be made, each with the other stacks that it would change. */
-  async refusedAmong(proposals: readonly Proposal[]): Promise<ReadonlyMap<Proposal, readonly string[]>> {
+  async refusedAmong(
+    proposals: readonly Proposal[],
+    proven: readonly Proposal[] = [],
+  ): Promise<ReadonlyMap<Proposal, readonly string[]>> {
+    this.#tries = 0;
     // The instances of a loop share their text, so their edits stand or fall together.
-    await this.#prove([...groupBy(proposals, ({ nodeEdits }) => nodeEdits.map(editId).join()).values()], []);
+    await this.#prove([...groupBy(proposals, ({ nodeEdits }) => nodeEdits.map(editId).join()).values()], proven);
     return this.#refused;
   }
 
@@ -78,7 +85,10 @@ export class Trial {
     const byFile = groupBy([...edits.values()], ({ node }) => node.origin.file);
     return this.#files.flatMap((file) => {
       const own = byFile.get(file.path);
-      return own === undefined ? [] : { ...file, splices: this.#parsed(file.text).splicesFor(own) };
+      if (own === undefined) return [];
+      const insertions = insertionsFor(own.filter((edit) => edit.kind === 'override'));
+      const inPlace = own.filter((edit) => edit.kind !== 'override');
+      return { ...file, splices: this.#parsed(file.text).splicesFor([...inPlace, ...insertions]) };
     });
   }
 
@@ -129,32 +139,39 @@ export class Trial {
     return objections;
   }
 
-  /** The steps that the edited texts do not give with exactly the proposed inputs, and those that they add. */
+  /** The steps that the edited texts do not give with exactly the proposed inputs, those that they add, and outputs. */
   async #changedSteps(
     { playbook, source, load }: Reader,
     textOf: TextOf,
     editsOf: (step: Step) => readonly InputEdit[],
   ) {
-    const { steps = [] } = (await load(withTexts(source, textOf))) ?? {};
-    const after = new Map(steps.map((step) => [step.address, step]));
+    const loaded = await load(withTexts(source, textOf));
+    const after = new Map(loaded?.steps.map((step) => [step.address, step]));
     const changed = playbook.steps.flatMap((step) => {
       const now = after.get(step.address);
       after.delete(step.address);
       if (now === undefined || besideInput(now) !== besideInput(step)) return { step, places: [] };
+      if (playbook === this.#own.playbook && skippedInputs(now) !== skippedInputs(step)) return { step, places: [] };
       const keys = differingKeys(edited(displayObject(step.input), editsOf(step)), displayObject(now.input));
-      const reads = keys.flatMap((own) => nodesRead(step, own));
-      const places = reads.flatMap(({ node, key }) => [this.#place(node, null), this.#place(node, key)]);
-      return keys.length === 0 ? [] : { step, places };
+      return keys.length === 0 ? [] : { step, places: keys.flatMap((own) => this.#placesOn(step, own)) };
     });
-    return [...changed, ...[...after.values()].map((step) => ({ step, places: [] }))];
+    const hasOtherOutputs = loaded !== null && outputsOf(loaded) !== outputsOf(playbook);
+    const others = [...after.values(), ...(hasOtherOutputs ? [playbook.steps[0] ?? { stack: null }] : [])];
+    return [...changed, ...others.map((step) => ({ step, places: [] }))];
+  }
+
+  #placesOn(step: Step, keys: Keys): readonly string[] {
+    const { way, variables } = new Trace(step, { kind: 'replace', keys, value: null });
+    return [...way.map(({ node, key }) => this.#place(node, key)), ...variables.map((path) => path.join('.'))];
   }
 
   /** A map's other members outlast the removal of one. Any other edit may change all of its node. */
-  #placeOf(edit: NodeEdit): string {
+  #placeOf(edit: NodeEdit | Override): string {
+    if (edit.kind === 'override') return edit.edit.keys.join('.');
     return this.#place(edit.node, edit.kind === 'remove' && edit.node.kind === 'map' ? String(edit.key) : null);
   }
 
-  #place({ origin, offset, kind }: TreeNode, key: string | null): string {
+  #place({ origin, offset, kind }: NodePlace, key: string | number | null): string {
     return JSON.stringify([this.#realPath(origin.file), offset, kind, key]);
   }
 }
@@ -169,9 +186,8 @@ export function realPath(fullPath: string): string {
   }
 }
 
-function editId({ node, ...edit }: NodeEdit): string {
-  const key = edit.kind === 'replace' ? null : edit.key;
-  return JSON.stringify([node.origin.file, node.offset, edit.kind, key, edit.kind === 'remove' ? null : edit.value]);
+function editId({ node, ...edit }: NodeEdit | Override): string {
+  return JSON.stringify([node.origin.file, node.offset, edit]);
 }
 
 /** The other parts of a step that a variable can set, and a plan depends on. */
@@ -179,7 +195,18 @@ function besideInput(step: Step): string {
   const { action, stack, reconcile, dryRun, protect, replace, settings, identity, logicalId, resourceId } = step;
   const modifiers = displayObject(step.modifiers ?? {});
   const keys = [action, stack, reconcile, dryRun, protect, replace, settings, identity, logicalId, resourceId];
-  return JSON.stringify([step.skip === null, modifiers, step.dependsOn, keys]);
+  const secrets = [...(step.secrets?.values() ?? [])].map((one) => (one.refs.length > 0 ? one.form : revealed(one)));
+  return JSON.stringify([step.skip === null, modifiers, step.dependsOn, keys, secrets]);
+}
+
+/** A skipped step may run another time. */
+function skippedInputs({ declares = [] }: Step): string {
+  return JSON.stringify(declares.map(({ input }) => displayObject(input)));
+}
+
+/** Other stacks may read them. */
+function outputsOf({ outputs = [] }: Playbook): string {
+  return JSON.stringify(outputs.map(({ value }) => display(value)));
 }
 
 /** Undefined for a file that is not edited. */

@@ -9,7 +9,7 @@ import { expandGlobs, isInside } from './globs.ts';
 import { type ParsedFile, readNonEmptyFile, readTextFile, type TextFile } from './playbook-files.ts';
 import { MAX_BYTES } from './read-bytes.ts';
 
-const ENDING = /\.(?:ya?ml|json)$/;
+export const DATA_ENDING = /\.(?:ya?ml|json)$/;
 const WILDCARD = /[*?]/;
 
 /** Whose folder paths must stay in. */
@@ -67,7 +67,7 @@ async function parseFiles(node: TreeNode, what: string, reading: DataReading): P
   const byName = new Map<string, Entry>();
   for (const item of node.kind === 'list' && node.items.length > 0 ? node.items : [node]) {
     for (const { path, text } of await filesAt(item, what, readDataFiles, reading)) {
-      const key = basename(path).replace(ENDING, '');
+      const key = basename(path).replace(DATA_ENDING, '');
       const earlier = byName.get(key)?.origin.file;
       if (earlier === undefined) {
         const value = readDataFile(text, path, findings);
@@ -108,7 +108,7 @@ async function readDataFiles(pattern: string, reading: DataReading): Promise<rea
   const files: TextFile[] = [];
   for (const found of await findFiles(pattern, folder, reading)) {
     const path = shownPath(found, reading);
-    if (!ENDING.test(path))
+    if (!DATA_ENDING.test(path))
       throw unreadable(`${path} is not a .yaml, .yml or .json file.`, 'write a pattern such as data/*.yaml');
     const { bytes, text } = await readNonEmptyFile(resolve(folder, found), path);
     countBytes(bytes, reading);

@@ -81,6 +81,10 @@ export class InputValues implements InputSource {
     return mapLeaves(checked, sealByKey, [name]);
   }
 
+  declarationOf(name: string): TreeNode | null {
+    return this.#of.declared?.get(name)?.entry.value ?? null;
+  }
+
   /** A caller that gives null leaves a declared input to its default. */
   #unchecked(name: string, variables: Variables) {
     const { given, workload, declared } = this.#of;

@@ -121,6 +121,7 @@ function scopeOf({ entry, iteration, module, tool }: Call, inherited: MapNode): 
   const outerId = outer?.module.logicalId ?? null;
   return {
     user: entry,
+    iter: iteration.iter,
     address,
     module: {
       address: entry.prefix + printAddress(address),

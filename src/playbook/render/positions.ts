@@ -14,31 +14,23 @@ import {
   type TreeNode,
 } from '../yaml/tree.ts';
 
-/** The variables of a step, and the uses of modules that lead to it. */
-export interface WrittenScope {
-  readonly variables: { readonly workload: TreeNode };
-  readonly scope: {
-    readonly user: { readonly written: { readonly node: MapNode }; readonly context: WrittenScope };
-  } | null;
-}
-
 export interface RenderedTool {
   readonly tool: MapNode;
-  readonly context: WrittenScope;
   readonly locate: (source: SourcePosition) => SourcePosition;
   readonly dataReads: ReadonlyMap<TreeNode, readonly TreeNode[]>;
-  /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
-  readonly writtenAs: Readonly<Record<string, string>>;
 }
 
 /** Finds where a step's values were written, in the playbook or a data file. Valid steps never ask, so it is lazy. */
-export class Positions implements StepPositions {
-  readonly rendered: RenderedTool;
+export class Positions<Tool extends RenderedTool> implements StepPositions {
+  readonly rendered: Tool;
   readonly #input: ValueObject;
+  /** For an input that was taken out of a list or map, the key it was written under: `{ role: 'roles' }`. */
+  readonly #writtenAs: Readonly<Record<string, string>>;
 
-  constructor(rendered: RenderedTool, input: ValueObject) {
+  constructor(rendered: Tool, input: ValueObject, writtenAs: Readonly<Record<string, string>>) {
     this.rendered = rendered;
     this.#input = input;
+    this.#writtenAs = writtenAs;
   }
 
   keys(): Iterable<string> {
@@ -46,9 +38,9 @@ export class Positions implements StepPositions {
   }
 
   get(path: string): SourcePosition | undefined {
-    const { tool, writtenAs } = this.rendered;
+    const { tool } = this.rendered;
     const keys = path.split('.');
-    const list = keys[0] === 'input' && keys.length === 2 ? writtenAs[keys[1] ?? ''] : undefined;
+    const list = keys[0] === 'input' && keys.length === 2 ? this.#writtenAs[keys[1] ?? ''] : undefined;
     const written = list === undefined ? keys : ['input', list];
     const value = descendantOf({ input: displayObject(this.#input) }, keys);
     const text = typeof value === 'object' || value === undefined ? null : String(value);
@@ -66,9 +58,9 @@ export class Positions implements StepPositions {
 
   /** The place of one element of a list or map that makes several steps. */
   #inList(written: TreeNode, key: string, text: string | null): SourcePosition | undefined {
-    const { writtenAs, locate } = this.rendered;
+    const { locate } = this.rendered;
     // A map gives two inputs, such as a role and its members. The other input's value is the key of this one's entry.
-    const others = Object.keys(writtenAs).map((input) => this.#input[input]);
+    const others = Object.keys(this.#writtenAs).map((input) => this.#input[input]);
     const entries = others.flatMap(
       (other) => (typeof other === 'string' && other !== text && entryOf(written, other)) || [],
     );

@@ -50,6 +50,8 @@ export interface InputSource {
   readonly names: readonly string[];
   /** Undefined if the key is omitted. Throws TemplateError. */
   read(name: string, variables: Variables): Rendered | undefined;
+  /** The key's node under `inputs`. */
+  declarationOf(name: string): TreeNode | null;
 }
 
 /** The nodes of data files that a template has read. */
@@ -133,9 +135,9 @@ export class Variables implements Scope {
     return this.#tracing;
   }
 
-  /** As written, with the caller's files and `--set` merged in. */
-  get workload(): TreeNode {
-    return this.#sources.workload;
+  /** The trees that the values are made from. The workload has the caller's files and `--set` merged in. */
+  get trees(): Pick<VariableSources, 'workload' | 'data' | 'inputs'> {
+    return this.#sources;
   }
 
   forModule(sources: Omit<VariableSources, 'environment'>): Variables {

@@ -4,7 +4,7 @@ import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core
 import { didYouMean } from '../../core/text/nearest.ts';
 import { display, lazily, omit, scalarText, type ValueObject } from '../../core/values/value.ts';
 import { tighten } from '../modules/use-step.ts';
-import { Positions } from '../render/positions.ts';
+import { Positions, type RenderedTool } from '../render/positions.ts';
 import { Renderer } from '../render/render.ts';
 import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
@@ -16,6 +16,13 @@ import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 
 /** Stands for `execution_id` in a `desc` outside of `infra exec`. */
 const FUTURE_EXECUTION = '(known after apply: execution_id)';
+
+interface RenderedInstance extends RenderedTool, Pick<Iteration, 'iter'> {
+  readonly entry: WorkflowEntry;
+}
+
+/** The positions of a built step. With its entry and iterators, `adopt --write` can follow its templates. */
+export class InstancePositions extends Positions<RenderedInstance> {}
 
 /** Renders the workflow entries of one playbook into steps. `Order` adds `depends_on` and `next` afterwards. */
 export class StepBuilder {
@@ -117,7 +124,8 @@ export class StepBuilder {
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
     const input = action.generic === undefined ? checkInputKeys(entry, chosen, renderer, given) : given;
-    const { parts, writtenAs } = expand(entry, chosen, renderer, input);
+    const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
+    const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
     const fields = readFields(tool, catalogue.provider, node, renderer);
     if (scope) Object.assign(fields, tighten(scope.safeguards, fields, tool, findings));
@@ -138,20 +146,13 @@ export class StepBuilder {
       ...(action.inputKeys.includes('was') && !isInLoopedModule(entry) ? elementOf(iteration) : {}),
       dependsOn: [...new Set([...renderer.dependencies, ...iteration.dependencies, ...(scope?.dependencies ?? [])])],
     };
-    const rendered = {
-      tool,
-      context: entry.context,
-      writtenAs,
-      dataReads: renderer.dataReads,
-      locate: findings.locate,
-    };
     const address = entry.address + brackets(iteration.keys);
     return parts.map((part) => ({
       address: address + brackets(part.keys),
       segments: entry.addressOf([...iteration.keys, ...part.keys]),
       ...shared,
       input: part.input,
-      positions: new Positions(rendered, part.input),
+      positions: new InstancePositions(rendered, part.input, writtenAs),
     }));
   }
 }
@@ -192,24 +193,16 @@ function guardOf({ written: { name, node, tool }, context: { guards, findings } 
   return addGuards(own === null ? guards : [own, ...guards], name, node, findings);
 }
 
-function expand(
-  { address, context }: WorkflowEntry,
-  chosen: ChosenTool,
-  renderer: Renderer,
-  input: ValueObject,
-): ExpandedInput {
+function expand(rendered: RenderedInstance, chosen: ChosenTool, renderer: Renderer, input: ValueObject): ExpandedInput {
   const { catalogue, action, tool } = chosen;
   const expansion = catalogue.expandInput(action, input);
   if (expansion !== null && 'parts' in expansion) return expansion;
   if (expansion !== null) {
     const { code, detail, hint = null } = expansion.problem;
     const path = ['input', ...expansion.problem.path];
-    const positions = new Positions(
-      { tool, context, dataReads: renderer.dataReads, writtenAs: {}, locate: renderer.findings.locate },
-      input,
-    );
+    const positions = new Positions(rendered, input, {});
     const source = positions.get(path.join('.')) ?? positionOf(renderer.sourceOf(nodeAt(tool, path)));
-    renderer.findings.add(code, detail, null, { address, hint, source });
+    renderer.findings.add(code, detail, null, { address: rendered.entry.address, hint, source });
   }
   return { parts: [{ keys: [], input }], writtenAs: {} };
 }

@@ -23,6 +23,8 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
   const diff: Section = { layout: 'verbatim', title: 'Diff', entries: [entry('diff', { details })] };
   const edited = edit.values.filter(({ leftAlone }) => leftAlone === null);
   const leftAlone = edit.values.filter((value) => value.leftAlone !== null);
+  // The plan itself names the dangers of undeclared fields.
+  const ofSteps = edit.values.filter(({ isUndeclared }) => !isUndeclared);
   const isOnlyEdit = confirmation !== null && edit.files.length > 0;
   return {
     ...shown,
@@ -32,16 +34,21 @@ export function withPlaybookEdit(shown: View, edit: PlaybookEdit, confirmation: 
       ...(details.length > 0 ? [diff] : []),
       ...listed('Left alone', leftAlone),
     ],
-    dangers: ranked([...shown.dangers, ...distinctDangerLines(edit.values)]),
+    dangers: ranked([...shown.dangers, ...distinctDangerLines(ofSteps)]),
     closing: [
-      ...closingLines(edit, leftAlone.filter((value) => value.leftAlone !== 'pending').length),
+      ...closingLines(
+        edit,
+        ofSteps.filter((value) => value.leftAlone !== null && value.leftAlone !== 'pending').length,
+      ),
       ...(isOnlyEdit ? ['', 'To make exactly this edit:', { command: confirmation }] : shown.closing),
     ],
   };
 }
 
-function valueEntry({ address, path, source, declared, accepted, leftAlone, sharedWith, dangers }: EditedValue): Entry {
-  const values = leftAlone === 'secret' ? 'differs' : `is ${valueText(accepted)} live, and ${valueText(declared)} here`;
+function valueEntry(value: EditedValue): Entry {
+  const { address, path, source, declared, accepted, leftAlone, dangers, isUndeclared } = value;
+  const here = isUndeclared ? 'not declared' : valueText(declared);
+  const values = leftAlone === 'secret' ? 'differs' : `is ${valueText(accepted)} live, and ${here} here`;
   return entry(position(source), {
     text: `${escapeText(address)}: ${escapeText(path)} ${values}`,
     sign: leftAlone === null ? '~' : '!',
@@ -49,13 +56,17 @@ function valueEntry({ address, path, source, declared, accepted, leftAlone, shar
     status: leftAlone === null ? 'changes' : 'deviates',
     rule: leftAlone === null ? 'edit' : 'left-alone',
     remarks: [
-      ...(leftAlone === null
-        ? []
-        : [sharedWith.length > 0 ? sharedWords(sharedWith, accepted) : WHY_LEFT_ALONE[leftAlone]]),
-      ...dangers.map(({ text }) => `Dangerous: ${escapeText(text)}.`),
+      ...(leftAlone === null ? [] : [whyLeftAlone(value, leftAlone)]),
+      ...(isUndeclared ? [] : dangers.map(({ text }) => `Dangerous: ${escapeText(text)}.`)),
     ],
     source,
   });
+}
+
+function whyLeftAlone({ sharedWith, accepted, isUndeclared }: EditedValue, obstacle: EditObstacle): string {
+  if (isUndeclared)
+    return 'Once it is adopted, neither the playbook nor drift shows it. Declare it by hand to keep it in view.';
+  return sharedWith.length > 0 ? sharedWords(sharedWith, accepted) : WHY_LEFT_ALONE[obstacle];
 }
 
 function sharedWords(stacks: readonly string[], accepted: EditedValue['accepted']): string {
@@ -130,9 +141,12 @@ function hunkLines(passages: readonly EditedPassage[]): readonly string[] {
 
 export function playbookEditDocument(edit: PlaybookEdit) {
   return {
-    values: edit.values.map(({ leftAlone, sharedWith, dangers, source: { file, line, column }, ...value }) => ({
-      ...value,
-      source: { file, line, column },
+    values: edit.values.map(({ address, path, declared, accepted, source, leftAlone, sharedWith, dangers }) => ({
+      address,
+      path,
+      declared,
+      accepted,
+      source: { file: source.file, line: source.line, column: source.column },
       left_alone: leftAlone,
       shared_with: sharedWith,
       dangers: dangerNames(dangers),

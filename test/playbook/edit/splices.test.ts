@@ -74,6 +74,22 @@ it('makes any list of texts read as any other, in every style', () => {
   );
 });
 
+it('edits a list that starts its file', () => {
+  const list = fc.array(fc.constantFrom('a', 'b', 'c'), { minLength: 1, maxLength: 4 });
+  fc.assert(
+    fc.property(list, list, fc.constantFrom('\n', '\r\n'), (declared, live, lineEnd) => {
+      const textOf = (items: readonly string[]) => items.map((item) => `- ${item}${lineEnd}`).join('');
+      const tree = readYaml(textOf(declared), 'a.yaml', new Findings());
+      const edits = inputEdits({ list: declared }, { path: 'list', desired: declared, actual: live }) ?? [];
+      const nodeEdits = edits.flatMap(({ keys: [, key = 0], ...edit }) =>
+        tree === null ? [] : { ...edit, key, node: edit.kind === 'replace' ? nodeAt(tree, [key]) : tree },
+      );
+      expect(spliced(textOf(declared), new YamlText(textOf(declared)).splicesFor(nodeEdits))).toBe(textOf(live));
+    }),
+    { seed: 28, numRuns: casesOf(300) },
+  );
+});
+
 it('keeps any JSON file JSON', () => {
   const list = fc.array(fc.oneof(fc.constantFrom('a', 'no'), fc.string({ unit: 'binary' })), { maxLength: 5 });
   fc.assert(

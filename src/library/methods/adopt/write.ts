@@ -5,14 +5,14 @@ import { type DescribedDanger, dangersOfPastChange } from '../../../core/changes
 import { differencesOf, isModifier } from '../../../core/changes/differences.ts';
 import { DiagnosticError, failure, isError, messageOf } from '../../../core/diagnostics.ts';
 import type { ApplyReport, Plan, PlanStep } from '../../../core/documents/plan.ts';
-import type { PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
+import type { EditedValue, PlaybookEdit } from '../../../core/documents/playbook-edit.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import type { ProviderCatalogue } from '../../../core/steps/catalogue.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { type Json, type JsonObject, mapAt, omit } from '../../../core/values/value.ts';
 import { partialErrors } from '../../../plan/prepare/prepare.ts';
 import { acceptLiveValues } from '../../../playbook/edit/accept.ts';
-import { isSameValue, valueAtPath, withWholeBlocks } from '../../../playbook/edit/input-edits.ts';
+import { isSameValue, placeOfField, valueAtPath, withWholeBlocks } from '../../../playbook/edit/input-edits.ts';
 import { editedPassages, splicedBytes } from '../../../playbook/edit/splices.ts';
 import type { EditedFile } from '../../../playbook/edit/trial.ts';
 import { hasTexts, type PlanSource } from '../../../playbook/files/playbook-files.ts';
@@ -49,6 +49,29 @@ async function workOutEdit(run: PlaybookRun, shown: Plan | ApplyReport) {
   return acceptLiveValues(editing, differences);
 }
 
+/** The adoption accepts these fields into the baseline. No edit declares them, since infra would then manage them. */
+function undeclaredValues({ loaded }: PlaybookRun, { steps }: Plan | ApplyReport): readonly EditedValue[] {
+  const written = new Map(loaded.playbook.steps.map((step) => [step.address, step]));
+  return steps.filter(isAdopting).flatMap(({ address, source, unmanaged_fields: fields = [] }) => {
+    const step = written.get(address);
+    return fields.map(({ path, actual, danger, why }) => ({
+      address,
+      path,
+      source: step === undefined ? source : placeOfField(step, path),
+      declared: null,
+      accepted: actual,
+      leftAlone: 'not_written',
+      sharedWith: [],
+      dangers: danger === null ? [] : [{ kind: danger, path, text: why ?? '' }],
+      isUndeclared: true,
+    }));
+  });
+}
+
+function isAdopting(step: (Plan | ApplyReport)['steps'][number]): boolean {
+  return step.held === null && ('outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt');
+}
+
 /**
  * For each step, the values of its stack's last apply and of the adoptions since. An adoption without `--write`, or
  * with a value left alone, has recorded the live value, while the playbook still declares the applied one.
@@ -83,11 +106,16 @@ export async function editPlaybook(run: PlaybookRun, shown: Plan | ApplyReport):
   const isConfirmed = flags.confirm !== null;
   if (isConfirmed) await writeFiles(files);
   else for (const file of files) await checkWritable(file.fullPath, file.path);
+  const ofSteps = values.map(({ step, path, source, desired, actual, obstacle, sharedWith, dangers }) => {
+    const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
+    return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, sharedWith, dangers };
+  });
+  const listed = new Set(ofSteps.map(({ address, path }) => `${address} ${path}`));
   return {
-    values: values.map(({ step, path, source, desired, actual, obstacle, sharedWith, dangers }) => {
-      const [declared, accepted] = obstacle === 'secret' ? [null, null] : [desired, actual];
-      return { address: step.address, path, source, declared, accepted, leftAlone: obstacle, sharedWith, dangers };
-    }),
+    values: [
+      ...ofSteps,
+      ...undeclaredValues(run, shown).filter(({ address, path }) => !listed.has(`${address} ${path}`)),
+    ],
     files: files.map(({ path, text, splices }) => ({
       path,
       passages: hasTexts(loaded.source) ? editedPassages(text, splices) : null,
@@ -109,7 +137,7 @@ async function adoptedSteps(
   const owned = differing.some(({ change }) => change === 'none') ? (await ports.log.read(target)).model.owned : null;
   return differing.filter((step) => {
     if (step.change === 'none') return owned?.get(step.urn ?? '')?.isAdoption === true;
-    return 'outcome' in step ? step.outcome === 'adopted' : step.change === 'adopt';
+    return isAdopting(step);
   });
 }
 

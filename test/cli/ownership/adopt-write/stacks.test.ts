@@ -45,8 +45,11 @@ async function accepted(files: Files, ...run: string[]) {
 it.each<[string, Files, readonly string[]]>([
   ['a literal of a shared playbook', { 'infra.yaml': TWO, 'shop.yaml': book(topic('86400s')) }, ['prod']],
   [
-    "a shared playbook's default",
-    { 'infra.yaml': TWO, 'shop.yaml': book(topic(VARIABLE), 'workload: { keep: 86400s }') },
+    "a shared playbook's default, if the stack has no workload file of its own",
+    {
+      'infra.yaml': TWO.replace('[prod.yaml]', '[dev.yaml, prod.yaml]'),
+      'shop.yaml': book(topic(VARIABLE), 'workload: { keep: 86400s }'),
+    },
     ['prod'],
   ],
   [
@@ -56,16 +59,6 @@ it.each<[string, Files, readonly string[]]>([
       'shop.yaml': book(use('./m.yaml')),
       'live.yaml': book(use('./m.yaml')),
       'm.yaml': MODULE,
-    },
-    ['prod'],
-  ],
-  [
-    'a shared workload file, behind a filter',
-    {
-      'infra.yaml': APART.replaceAll('workload: [', 'workload: [all.yaml, '),
-      'shop.yaml': book(topic(VARIABLE)),
-      'live/prod.yaml': book(topic('"{{ workload.keep | lower }}"')),
-      'all.yaml': 'keep: 86400s',
     },
     ['prod'],
   ],
@@ -133,6 +126,21 @@ it('knows the stacks that the playbooks of infra.yaml name themselves', async ()
 it.each<[string, Files, string]>([
   ["the stack's own workload file", { 'dev.yaml': 'name: dev\nkeep: 86400s' }, 'dev.yaml'],
   ['a default that the other stack overrides', { 'prod.yaml': 'name: prod\nkeep: 900s' }, 'shop.yaml'],
+  ["the stack's own workload file for a default that both read", {}, 'dev.yaml'],
+  [
+    "the stack's own workload file for a shared one, which the other stack reads behind a filter",
+    {
+      'infra.yaml': APART.replaceAll('workload: [', 'workload: [all.yaml, '),
+      'live/prod.yaml': book(topic('"{{ workload.keep | lower }}"')),
+      'all.yaml': 'keep: 86400s',
+    },
+    'dev.yaml',
+  ],
+  [
+    "the stack's own workload file for a default that a stack which can't be loaded may read",
+    { 'infra.yaml': TWO.replace('stacks: {', 'stacks: { "pr-*": { ephemeral: true },') },
+    'dev.yaml',
+  ],
 ])('edits %s', async (_, files, path) => {
   const shared = { 'infra.yaml': TWO, 'shop.yaml': book(topic(VARIABLE), 'workload: { keep: 86400s }') };
   expect(await accepted({ ...shared, ...files }, '--stack=dev')).toMatchObject({
