@@ -650,6 +650,17 @@ export interface Plan {
     playbook: string | null;
   }>;
   outputs: Record<string, unknown>;
+  output_changes?: Array<{
+    stack: string;
+    name: string;
+    change: 'publish' | 'update' | 'withdraw';
+    before: unknown;
+    after: unknown;
+    unknown: boolean;
+    secret: boolean;
+    needed_by: Array<string>;
+    outcome?: 'done' | 'kept';
+  }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
@@ -818,6 +829,17 @@ export interface ApplyReport {
     playbook: string | null;
   }>;
   outputs: Record<string, unknown>;
+  output_changes?: Array<{
+    stack: string;
+    name: string;
+    change: 'publish' | 'update' | 'withdraw';
+    before: unknown;
+    after: unknown;
+    unknown: boolean;
+    secret: boolean;
+    needed_by: Array<string>;
+    outcome?: 'done' | 'kept';
+  }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;
@@ -1188,6 +1210,17 @@ export type InfraEvent = {
     count: number;
     text: string;
   }>;
+  output_changes?: Array<{
+    stack: string;
+    name: string;
+    change: 'publish' | 'update' | 'withdraw';
+    before: unknown;
+    after: unknown;
+    unknown: boolean;
+    secret: boolean;
+    needed_by: Array<string>;
+    outcome?: 'done' | 'kept';
+  }>;
 } | {
   type: 'lock_acquired';
   '@timestamp': string;
@@ -1305,6 +1338,17 @@ export type InfraEvent = {
   '@level': 'info' | 'warn' | 'error';
   summary?: Record<string, number> | string;
   execution_id?: number | string;
+  output_changes?: Array<{
+    stack: string;
+    name: string;
+    change: 'publish' | 'update' | 'withdraw';
+    before: unknown;
+    after: unknown;
+    unknown: boolean;
+    secret: boolean;
+    needed_by: Array<string>;
+    outcome?: 'done' | 'kept';
+  }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
     count: number;

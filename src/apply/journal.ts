@@ -1,5 +1,7 @@
 import { causeOf, type Diagnostic, DiagnosticError, failure } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { assertsOwnership } from '../core/log/fold.ts';
+import type { StackRow } from '../core/log/stack-rows.ts';
 import type { WriteChange } from '../core/steps/resource.ts';
 import type {
   IntentBody,
@@ -13,9 +15,11 @@ import type {
 import type { Ownership } from '../ownership/identity.ts';
 import { isCertain } from '../plan/intents/settlement.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
+import type { Prepared } from '../plan/prepare/prepare.ts';
 import type { LoggedIntent, Settlement } from '../plan/step-run.ts';
 import type { WriteResult } from '../providers/lifecycle-provider.ts';
 import { Races } from './races.ts';
+import { StackRaces } from './stack-races.ts';
 
 export type JournalPorts = Pick<EnginePorts, 'log' | 'clock' | 'randomHex' | 'emit'>;
 
@@ -88,6 +92,7 @@ export class Journal {
   readonly #ports: JournalPorts;
   readonly #request: JournalRequest;
   #races: Races | null = null;
+  #stackRaces: StackRaces | null = null;
 
   constructor(ports: JournalPorts, request: JournalRequest) {
     this.#ports = ports;
@@ -119,13 +124,16 @@ export class Journal {
   read(): Promise<LogState> {
     const { target } = this.#request;
     return this.#ports.log.read(target, (row) => {
-      if ((row.target ?? target) === target) this.#races?.add(row);
+      if ((row.target ?? target) !== target) return;
+      this.#races?.add(row);
+      this.#stackRaces?.add(row);
     });
   }
 
   /** `log` is the result of `read`, and `ownership` tells which of its URNs are one resource. */
-  watch(log: LogState, ownership: Ownership): void {
+  watch(log: LogState, ownership: Ownership, prepared?: Prepared): void {
     this.#races = new Races(ownership, log.openIntents);
+    if (prepared !== undefined) this.#stackRaces = new StackRaces(prepared);
   }
 
   /** Why the run may not report the resource as present, as far as it has seen the rows of other runs. */
@@ -151,7 +159,7 @@ export class Journal {
     const rows = await this.#append(() => {
       refusals.clear();
       for (const row of wanted) {
-        const why = this.#races?.whyNotIntended(row);
+        const why = this.#races?.whyNotIntended(row) ?? this.#stackRaces?.whyNot(row.stack);
         if (why) refusals.set(row.address, why);
       }
       return refusals.size > 0 ? [] : [...wanted, ...replaced];
@@ -181,8 +189,9 @@ export class Journal {
    * `STALE` error if another run's row came first. None of that step's facts is recorded then.
    */
   async record(steps: readonly (readonly ProviderFact[])[]): Promise<readonly (Diagnostic | null)[]> {
-    const whyNot = (facts: readonly ProviderFact[]) =>
-      facts.flatMap((fact) => this.#races?.whyNotRecorded(fact) ?? [])[0] ?? null;
+    const whyNotOne = (fact: ProviderFact) =>
+      this.#races?.whyNotRecorded(fact) ?? (assertsOwnership(fact) ? this.#stackRaces?.whyNot(fact.stack) : null);
+    const whyNot = (facts: readonly ProviderFact[]) => facts.flatMap((fact) => whyNotOne(fact) ?? [])[0] ?? null;
     let refusals: readonly (Diagnostic | null)[] = steps.map(() => null);
     if (steps.every(({ length }) => length === 0)) return refusals;
     await this.#append(() => {
@@ -190,6 +199,16 @@ export class Journal {
       return steps.flatMap((facts, index) => (refusals[index] === null ? facts.map(factRow) : []));
     });
     return refusals;
+  }
+
+  /** Throws DiagnosticError, and logs none of the rows, if the run has lost a race for one of their stacks. */
+  async recordStacks(rows: readonly StackRow[]): Promise<void> {
+    let refusals: readonly Diagnostic[] = [];
+    await this.#append(() => {
+      refusals = rows.flatMap(({ stack }) => this.#stackRaces?.whyNot(stack) ?? []);
+      return refusals.length > 0 ? [] : rows;
+    });
+    if (refusals.length > 0) throw new DiagnosticError(refusals.slice(0, 1));
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import type { Claims, Leaving, OwnershipModel } from '../core/log/fold.ts';
+import type { StackRow } from '../core/log/stack-rows.ts';
 
 /** The writer of a row or holder of a lock. `--actor` overrides the user. */
 export interface Actor {
@@ -62,7 +63,7 @@ export interface LeaseBody {
   readonly digest?: string | null;
 }
 
-export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody | LeaseBody;
+export type RowBody = IntentBody | OutcomeBody | FactBody | NoteBody | LeaseBody | StackRow;
 
 /**
  * The rows of an append, or a function that chooses them. The log calls the function once its `Follower` has had all
@@ -75,6 +76,7 @@ export type RowItem =
   | { readonly kind: 'fact'; readonly fact: ProviderFact; readonly dropped?: readonly string[] }
   | { readonly kind: 'intent'; readonly intent: IntentBody }
   | { readonly kind: 'outcome'; readonly outcome: OutcomeBody }
+  | { readonly kind: 'stack'; readonly row: StackRow }
   /** A note, or an event without a fact. */
   | { readonly kind: 'nothing' };
 
@@ -154,6 +156,8 @@ export type Marks = ReadonlyMap<string, Mark>;
 export interface LogState {
   readonly model: OwnershipModel;
   readonly openIntents: readonly OpenIntent[];
+  /** The published outputs, and the values that stacks were applied with. */
+  readonly stackRows: readonly StackRow[];
   /** All targets in the log, sorted, whichever one was read. */
   readonly targets: readonly string[];
   /** The facts written under a digest. They prove which steps of that plan are done. Empty for a read-only log. */

@@ -7,6 +7,7 @@ import { completeHints } from './hints/next-command.ts';
 import { withTerraformHints } from './hints/terraform-hints.ts';
 import type { Call, VerbName } from './run/call.ts';
 import { ProviderCatalogues } from './wiring/catalogues.ts';
+import { EarlyLogs } from './wiring/early-logs.ts';
 
 /** Each method loads when it is called. */
 const METHODS = {
@@ -73,10 +74,15 @@ export async function callMethod<Name extends MethodName>(
     playbookTexts: options.playbookTexts,
     deadline: withTimeLimit(new AbortController().signal, flags.timeoutMs),
     catalogues: new ProviderCatalogues(),
+    earlyLogs: new EarlyLogs(),
   };
-  return method(call, options).catch(async (error: unknown) => {
+  try {
+    return await method(call, options);
+  } catch (error) {
     throw await forCaller(call, error);
-  });
+  } finally {
+    await call.earlyLogs.close();
+  }
 }
 
 /** Completes the hints of an expected problem. */

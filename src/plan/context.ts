@@ -37,6 +37,9 @@ export interface Planning extends Aliases {
    */
   readonly undeclared?: readonly UndeclaredEntry[];
   readonly marks: LogState['marks'];
+  readonly stackRows: LogState['stackRows'];
+  /** The run uses no network, and its log is a shared one. */
+  readonly isLogSkipped: boolean;
   /** The diagnostic that says which part of the event log could not be read. Null if the whole log was read. */
   readonly logGap: Diagnostic | null;
   /**
@@ -96,6 +99,8 @@ export async function startPlanning(
     prepared,
     logGap,
     marks: log.marks,
+    stackRows: log.stackRows,
+    isLogSkipped: log.diagnostics.some(({ code }) => code === 'LOG_SKIPPED'),
     ownership,
     unresolved,
     openIntents,

@@ -15,11 +15,13 @@ import type { PlanContext } from './context.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
 import { wayToRead } from './decide/observe.ts';
 import { digestInputOf } from './digest/entries.ts';
+import { digestedOutputs } from './digest/outputs.ts';
 import type { PlanDraft } from './draft.ts';
 import type { PlanResult } from './ports.ts';
 import { orderOf } from './prepare/link.ts';
 import { showOutputs } from './prepare/outputs.ts';
 import type { Prepared } from './prepare/prepare.ts';
+import { type PlannedOutput, planOutputs, showOutputChange } from './publishing.ts';
 import { showSkipped } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
@@ -29,6 +31,8 @@ export interface PlanRun extends PlanResult, Pick<PlanContext, 'sessionOf'> {
   readonly steps: ReadonlyMap<string, StepRun>;
   /** The URNs of the grants that an authoritative step would remove, but that `--exclude` leaves out of the plan. */
   readonly excluded: readonly string[];
+  /** The changes of published outputs. Undefined if no stack of the plan publishes any. */
+  readonly outputs: readonly PlannedOutput[] | undefined;
 }
 
 /** Makes the plan and its digest from a draft that has been through all the passes. It changes no step. */
@@ -38,10 +42,14 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const { replay } = ports;
   const { target, stacks, playbook, skipped } = prepared;
   const byAddress = new Map(runs.map((run) => [run.address, run]));
+  const published = planOutputs(context, byAddress);
   const hasDigest = !runs.some(isUndecided);
   // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
   // then, to compare them with the reviewed plan.
-  const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map());
+  const digestInput = {
+    ...digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map()),
+    ...digestedOutputs(published),
+  };
   const inOrder = draft.isReordered
     ? orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? [])
     : runs;
@@ -65,6 +73,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
     undeclared: draft.undeclared?.entries ?? context.undeclared ?? [],
     batches: batchesOf(runs),
     outputs,
+    ...(published && { output_changes: published.map(showOutputChange) }),
     ...(authorities && { kept: authorities.kept }),
     ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),
     diagnostics: [
@@ -75,7 +84,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
       ...rollbackNotes(prepared, runs),
     ],
   };
-  return { plan, digestInput, sessionOf, steps: byAddress, excluded };
+  return { plan, digestInput, sessionOf, steps: byAddress, excluded, outputs: published };
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../core/diagnostics.ts';
+import { type Diagnostic, hasErrors } from '../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../core/steps/catalogue.ts';
 import type { NeededStacks } from '../core/steps/needs.ts';
 import { type GuardSpec, NO_GUARD, type PartialPlaybook, type Playbook, type Step } from '../core/steps/step.ts';
@@ -25,6 +25,7 @@ import { buildDefaults, StepBuilder } from './steps/build.ts';
 import { decideFlow } from './steps/flow.ts';
 import { type PlaybookContext, type SharedSteps, StepIndex, WorkflowEntry } from './steps/instances.ts';
 import { Order } from './steps/order.ts';
+import { withUnreadNeeds } from './steps/unread-needs.ts';
 import { addGuards, readGuard } from './syntax/guard.ts';
 import { mergeDefaults } from './syntax/keys.ts';
 import { readPlaybook } from './syntax/workflow.ts';
@@ -243,13 +244,15 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     else if (entry.written.tool.kind !== 'module')
       for (const step of order.stepsOf(entry, built.length)) built.push(step);
   }
-  const steps = built.map((step) => tokens.check(withStackGuard(step, open), findings));
+  const checked = built.map((step) => tokens.check(withStackGuard(step, open), findings));
   context.variables.hideTokens = (value) => tokens.hideIn(value);
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
-  const diagnostics = findings.list().map((item) => tokens.scrub(item));
+  const found = findings.list().map((item) => tokens.scrub(item));
+  const undecided = () => entriesOf(context).filter((entry) => entry.isUndecided || builder.broken.has(entry.name));
+  const { steps, diagnostics } = withUnreadNeeds(open.variables.needs, checked, undecided, found);
   // Checking the steps below a limit would take long, and bury the one error that matters.
   if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
-  if (findings.failed) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
+  if (hasErrors(diagnostics)) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
   const { stack = null } = open.settings;
   const playbook = {
     path,

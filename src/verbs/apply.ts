@@ -4,6 +4,7 @@ import { guardApply } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { withKnownValues } from '../apply/known-values.ts';
 import { predecessorsInTheWay } from '../apply/predecessors.ts';
+import { changedNeeds, Publishing } from '../apply/publish.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
 import { hasErrors } from '../core/diagnostics.ts';
@@ -34,7 +35,8 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
   await checkLocally(ports, prepared);
   const journal = new Journal(ports, { target: prepared.target, settings: request.settings, digest: request.confirm });
   const { takeOver } = prepared.options;
-  const stacks = [...stacksToLock(prepared), ...(takeOver === null ? [] : [takeOver])];
+  const publishers = (prepared.playbook.publishers ?? []).map(({ stack }) => stack);
+  const stacks = [...stacksToLock(prepared), ...publishers, ...(takeOver === null ? [] : [takeOver])];
   const result = await journal.locked(stacks, () => applyLocked(ports, request, prepared, journal));
   if (result.kind === 'refused') return result;
   // Releasing a lease adds a row, so the head is read last.
@@ -53,8 +55,10 @@ function stacksToLock(prepared: Prepared): readonly string[] {
 async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: Prepared, journal: Journal) {
   const { confirm, settings } = request;
   const log = await journal.read();
+  const outdated = request.verb === 'destroy' ? [] : changedNeeds(prepared, log.stackRows);
+  if (outdated.length > 0) return refusal(outdated);
   const planning = await startPlanning(ports, prepared, log);
-  journal.watch(log, planning.ownership);
+  journal.watch(log, planning.ownership, prepared);
   const earlierFacts = await log.factsOf(confirm);
   // An earlier apply of this digest may have pruned the resource that `--target` names.
   if (earlierFacts.length === 0) refuseUnknownTargets(planning);
@@ -76,6 +80,9 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
 
   const begun = new Set([
     ...recorded,
+    ...log.stackRows.flatMap((row) =>
+      row.type === 'stack.outputs' && row.digest === confirm ? `${row.stack}:outputs` : [],
+    ),
     ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
   ]);
   const stale = checkConfirmation(request, planned, begun);
@@ -106,8 +113,10 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     ports.emit({ type: 'step_outcome', step });
   };
   const execution = startExecution({ ports, prepared, settings, journal, log, steps, newPlaces: created, onEnd });
+  const publishing = new Publishing({ ...planned, prepared, journal, digest: confirm }, log.stackRows);
+  await publishing.begin();
   await walk(execution, runs);
-  const incomplete = await rollBack(execution);
+  const incomplete = [...(await rollBack(execution)), ...(await publishing.end())];
 
   const applied = plan.steps.map((step) => outcomes.get(step.address) ?? showApplied(step, ended('skipped'), null));
   const { outputs, warnings } = showOutputs(prepared, steps);
@@ -126,11 +135,13 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
       ...newWarnings,
     ],
     outputs,
+    output_changes: publishing.report(),
     steps: applied,
     summary: summarizeOutcomes(applied),
     execution_id: journal.executionId,
   };
-  ports.emit({ type: 'summary', summary: report.summary, execution_id: journal.executionId, gaps: report.gaps });
+  const { summary, output_changes, gaps } = report;
+  ports.emit({ type: 'summary', summary, execution_id: journal.executionId, output_changes, gaps });
   return { kind: 'applied', report } as const;
 }
 

@@ -184,6 +184,8 @@ function planContext(exec: Exec, { item, ownership }: StepRun): PlanContext {
     openIntents,
     logGap: exec.logGap,
     marks: exec.marks,
+    stackRows: exec.stackRows,
+    isLogSkipped: exec.isLogSkipped,
     open,
     planned,
     ownershipAfter: (settlement) => ownershipAfter(exec, item, settlement),

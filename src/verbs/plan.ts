@@ -7,6 +7,7 @@ import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
 import { blockUnresolved, type Planning, startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
+import { destroyWithNeeds } from '../plan/deletion/needed-stacks.ts';
 import { orderByFreedNames } from '../plan/deletion/obstacles.ts';
 import { unansweredClaims, withUnanswered } from '../plan/deletion/unanswered-claims.ts';
 import { guardPlan, newPlaces } from '../plan/guard.ts';
@@ -89,7 +90,7 @@ function openElsewhere(open: readonly OpenIntent[], plan: Plan, prepared: Prepar
 export async function planVerb(base: Planning, verb: PlanVerb): Promise<PlanRun> {
   const planning = verb === 'destroy' ? await intendAnyDestroy(base) : base;
   const intended = verb === 'adopt' ? intendAdopt(base.prepared) : planning.prepared;
-  const prepared = orderByFreedNames(blockUnresolved(intended, base), planning.ownership.model);
+  const prepared = orderByFreedNames(destroyWithNeeds(blockUnresolved(intended, base), base), planning.ownership.model);
   const planned = await runPlan({ ...planning, prepared }, verb);
   refuseUnknownRemovals(base, planned);
   const diagnostics = withUnanswered(planned.plan.diagnostics, await unansweredIn(base, planned));
@@ -111,8 +112,8 @@ async function unansweredIn(
   return await unansweredClaims(ports, ownership, { playbooks: [playbook], declared, resolved, options });
 }
 
-export function emitSummary(ports: EnginePorts, { summary, digest, undeclared, gaps }: Plan): void {
-  ports.emit({ type: 'plan_summary', summary, digest, undeclared, gaps });
+export function emitSummary(ports: EnginePorts, { summary, digest, undeclared, output_changes, gaps }: Plan): void {
+  ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, gaps });
 }
 
 function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {

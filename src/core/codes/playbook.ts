@@ -81,6 +81,10 @@ export const PLAYBOOK = {
     'A needed stack has not published an output',
     'A stack that is planned alone reads the outputs of the stacks that it needs from the event log. The other stack has not been applied since it got this output or was first needed, or it has been destroyed. Apply that stack first.',
   ),
+  NEEDS_UNKNOWN: warn(
+    'The outputs of a needed stack are unknown',
+    '`--offline` and `--untrusted` skip a shared log, and with it the outputs that other stacks have published. `destroy`, `drift` and `graph` also go on without a value that was never published. A step is left out if such a value decides its loop, its condition or another setting that must be known beforehand.',
+  ),
   ATTRIBUTE_UNKNOWN: warn(
     'A filter reads an attribute that no item has',
     'No item of the list has the attribute, so its name may be misspelt. `selectattr` and `rejectattr` then keep either every item or none, and `map` gives its default for every item.',

@@ -154,6 +154,11 @@ export const REFUSALS = {
     'The old resource may be in the way of the new one',
     '`--prune` deletes an old resource only after the resource that takes its place exists. The cloud refused to create the new resource, perhaps because the old resource still exists. If so, delete the old resource first, in a plan of its own.',
   ),
+  STACK_NEEDED: entry(
+    'refused',
+    'Another stack needs this stack',
+    'A stack that has this one under `needs` in infra.yaml, directly or through others, still owns resources. They may be built on the resources of this stack, so `destroy` deletes none of those.',
+  ),
   STILL_OWNED: warn(
     'This destroy leaves a resource behind',
     'The stack owns this resource, or was interrupted while creating it, but this `destroy` has no step that deletes the resource. After you confirm it, `destroy` exits 2.',

@@ -5,7 +5,7 @@ import type { Words } from '../steps/resource.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut, ProviderResource } from './inventory.ts';
-import type { AppliedStep, Outcome, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
+import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
 import type { DriftEntry, OrphanEntry, OwnedEntry, UncoveredGrant } from './reports.ts';
 import type { SearchCoverage, UnmanagedEntry } from './watching.ts';
 
@@ -18,6 +18,7 @@ export type EngineEvent =
       readonly summary: PlanSummary;
       readonly digest: string | null;
       readonly undeclared: readonly UndeclaredEntry[];
+      readonly output_changes?: readonly OutputChange[] | undefined;
       readonly gaps?: readonly Gap[] | undefined;
     }
   | { readonly type: 'lock_acquired'; readonly stacks: readonly string[] }
@@ -45,6 +46,7 @@ export type EngineEvent =
       readonly type: 'summary';
       readonly summary: Readonly<Record<Outcome, number>>;
       readonly execution_id: number;
+      readonly output_changes?: readonly OutputChange[] | undefined;
       readonly gaps?: readonly Gap[] | undefined;
     };
 

@@ -174,6 +174,26 @@ export interface UndeclaredEntry {
   readonly protected: boolean;
 }
 
+/** A change of an output that a stack publishes for the stacks that need it. */
+export interface OutputChange {
+  readonly stack: string;
+  readonly name: string;
+  readonly change: (typeof OUTPUT_CHANGES)[number];
+  /** Null where there is no value. */
+  readonly before: Json;
+  readonly after: Json;
+  /** `after` has placeholders, because the value is known only after apply. */
+  readonly unknown: boolean;
+  /** The log gets or has only the output's name. */
+  readonly secret: boolean;
+  /** Names and patterns of infra.yaml. */
+  readonly needed_by: readonly string[];
+  /** After an apply. `kept`: the output's steps did not succeed, so the log has the value from before. */
+  readonly outcome?: 'done' | 'kept';
+}
+
+export const OUTPUT_CHANGES = ['publish', 'update', 'withdraw'] as const;
+
 export interface Plan {
   readonly format_version: typeof FORMAT_VERSION;
   readonly command: PlanVerb;
@@ -193,6 +213,8 @@ export interface Plan {
   readonly batches: readonly PlannedBatch[];
   /** The values of the playbook's `outputs`. Plans that earlier versions stored lack this key. */
   readonly outputs?: JsonObject;
+  /** Missing if no stack of the plan publishes outputs. */
+  readonly output_changes?: readonly OutputChange[] | undefined;
   /** The things that the plan did not check. Plans that earlier versions stored lack this key. */
   readonly gaps?: readonly Gap[];
   /**
@@ -258,12 +280,17 @@ export function unprunedIn({ undeclared, steps }: Pick<Plan, 'undeclared' | 'ste
   return undeclared.filter(({ urn }) => !addresses.has(urn));
 }
 
+/** Whether an apply would change the cloud or the log. */
+export function hasWork({ steps, output_changes = [] }: Plan): boolean {
+  return steps.some(isPending) || output_changes.length > 0;
+}
+
 /**
- * Whether any step would change the cloud or the log, is blocked, or could not be read. A change that is held, such as
+ * Whether an apply would change the cloud or the log, or any step is blocked or could not be read. A change that is held, such as
  * under `dry_run`, counts too. A held step whose resource needs no change does not.
  */
 export function hasChanges(plan: Plan): boolean {
-  return plan.steps.some((step) => isPending(step) || CHANGE_TRAITS[step.change].differs);
+  return hasWork(plan) || plan.steps.some((step) => CHANGE_TRAITS[step.change].differs);
 }
 
 /**
@@ -305,6 +332,8 @@ export interface DigestInput {
   readonly stacks: readonly string[];
   /** The steps, each after its dependencies, and otherwise sorted by address. */
   readonly steps: readonly DigestEntry[];
+  /** The changes of published outputs. Missing if there is none. */
+  readonly outputs?: readonly DigestEntry[] | undefined;
   /** Only for `adopt --write`: the SHA-256 of each file that the run may edit, by path. */
   readonly files?: Readonly<Record<string, string>>;
 }

@@ -196,6 +196,13 @@ export interface HistoryEntry {
         readonly code: string | null;
         readonly operationName: string | null;
       }
+    /** The outputs that `stack` publishes, or those of `needed` that it is applied with. */
+    | {
+        readonly kind: 'outputs';
+        readonly stack: string;
+        readonly needed: string | null;
+        readonly names: readonly string[];
+      }
     | { readonly kind: 'other'; readonly type: string };
   /** The log's row as JSON, with its secrets redacted. */
   readonly json: ExactJson;

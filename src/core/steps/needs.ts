@@ -1,5 +1,6 @@
 // What passes between stacks that are joined by `needs`.
-import type { Value } from '../values/value.ts';
+import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
+import type { Json, JsonObject, Value } from '../values/value.ts';
 import type { Output } from './step.ts';
 
 /** An output, as a stack that needs it gets it. */
@@ -12,7 +13,7 @@ export type NeededOutput =
   | { readonly kind: 'secret' }
   /** The other stack's playbook has the output, but the log has no value. */
   | { readonly kind: 'unpublished' }
-  /** The run has skipped the shared log, so the value is unknown. */
+  /** The value is unknown: the run has skipped the shared log, or can do without a value that was never published. */
   | { readonly kind: 'unread' }
   /** The run is a preview with a log of its own, so the value is undefined. */
   | { readonly kind: 'elsewhere' };
@@ -38,6 +39,38 @@ export interface Publisher {
   readonly stack: string;
   /** Names and patterns of infra.yaml, sorted. */
   readonly neededBy: readonly string[];
+  /** Whether a stack needs it, directly or through others. */
+  isNeededBy(stack: string): boolean;
   /** Under the names that the other stacks read. */
   readonly outputs: readonly Output[];
+  /** The run has all the playbooks of the stack, so an output that it lacks has been removed. */
+  readonly isWhole: boolean;
+}
+
+/** A stack that needs other stacks. */
+export interface Dependant {
+  readonly stack: string;
+  /** The stacks that it needs, directly or through others. */
+  readonly needs: readonly string[];
+  /** The published outputs that its playbooks were rendered with, by stack. */
+  readonly read: ReadonlyMap<string, JsonObject>;
+  /** Where they were published: `cloud`, `emulator` or an endpoint. Null if the log was not read. */
+  readonly target: string | null;
+}
+
+/** Starts the address in a reference to an output that the run could not read. No step's address has a space. */
+const UNREAD = 'stack ';
+
+export function unreadAddress(stack: string): string {
+  return UNREAD + stack;
+}
+
+export function isUnreadAddress(address: string): boolean {
+  return address.startsWith(UNREAD);
+}
+
+/** Whether the value has a secret, or would be hidden in a log: by the output's name, its keys or its form. */
+export function isSecretOutput(name: string, value: Json): boolean {
+  if (typeof value === 'string' && isSecretField(name) && !isPublicText(value)) return true;
+  return redactedPlaces(hideSecretPlaces({ output: value })).length > 0;
 }

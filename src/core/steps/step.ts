@@ -3,7 +3,7 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { Address } from './address.ts';
-import type { Publisher } from './needs.ts';
+import type { Dependant, Publisher } from './needs.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 
@@ -192,6 +192,8 @@ export interface Output {
   readonly isSecret?: true;
   /** The steps whose results it uses although they are known beforehand, such as a project's id. */
   readonly after?: readonly string[];
+  /** It has no value, because it reads a step that is skipped. */
+  readonly needsSkipped?: true;
   readonly source: SourcePosition;
 }
 
@@ -206,6 +208,8 @@ export interface Playbook {
   readonly outputs?: readonly Output[];
   /** The stacks of the run that other stacks need. */
   readonly publishers?: readonly Publisher[];
+  /** The stacks of the run that need other stacks. */
+  readonly dependants?: readonly Dependant[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */
   readonly hasWrittenSecret?: boolean;
   /** The playbook's `defaults.prune`. */
@@ -257,7 +261,9 @@ export function combinePlaybooks(first: Playbook, others: readonly Playbook[]): 
 /**
  * The outputs of all playbooks. If two playbooks have an output of the same name, each gets the prefix `<playbook>/`.
  */
-function combinedOutputs(parts: readonly Playbook[]): readonly Output[] {
+export function combinedOutputs<Named extends Pick<Output, 'name'>>(
+  parts: readonly { readonly name: string; readonly outputs?: readonly Named[] }[],
+): readonly Named[] {
   const all = parts.flatMap(({ name: playbook, outputs = [] }) => outputs.map((output) => ({ playbook, output })));
   const byName = groupBy(all, ({ output }) => output.name);
   return all.map(({ playbook, output }) =>

@@ -13,11 +13,12 @@ import {
   withoutClaim,
   withoutMakers,
 } from '../../core/log/fold.ts';
+import { newestStackRows } from '../../core/log/stack-rows.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { InspectableLog } from '../history.ts';
 import { NO_MARK } from './fold-log.ts';
 
-/** Presents several logs as one. Ownership and history come from all of them, everything else from the writable one. */
+/** Presents several logs as one. Ownership, outputs and history come from all of them, the rest from the writable one. */
 export function combineLogs(writable: InspectableLog, others: readonly InspectableLog[]): InspectableLog {
   if (others.length === 0) return writable;
   const readAll = async (read: (log: InspectableLog) => Promise<LogState>): Promise<LogState> => {
@@ -25,7 +26,8 @@ export function combineLogs(writable: InspectableLog, others: readonly Inspectab
     const states = [...further, own];
     const diagnostics = states.flatMap((state) => state.diagnostics);
     const targets = [...new Set(states.flatMap((state) => state.targets))].sort();
-    return { ...own, ...combineModels(states), targets, diagnostics };
+    const stackRows = newestStackRows(states.flatMap((state) => state.stackRows));
+    return { ...own, ...combineModels(states), stackRows, targets, diagnostics };
   };
   return {
     url: writable.url,

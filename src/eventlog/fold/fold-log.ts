@@ -10,6 +10,7 @@ import {
   NO_CLAIMS,
   startFold,
 } from '../../core/log/fold.ts';
+import { newestStackRows, type StackRow } from '../../core/log/stack-rows.ts';
 import type { LogState, Mark } from '../event-log.ts';
 import type { Line, LinePlace, LogFile } from '../rows/lines.ts';
 import { type Entry, type ScannedFact, scanFact } from '../rows/own-rows.ts';
@@ -25,7 +26,7 @@ export interface FoldOptions extends ReadOptions {
 }
 
 /** A fold of a log's first lines, from which a later read can go on. */
-export interface Checkpoint extends Pick<LogState, 'openIntents' | 'targets'> {
+export interface Checkpoint extends Pick<LogState, 'openIntents' | 'stackRows' | 'targets'> {
   readonly place: LinePlace;
   readonly sequence: SequenceState;
   readonly model: MutableModel;
@@ -94,6 +95,7 @@ export class LogFold {
   readonly #targets: Set<string>;
   readonly #dropped: Set<string>;
   readonly #deferred = new Map<string, Deferred>();
+  #stackRows: readonly StackRow[];
   #sealed: boolean;
   #isInTime = true;
   #untimedRows = 0;
@@ -104,6 +106,7 @@ export class LogFold {
     this.#intents = startOpenIntents(from?.openIntents);
     this.#targets = new Set(from?.targets);
     this.#dropped = new Set(from?.dropped);
+    this.#stackRows = from?.stackRows ?? [];
     this.#sealed = from?.sealed ?? true;
   }
 
@@ -113,6 +116,7 @@ export class LogFold {
     if (item.kind === 'outcome') this.#intents.outcome(item.outcome);
     if (item.kind === 'intent' && sequence !== null)
       this.#intents.intent(sequence, item.intent, this.#options.target, timeOf(recordedAt));
+    if (item.kind === 'stack') this.#stackRows = newestStackRows([...this.#stackRows, item.row]);
     if (item.kind !== 'fact') return;
     for (const key of item.dropped ?? []) this.#dropped.add(`${item.fact.resource_type}.${key}`);
     this.#intents.fact(item.fact.urn);
@@ -148,20 +152,21 @@ export class LogFold {
   /** Call it after the last row. A store that has a head and digests adds them to the result. */
   finish(log: string, warnings: readonly Diagnostic[] = []): LogState {
     for (const urn of this.#deferred.keys()) this.#parseDeferred(urn);
-    const { model, marks, openIntents, targets, dropped } = this.contents();
+    const { model, marks, openIntents, stackRows, targets, dropped } = this.contents();
     const diagnostics = [...warnings];
     const untimed = `${this.#untimedRows} rows of ${log} have no recorded_at; each was taken to be as old as the row before it.`;
     if (this.#untimedRows > 0) diagnostics.push(diagnostic('LOG_INVALID', untimed, { severity: 'note' }));
     if (dropped.length > 0)
       diagnostics.push(diagnostic('FOREIGN_KEYS', `infra ignores these fields in ${log}: ${shortList(dropped)}.`));
-    return { model, marks, openIntents, targets, factsOf: async () => [], head: null, diagnostics };
+    return { model, marks, openIntents, stackRows, targets, factsOf: async () => [], head: null, diagnostics };
   }
 
   contents(): FoldContents {
     const { model, marks } = this.#facts;
     const targets = [...this.#targets].sort();
     const dropped = [...this.#dropped].sort();
-    return { model, marks, openIntents: this.#intents.list(), targets, sealed: this.#sealed, dropped };
+    const [openIntents, stackRows] = [this.#intents.list(), this.#stackRows];
+    return { model, marks, openIntents, stackRows, targets, sealed: this.#sealed, dropped };
   }
 
   /** Whether the row belongs in this fold. It also records the row's target, and counts rows without a time. */

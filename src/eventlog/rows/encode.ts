@@ -70,6 +70,10 @@ function payload(body: RowBody): string {
       return members(body, ['intent_sequence', 'status', 'code', 'operation_name', 'answer']);
     case 'log.lease':
       return members(body, ['action', 'id', 'stacks', 'ttl_ms', 'digest']);
+    case 'stack.outputs':
+      return members(body, ['stack', 'digest', 'destroyed', 'outputs', 'secrets', 'resources']);
+    case 'stack.needs':
+      return members(body, ['stack', 'needed', 'outputs', 'resources']);
     case 'log.note':
       return members(body, ['note', 'detail']);
   }

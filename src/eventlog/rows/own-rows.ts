@@ -1,5 +1,7 @@
 import type { Authority, FactOutcome, FactVerb, Origin, ProviderFact } from '../../core/log/facts.ts';
+import type { StackRow } from '../../core/log/stack-rows.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
+import { isJsonObject, type Json, listOf, mapMembers, objectOf } from '../../core/values/value.ts';
 import { type IntentBody, OPERATIONS, type RowItem, STATUSES } from '../event-log.ts';
 import { endsWithSeal, SEAL_BYTES } from './chain.ts';
 import type { Line } from './lines.ts';
@@ -64,6 +66,7 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
     };
     return { kind: 'intent', intent };
   }
+  if (type === 'stack.outputs' || type === 'stack.needs') return { kind: 'stack', row: stackRow(type, row) };
   if (type !== 'provider.outcome') return { kind: 'nothing' };
   const status = requiredWord(row, 'status', STATUSES);
   const intent_sequence = integerOf(row['intent_sequence']);
@@ -77,6 +80,18 @@ function itemOf(row: OwnRow, repair: Repair): RowItem {
   } as const;
   const answer = row['answer'];
   return { kind: 'outcome', outcome: typeof answer === 'string' ? { ...outcome, answer } : outcome };
+}
+
+function stackRow(type: StackRow['type'], row: LosslessObject): StackRow {
+  const outputs = toJson(row['outputs'] ?? null);
+  if (!isJsonObject(outputs)) throw new Error('its outputs are not a map');
+  const texts = (list: Json) => listOf(list).map(String);
+  const resources = mapMembers(objectOf(toJson(row['resources'] ?? null)), texts);
+  const common = { stack: requiredText(row, 'stack'), outputs, resources };
+  if (type === 'stack.needs') return { type, ...common, needed: requiredText(row, 'needed') };
+  const digest = row['digest'] == null ? null : requiredText(row, 'digest');
+  const secrets = texts(toJson(row['secrets'] ?? null));
+  return { type, ...common, secrets, digest, ...(row['destroyed'] === true && { destroyed: true }) };
 }
 
 function requiredText(row: LosslessObject, key: string): string {

@@ -1,6 +1,6 @@
 import { type Advice, advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
-import { hasChanges, isPending, type Plan, type PlanStep } from '../../core/documents/plan.ts';
+import { hasChanges, hasWork, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { MethodFailure } from '../caller.ts';
 import { flagWords } from '../flags.ts';
@@ -79,7 +79,7 @@ async function askAndApply(run: PlaybookRun): Promise<ApplyResult> {
   if (plan.digest === null) throw new MethodFailure(plan.steps.flatMap(whyUnread));
   const isRefused = plan.steps.some(({ preflight }) => preflight?.answer === 'no');
   if (isRefused || policyErrorsOf(plan.steps).length > 0 || !hasChanges(plan)) return { kind: 'shown', plan };
-  if (plan.steps.some(isPending) && !(await agreed(run, 'Apply exactly this?'))) return { kind: 'declined' };
+  if (hasWork(plan) && !(await agreed(run, 'Apply exactly this?'))) return { kind: 'declined' };
   return applyPlan(run, { confirm: plan.digest, reviewed });
 }
 

@@ -1,14 +1,14 @@
 import { resolve } from 'node:path';
 import { byPlace, DiagnosticError } from '../../core/diagnostics.ts';
 import type { NeededStacks } from '../../core/steps/needs.ts';
-import { combinePlaybooks, type Playbook } from '../../core/steps/step.ts';
+import { combinePlaybooks } from '../../core/steps/step.ts';
 import { partialErrors } from '../../plan/prepare/prepare.ts';
-import { stacksNeeding } from '../../playbook/config/stacks.ts';
 import { mentions } from '../../playbook/files/playbook-files.ts';
 import { type LoadSettings, loadPlaybooks } from '../../playbook/load.ts';
 import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
+import { publisherOf, readNeeds } from './needs.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
   /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
@@ -22,7 +22,21 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
 
 /** Loads the source's playbooks as one, and adds their data files to it. Throws DiagnosticError with every error. */
-export async function loadPlaybook(
+export async function loadPlaybook(call: Call, inputs: PlaybookInputs, tokenOf: TokenOf) {
+  const load = (needed: NeededStacks) => loadWithNeeds(call, { ...inputs, needed }, tokenOf);
+  const { needed, dependant } = await readNeeds(call, inputs, (some) =>
+    load(some).then(
+      ({ playbook }) => playbook,
+      (error: unknown) => (error instanceof DiagnosticError ? null : Promise.reject(error)),
+    ),
+  );
+  const loaded = await load(needed);
+  const publisher = await publisherOf(call, inputs, loaded.playbook);
+  const joins = { ...(publisher && { publishers: [publisher] }), ...(dependant && { dependants: [dependant] }) };
+  return { ...loaded, playbook: { ...loaded.playbook, ...joins } };
+}
+
+async function loadWithNeeds(
   call: Call,
   { config, source, options, isBystander, isDefaultsOnly = false, needed = new Map() }: PlaybookInputs,
   tokenOf: TokenOf,
@@ -62,17 +76,9 @@ export async function loadPlaybook(
       data: results[index]?.data,
       modules: results[index]?.modules,
     }));
-    const playbook = withPublisher(combinePlaybooks(first, others), { config, options });
-    return { playbook, diagnostics, scope, source: { ...source, files } };
+    return { playbook: combinePlaybooks(first, others), diagnostics, scope, source: { ...source, files } };
   }
   const verb = command === 'exec' ? 'exec' : 'plan';
   const more = results.flatMap(({ partial }) => (partial ? partialErrors({ catalogues, options, verb }, partial) : []));
   throw new DiagnosticError(byPlace([...diagnostics, ...more]));
-}
-
-function withPublisher(playbook: Playbook, { config, options }: Pick<PlaybookInputs, 'config' | 'options'>): Playbook {
-  const { stack } = options;
-  const neededBy = stack === null || config.project === null ? [] : stacksNeeding(config.project.stacks, stack);
-  if (stack === null || neededBy.length === 0) return playbook;
-  return { ...playbook, publishers: [{ stack, neededBy, outputs: playbook.outputs ?? [] }] };
 }

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import type { StackRow } from '../../core/log/stack-rows.ts';
 import type { LogState, OpenIntent } from '../../eventlog/event-log.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
 import { standInLog } from '../../eventlog/stand-in-logs.ts';
@@ -14,6 +15,8 @@ export interface LogSnapshot {
   /** Newest last. */
   readonly protection: readonly (readonly [urn: string, isProtected: boolean])[];
   readonly open_intents: readonly OpenIntent[];
+  /** Missing if the log has none. */
+  readonly stack_rows?: readonly StackRow[] | undefined;
   readonly targets: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -24,14 +27,21 @@ export const LOG_SNAPSHOT = z.object({
   tombstones: z.array(z.tuple([text, z.object({ urn: text })])),
   protection: z.array(z.tuple([text, z.boolean()])),
   open_intents: z.array(z.object({ intent: z.object({ urn: text, address: text }) })),
+  stack_rows: z.optional(z.array(z.object({ type: text, stack: text, outputs: z.record(text, z.unknown()) }))),
   targets: z.array(text),
   diagnostics: z.array(RECORDED_DIAGNOSTIC),
 });
 
-export function snapshotOf({ model, openIntents, targets, diagnostics }: LogState): LogSnapshot {
+export function snapshotOf({ model, openIntents, stackRows, targets, diagnostics }: LogState): LogSnapshot {
   const { owned, tombstones, protection } = model;
   const resources = { owned: [...owned.values()], tombstones: [...tombstones], protection: [...protection] };
-  return { ...resources, open_intents: openIntents, targets, diagnostics };
+  return {
+    ...resources,
+    open_intents: openIntents,
+    ...(stackRows.length > 0 && { stack_rows: stackRows }),
+    targets,
+    diagnostics,
+  };
 }
 
 /** A log that answers the snapshot for any target, and takes no rows. */
@@ -40,6 +50,7 @@ export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog 
   const read = async (): Promise<LogState> => ({
     model: { owned, tombstones: new Map(snapshot.tombstones), protection: new Map(snapshot.protection) },
     openIntents: snapshot.open_intents,
+    stackRows: snapshot.stack_rows ?? [],
     targets: snapshot.targets,
     diagnostics: snapshot.diagnostics,
     factsOf: async () => [],

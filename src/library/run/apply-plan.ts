@@ -1,6 +1,6 @@
 import { infra } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
-import { type ApplyReport, isPending, type Plan } from '../../core/documents/plan.ts';
+import { type ApplyReport, hasWork, type Plan } from '../../core/documents/plan.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
@@ -76,7 +76,7 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
       await check?.(result.plan);
       await keepPlan(loaded, result, host.now());
       // Another machine needs the plan to resume. Applying does not make the review any younger.
-      if (result.plan.steps.some(isPending)) await keepSharedPlan(run, result, 'apply', confirmed.reviewed?.savedAt);
+      if (hasWork(result.plan)) await keepSharedPlan(run, result, 'apply', confirmed.reviewed?.savedAt);
     },
   };
   const result = await applyPlaybook(run.ports, request);

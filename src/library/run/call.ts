@@ -8,6 +8,7 @@ import { type Caller, FailureAfterResult, type Interrupts, type Listener } from 
 import type { Flags } from '../flags.ts';
 import { VERSION } from '../version.ts';
 import type { ProviderCatalogues } from '../wiring/catalogues.ts';
+import type { EarlyLogs } from '../wiring/early-logs.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 type LogVerb = 'log show' | 'log verify' | 'log owned' | 'log copy' | 'why' | 'forget' | 'unlock';
@@ -23,6 +24,7 @@ export interface Call extends Caller {
   /** The texts of playbooks that were given as objects, by the paths that stand for them. */
   readonly playbookTexts?: ReadonlyMap<string, string> | undefined;
   readonly catalogues: ProviderCatalogues;
+  readonly earlyLogs: EarlyLogs;
   /** Aborts when --timeout expires. */
   readonly deadline: AbortSignal;
   /** The playbooks are those of the stack in infra.yaml; nobody typed them. */

@@ -32,7 +32,7 @@ export async function withLogs<T>(
   if (replayedLog !== undefined) return body({ log: replayedLog, parts: [replayedLog], chained: null, shared: null });
   const parts: AnyLog[] = [];
   const open = async (source: LogSource): Promise<AnyLog> => {
-    const log = await openLog(call, workspace, source);
+    const log = call.earlyLogs.take(source) ?? (await openLog(call, workspace, source));
     parts.push(log);
     await checkExists(call, workspace, source, log);
     return log;
@@ -91,10 +91,10 @@ async function isMissing(path: string): Promise<boolean> {
   return (await lstat(path).catch(systemCode)) === 'ENOENT';
 }
 
-type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
+export type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
 type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues'> & Partial<Pick<Call, 'deadline'>>;
 
-async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+export async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
   const { host, flags, deadline } = call;
   const common = { mapForeign: call.catalogues.toOurs, skipInvalid: flags.skipInvalid };
   if (source.kind === 'stdin')

@@ -20,6 +20,7 @@ import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
 import { leftoversOf, outdatedUsers, pinnedUsers } from './former-users.ts';
+import { usersOfOutputs } from './needed-stacks.ts';
 import { uniqueName } from './obstacles.ts';
 import { type Outcome, planDeletions, verdictOf } from './plan-deletions.ts';
 import { grantsByPolicy } from './prune-schedule.ts';
@@ -112,6 +113,7 @@ async function stayingBeside(
       ...(await outdatedNeeds(context, planned, selected, read)),
       ...byLiveValue,
       ...(await pinnedUsers(context, planned, selected)),
+      ...usersOfOutputs(context, selected),
     ],
   };
 }

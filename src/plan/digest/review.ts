@@ -21,6 +21,7 @@ import { digestEntry } from './entries.ts';
 import { hasReviewedExpressions } from './expressions.ts';
 import { fillIn, lateValues } from './late-values.ts';
 import { withValuesHidden } from './older-plans.ts';
+import { outputDifferences } from './outputs.ts';
 import { asDigested } from './references.ts';
 
 export interface ReviewVerdict {
@@ -53,6 +54,7 @@ export function compareWithReview(
   const addresses = [...new Set([...before.keys(), ...after.keys()])];
   const differences = [
     ...addresses.flatMap((one) => stepDifferences(progress, one, before.get(one), after.get(one))),
+    ...outputDifferences(reviewed, plan.digestInput, begun.size > 0),
     ...fileDifferences(reviewed, plan.digestInput),
   ];
   const frame = ({ verb, target, stacks }: DigestInput) => [verb, target, stacks];

@@ -4,6 +4,7 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import { isUnreadAddress } from '../../core/steps/needs.ts';
 import type { ActionSpec, Declaration } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
 import { jsonEquals, unknownsIn } from '../../core/values/value.ts';
@@ -40,7 +41,10 @@ export function awaitedReads(
     // If no input is at the error's position, consider all unknown inputs: the provider may report an input under
     // another name than the playbook's.
     return (refused.length > 0 ? refused : all)
-      .filter(({ path, unknown }) => !LOCAL_FILE.test(path) && unknown.refs.every(({ address }) => reads.has(address)))
+      .filter(
+        ({ path, unknown }) =>
+          !LOCAL_FILE.test(path) && unknown.refs.every(({ address }) => reads.has(address) || isUnreadAddress(address)),
+      )
       .flatMap(({ unknown }) => unknown.refs.map(({ address }) => address));
   };
   const awaited = new Map<string, readonly string[]>();

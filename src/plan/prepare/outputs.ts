@@ -1,5 +1,6 @@
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
+import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
 import { display, type JsonObject, OMITTED, referencesIn, type Value } from '../../core/values/value.ts';
 import type { LinkRequest } from './link.ts';
@@ -47,7 +48,8 @@ export function showOutputs(
   { playbook, verb }: { readonly playbook: Playbook; readonly verb: LinkRequest['verb'] },
   steps: ReadonlyMap<string, { readonly result: StepResult }>,
 ) {
-  const isCovered = ({ value }: Output) => referencesIn(value).every(({ address }) => steps.has(address));
+  const isCovered = ({ value }: Output) =>
+    referencesIn(value).every(({ address }) => steps.has(address) || isUnreadAddress(address));
   const all = verb === 'destroy' ? [] : (playbook.outputs ?? []).filter(isCovered);
   const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
   const outputs: JsonObject = Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)]));

@@ -68,11 +68,13 @@ const plan = z.looseObject({
   diagnostics: z.array(z.looseObject({ code: z.string() })),
 });
 
+const digestEntries = z.array(z.catchall(z.object({ address: z.string() }), json));
 const digestInput = z.object({
   verb: z.string(),
   target: z.string(),
   stacks: texts,
-  steps: z.array(z.catchall(z.object({ address: z.string() }), json)),
+  steps: digestEntries,
+  outputs: z.optional(digestEntries),
 });
 
 const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() }))));

@@ -1,7 +1,7 @@
 // `stacks` of infra.yaml, and the names and patterns that config.yaml shares with it.
 import * as z from 'zod/mini';
 import { shortList } from '../../core/diagnostics.ts';
-import { compareText, topologicalOrder } from '../../core/graph.ts';
+import { closureOf, compareText, topologicalOrder } from '../../core/graph.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { matches } from '../files/globs.ts';
 import { GUARD, type GuardLevel, readGuard } from '../syntax/guard.ts';
@@ -82,6 +82,12 @@ function orderingOf(stacks: ReadonlyMap<string, StackSettings>) {
 /** The names and patterns of the stacks that need this one themselves, sorted. */
 export function stacksNeeding(stacks: ReadonlyMap<string, StackSettings>, stack: string): readonly string[] {
   return [...stacks].flatMap(([key, { needs }]) => ([...needs.values()].includes(stack) ? key : [])).sort(compareText);
+}
+
+/** The stacks that this one needs, directly or through others. */
+export function allNeedsOf(stacks: ReadonlyMap<string, StackSettings>, stack: string): ReadonlySet<string> {
+  const get = (name: string) => [...(entryOfStack(stacks, name)?.needs.values() ?? [])];
+  return closureOf(get(stack), { get });
 }
 
 export function readStacks(file: ConfigFile<unknown>): ReadonlyMap<string, StackSettings> {

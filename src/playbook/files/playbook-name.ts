@@ -2,7 +2,7 @@ import { objectOf } from '../../core/values/value.ts';
 import { Findings } from '../yaml/findings.ts';
 import { readYaml } from '../yaml/read.ts';
 import { literalValue } from '../yaml/shape.ts';
-import { child } from '../yaml/tree.ts';
+import { child, filled, scalarOf } from '../yaml/tree.ts';
 
 /** The top-level key `metadata`, with the indented, blank and comment lines after it. */
 const METADATA = /^metadata:.*(?:\r?\n(?:[ \t#].*|(?=\r?\n)))*/m;
@@ -17,4 +17,13 @@ function nameIn(text: string): string | null {
   const metadata = tree?.kind === 'map' ? child(tree, 'metadata') : null;
   const name = metadata && objectOf(literalValue(metadata))['name'];
   return typeof name === 'string' ? name : null;
+}
+
+/** A playbook's name and those of its outputs, without rendering it. Null if the text does not tell them. */
+export function outputNamesIn(text: string) {
+  const tree = readYaml(text, '', new Findings());
+  const name = scalarOf(child(child(tree, 'metadata'), 'name'));
+  const outputs = filled(tree, 'outputs');
+  if (tree?.kind !== 'map' || (outputs !== null && outputs.kind !== 'map')) return null;
+  return { name: String(name), outputs: [...(outputs?.entries.keys() ?? [])].map((key) => ({ name: key })) };
 }

@@ -1,13 +1,15 @@
 import { mapLeaves } from '../../core/paths.ts';
+import { isSecretOutput } from '../../core/steps/needs.ts';
 import type { Output } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
+import { display } from '../../core/values/value.ts';
 import { type RenderContext, Renderer } from '../render/render.ts';
 import type { Variables } from '../render/variables.ts';
 import { closePayload } from '../secrets/late-secrets.ts';
 import { TemplateError } from '../template/expression.ts';
 import { withoutDecimals } from '../template/known.ts';
 import { follow, Missing, type Path } from '../template/paths.ts';
-import { holdsSecret, redacted } from '../template/secrecy.ts';
+import { redacted } from '../template/secrecy.ts';
 import { type Entry, type MapNode, positionOf } from '../yaml/tree.ts';
 import { Passing } from './passing.ts';
 
@@ -28,11 +30,12 @@ export class Outputs {
     const renderer = new Renderer(this.#context);
     return [...this.#entries].map(([name, { value: node }]) => {
       const passed = renderer.attempt(node, () => this.#passing.read(node, false));
-      const value = mapLeaves(withoutDecimals(passed?.value ?? null), closePayload);
+      const value = redacted(mapLeaves(withoutDecimals(passed?.value ?? null), closePayload));
       return {
         name,
-        value: redacted(value),
-        ...(holdsSecret(value) && { isSecret: true }),
+        value,
+        ...(isSecretOutput(name, display(value)) && { isSecret: true }),
+        ...(passed?.needsSkipped && { needsSkipped: true }),
         ...(passed !== undefined && passed.after.length > 0 && { after: passed.after }),
         source: positionOf(node),
       };

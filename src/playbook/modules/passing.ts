@@ -42,7 +42,7 @@ export class Passing {
     renderer.passesPayloads = true;
     const value = renderer.optional(node);
     if (isCollection(value)) renderer.attempt(node, () => renderer.budget.checkPassed(value));
-    if (this.#options.omitsSkipped && renderer.readsSkipped) return { value: undefined, after: [] };
+    if (this.#options.omitsSkipped && renderer.readsSkipped) return { value: undefined, after: [], needsSkipped: true };
     return findings.failed ? new PassedError(findings.list(), node) : { value, after: [...renderer.declaredBy] };
   }
 

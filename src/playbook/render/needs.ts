@@ -2,7 +2,7 @@
 import { advice, infra } from '../../core/advice.ts';
 import { shortList } from '../../core/diagnostics.ts';
 import type { Rendered } from '../../core/secrets/secret.ts';
-import type { NeededOutput, NeededStack, NeededStacks } from '../../core/steps/needs.ts';
+import { type NeededOutput, type NeededStack, type NeededStacks, unreadAddress } from '../../core/steps/needs.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
 import { unknownOf } from '../../core/values/value.ts';
 import { TemplateError } from '../template/expression.ts';
@@ -15,6 +15,8 @@ type Take = (passed: Passed) => Rendered | undefined;
 const NOTHING_PUBLISHED: NeededStack = { outputs: new Map(), unlisted: { kind: 'unpublished' } };
 
 export class Needs {
+  /** The stacks of which a template has read an unknown output. */
+  readonly unread = new Set<string>();
   readonly #names: ReadonlyMap<string, string>;
   readonly #stacks: NeededStacks;
 
@@ -30,6 +32,8 @@ export class Needs {
       return Object.fromEntries([...this.#names.keys()].map((name) => [name, this.#outline(name, take)]));
     const name = String(first);
     if (!this.#names.has(name)) return this.#lacking(name);
+    const { stack, unlisted } = this.#stackOf(name);
+    if (unlisted?.kind === 'elsewhere') return this.#value(unlisted, { stack, output: null }, take);
     if (key === undefined) return this.#outline(name, take);
     if (key !== 'outputs') {
       const detail = `Only the outputs of ${formatPath(['needs', name])} can be read.`;
@@ -59,11 +63,11 @@ export class Needs {
 
   #all(name: string, take: Take): Rendered | Missing {
     const { stack, outputs, unlisted } = this.#stackOf(name);
-    if (outputs.size === 0 && unlisted !== undefined)
-      return templateValue(unlisted, { name, stack, output: null }, take);
+    if (outputs.size === 0 && unlisted !== undefined) return this.#value(unlisted, { stack, output: null }, take);
     const all: Record<string, Rendered> = Object.create(null);
+    const hasValues = [...outputs.values()].some(({ kind }) => kind === 'value');
     for (const [output, { kind }] of outputs) {
-      if (kind === 'secret') continue;
+      if (kind === 'secret' || (kind === 'unpublished' && hasValues)) continue;
       const value = this.#read(name, output, take);
       if (value instanceof Missing) return value;
       all[output] = value;
@@ -74,27 +78,30 @@ export class Needs {
   #read(name: string, output: string, take: Take): Rendered | Missing {
     const { stack, outputs, unlisted } = this.#stackOf(name);
     const found = outputs.get(output) ?? unlisted;
-    if (found !== undefined) return templateValue(found, { name, stack, output }, take);
+    if (found !== undefined) return this.#value(found, { stack, output }, take);
     const hint = didYouMean(output, outputs.keys()) ?? `its outputs: ${shortList([...outputs.keys()]) || 'none'}`;
     throw new TemplateError('TEMPLATE_UNDEFINED', `Stack ${stack} has no output "${output}".`, hint);
+  }
+
+  #value(found: NeededOutput, wanted: Wanted, take: Take): Rendered | Missing {
+    if (found.kind === 'unread') this.unread.add(wanted.stack);
+    return templateValue(found, wanted, take);
   }
 }
 
 interface Wanted {
-  /** Of the need. */
-  readonly name: string;
   readonly stack: string;
   /** Null: all of them. */
   readonly output: string | null;
 }
 
-function templateValue(found: NeededOutput, { name, stack, output }: Wanted, take: Take): Rendered | Missing {
+function templateValue(found: NeededOutput, { stack, output }: Wanted, take: Take): Rendered | Missing {
   const what = output === null ? 'its outputs' : `the output "${output}"`;
   switch (found.kind) {
     case 'value':
       return take({ value: found.value, after: found.after ?? [] }) ?? null;
     case 'unread':
-      return unknownOf([{ address: `needs.${name}`, path: formatPath(['outputs', ...(output ? [output] : [])]) }]);
+      return unknownOf([{ address: unreadAddress(stack), path: formatPath(['outputs', ...(output ? [output] : [])]) }]);
     case 'elsewhere':
       return new Missing(
         `This preview has a log of its own, in which stack ${stack} has not published ${what}`,

@@ -181,6 +181,10 @@ export class Variables implements Scope {
     throw new TemplateError('TEMPLATE_UNDEFINED', `There is no variable "${name}" in the workload's templates.`, hint);
   }
 
+  get hasUnreadNeeds(): boolean {
+    return (this.#needs?.unread.size ?? 0) > 0;
+  }
+
   get #needs(): Needs | undefined {
     return (this.#sources.root ?? this).#sources.needs;
   }

@@ -1,5 +1,6 @@
 import { hintOf } from '../../core/advice.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
+import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { type Phrase, phrase, phraseText } from '../../core/steps/phrases.ts';
 import type { Skip } from '../../core/steps/step.ts';
 import type { Json } from '../../core/values/value.ts';
@@ -148,10 +149,14 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
   const findings = new Findings();
   const value = new Renderer({ ...entry.context, findings }).withDecimals({ ...node, value: text }, 'A condition');
+  if (awaitedBy(value).length > 0 && awaitedBy(value).every(({ address }) => isUnreadAddress(address))) {
+    entry.isUndecided = true;
+    return entry.context.findings.add('STATIC_REQUIRED', 'The condition reads an unknown output.', node) ?? undefined;
+  }
   if (awaitedBy(value).length > 0)
     return refuse(node, entry, 'It needs the result of a step, but the steps are chosen before any is read.', BY_VALUE);
   const [problem] = findings.list();
-  if (problem?.code === 'SECRET_MISPLACED')
+  if (problem?.code === 'SECRET_MISPLACED' || problem?.code === 'OUTPUT_NOT_PUBLISHED')
     return entry.context.findings.add(problem.code, problem.detail, node, { hint: hintOf(problem) }) ?? undefined;
   if (problem !== undefined && child(entry.written.node, 'loop') !== null && ITER.test(text.replace(QUOTED, '')))
     return refuse(node, entry, "It is decided once for the whole step, so it can't read `iter`.", PER_ELEMENT);

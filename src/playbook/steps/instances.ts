@@ -73,6 +73,8 @@ export class WorkflowEntry {
   /** With the names of the steps that use its module: `queue/topic`. */
   readonly name: string;
   skip: Skip | null = null;
+  /** One of its conditions reads an output of another stack that the run does not know. */
+  isUndecided = false;
   /** The arcs that give an order: those that neither a condition nor `mode: exclusive` has ruled out. */
   routes: readonly Route[];
   /** The built steps, until `Order` has copied them. A skipped entry has none. */
@@ -110,8 +112,10 @@ export class WorkflowEntry {
     const iterations = this.iterations();
     const iteration = iterations && pick(iterations, path, this.address, 'loop');
     const use = iteration && this.useOf(iteration);
-    if (iteration === null || use === null)
-      throw new TemplateError('UNKNOWN_STEP', `"${this.name}" has no outputs: it has an error, or needs them itself.`);
+    if (iteration === null || use === null) {
+      const code = reader.hasUnreadNeeds ? 'STATIC_REQUIRED' : 'UNKNOWN_STEP';
+      throw new TemplateError(code, `"${this.name}" has no outputs: it has an error, or needs them itself.`);
+    }
     use.decideFlow();
     return use.outputs.lookup(this.written.name, path.slice(iteration.keys.length), reader);
   }

@@ -11,6 +11,8 @@ export interface Passed {
   readonly value: Rendered | undefined;
   /** The steps whose results it uses although they are known beforehand. Its readers still run after them. */
   readonly after: readonly string[];
+  /** It is omitted because it reads a step that is skipped. */
+  readonly needsSkipped?: true;
 }
 
 const BRACED_TEXTS = new WeakMap<object, readonly string[]>();

@@ -90,6 +90,7 @@ export function planDocument(plan: Plan): object {
     outputs: plan.outputs ?? {},
     ...notChecked(plan.gaps),
     ...keptKeys(plan),
+    ...outputChangeKeys(plan),
     ...(plan.replay && { replay: { file: plan.replay.file, recorded_at: plan.replay.recorded_at } }),
   };
 }
@@ -107,6 +108,7 @@ export function applyDocument(report: ApplyReport): object {
     outputs,
     ...notChecked(report.gaps),
     ...keptKeys(report),
+    ...outputChangeKeys(report),
   };
 }
 
@@ -114,6 +116,10 @@ function keptKeys({ kept }: Pick<Plan, 'kept'>): object {
   return kept === undefined
     ? {}
     : { kept: kept.map(({ why, what }) => ({ reason: why, count: what.length, entries: what })) };
+}
+
+export function outputChangeKeys({ output_changes }: Pick<Plan, 'output_changes'>): object {
+  return output_changes === undefined ? {} : { output_changes };
 }
 
 export function notChecked(gaps: readonly Gap[] = []): object {

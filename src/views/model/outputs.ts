@@ -1,6 +1,8 @@
+import type { OutputChange, Plan } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
 import { type JsonObject, scalarText } from '../../core/values/value.ts';
-import { escapeText } from '../text.ts';
-import { type EntrySection, entry, list } from './view.ts';
+import { count, escapeText } from '../text.ts';
+import { type Entry, type EntrySection, entry, list } from './view.ts';
 
 function rowsOf(outputs: JsonObject) {
   return Object.entries(outputs).map(([name, value]) => [escapeText(name), escapeText(scalarText(value))] as const);
@@ -15,4 +17,43 @@ export function outputsSection(outputs: JsonObject = {}): EntrySection {
 export function outputsTable(outputs: JsonObject): EntrySection {
   const entries = rowsOf(outputs).map(([name, text]) => entry(name, { details: [text] }));
   return { layout: 'table', title: 'Outputs', columns: ['name', 'value'], entries };
+}
+
+type Publishing = Pick<Plan, 'output_changes'>;
+
+/** One section for each stack whose published outputs change. It names the stacks that need them. */
+export function outputChangeSections({ output_changes = [] }: Publishing): readonly EntrySection[] {
+  return [...groupBy(output_changes, ({ stack }) => stack)].map(([stack, changes]) => {
+    const users = changes[0]?.needed_by ?? [];
+    const title = `Published outputs of stack ${stack}${users.length === 0 ? '' : `, needed by ${users.join(', ')}`}`;
+    return list(escapeText(title), 'change', changes.map(changeEntry));
+  });
+}
+
+const INKS = { publish: 'add', update: 'change', withdraw: 'remove' } as const;
+const DONE = { publish: 'published', update: 'changed', withdraw: 'withdrawn' } as const;
+const PLANNED = { publish: 'publish', update: 'change', withdraw: 'withdraw' } as const;
+
+function changeEntry(output: OutputChange): Entry {
+  const { name, change, outcome } = output;
+  const text = outcome === 'kept' ? 'not published, because its steps did not succeed' : changeText(output);
+  const status = outcome === 'kept' ? 'skipped' : 'changes';
+  return entry(escapeText(name), { text: escapeText(text), ink: INKS[change], status, rule: `${change}-output` });
+}
+
+function changeText({ change, before, after, secret, outcome }: OutputChange): string {
+  if (secret && change === 'publish') return 'a secret, so only its name is recorded';
+  const verb = (outcome === undefined ? PLANNED : DONE)[change];
+  const [old, now] = [scalarText(before), secret ? 'a secret, which is not published' : scalarText(after)];
+  if (change === 'withdraw') return secret ? verb : `${verb} ${old}`;
+  return change === 'publish' ? `${verb} ${now}` : `${verb} ${old} -> ${now}`;
+}
+
+/** For a summary: `2 outputs to publish`, or after an apply `2 outputs published`. */
+export function outputCounts({ output_changes = [] }: Publishing): readonly string[] {
+  const wordsOf = ({ change, outcome }: OutputChange) => {
+    if (outcome === undefined) return `to ${PLANNED[change]}`;
+    return outcome === 'kept' ? 'not published' : DONE[change];
+  };
+  return [...groupBy(output_changes, wordsOf)].map(([words, { length }]) => `${count(length, 'output')} ${words}`);
 }

@@ -71,6 +71,7 @@ export class MemoryLog implements EventLog {
     return {
       model: fold.model,
       openIntents: open.list(),
+      stackRows: [],
       targets: [...new Set(this.rows.map((row) => row.target))].sort(),
       factsOf: async (digest) => facts.filter((fact) => fact.digest === digest),
       head: await this.head(),

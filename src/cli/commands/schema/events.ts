@@ -16,14 +16,20 @@ import {
   text,
   texts,
 } from './parts.ts';
-import { appliedStep, differences, fact, plannedStep, planSummary, undeclared } from './plans.ts';
+import { appliedStep, differences, fact, outputChanges, plannedStep, planSummary, undeclared } from './plans.ts';
 import { discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
 
 const STREAM: Record<StreamEvent['type'], Shape> = {
   version: { infra: text, format_version: z.literal(FORMAT_VERSION) },
   plan_start: { playbook: text, steps: count },
   step_planned: { step: plannedStep },
-  plan_summary: { summary: planSummary, digest: z.nullable(digest), undeclared, not_checked: z.optional(notChecked) },
+  plan_summary: {
+    summary: planSummary,
+    digest: z.nullable(digest),
+    undeclared,
+    not_checked: z.optional(notChecked),
+    output_changes: outputChanges,
+  },
   lock_acquired: { stacks: texts },
   step_start: { address: text, action: text, change: text, urn: maybeText },
   step_progress: { address: text, message: text },
@@ -44,6 +50,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   summary: {
     summary: z.optional(z.union([z.record(text, count), text])),
     execution_id: z.optional(executionId),
+    output_changes: outputChanges,
     not_checked: z.optional(notChecked),
     ...SEARCHED,
   },
@@ -67,6 +74,15 @@ const ROWS: Record<string, Shape> = {
     operation_name: z.nullish(text),
     answer: z.optional(text),
   },
+  'stack.outputs': {
+    stack: text,
+    digest: z.nullable(digest),
+    destroyed: z.optional(z.literal(true)),
+    outputs: object,
+    secrets: texts,
+    resources: z.record(text, texts),
+  },
+  'stack.needs': { stack: text, needed: text, outputs: object, resources: z.record(text, texts) },
   'log.note': { note: text, detail: z.optional(json) },
 };
 const ROW_KEYS = {

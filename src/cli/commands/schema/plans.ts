@@ -5,6 +5,8 @@ import {
   CHANGES,
   FORMAT_VERSION,
   OUTCOMES,
+  OUTPUT_CHANGES,
+  type OutputChange,
   type PlanStep,
   SUMMARY_KEYS,
   VERDICTS,
@@ -162,6 +164,20 @@ export const undeclared = listOf({ ...RESOURCE_KEYS, step: maybeText, playbook: 
 const playbook = z.object({ path: text, name: text, sha256: text });
 export const planSummary = countsOf([...SUMMARY_KEYS, 'undeclared']);
 
+export const outputChanges = z.optional(
+  listOf({
+    stack: text,
+    name: text,
+    change: z.enum(OUTPUT_CHANGES),
+    before: json,
+    after: json,
+    unknown: z.boolean(),
+    secret: z.boolean(),
+    needed_by: texts,
+    outcome: z.optional(z.enum(['done', 'kept'])),
+  } satisfies Shape<keyof OutputChange>),
+);
+
 const playbookEdit = z.object({
   values: listOf({
     address: text,
@@ -193,6 +209,7 @@ const PLAN_KEYS = {
   batches: listOf({ request: text, addresses: texts }),
   undeclared,
   outputs: z.optional(object),
+  output_changes: outputChanges,
   not_checked: z.optional(notChecked),
   kept: z.optional(listOf({ reason: text, count, entries: texts })),
   replay: z.optional(z.object({ file: text, recorded_at: text })),

@@ -68,6 +68,8 @@ function rowFilter(stack: string | null, targets: readonly string[]): (row: Hist
         return true;
       case 'outcome':
         return intents.has(item.outcome.intent_sequence);
+      case 'stack':
+        return targets.length === 0 && item.row.stack === stack;
       case 'nothing':
         return false;
     }
@@ -113,6 +115,11 @@ function shownItem(item: HistoryRow['entry']['item'], json: ExactJson): HistoryE
     case 'outcome': {
       const { intent_sequence, status, code, operation_name } = item.outcome;
       return { kind: 'outcome', intentSequence: intent_sequence, status, code, operationName: operation_name };
+    }
+    case 'stack': {
+      const { row } = item;
+      const needed = row.type === 'stack.needs' ? row.needed : null;
+      return { kind: 'outputs', stack: row.stack, needed, names: Object.keys(row.outputs) };
     }
     case 'nothing':
       return { kind: 'other', type: typeOf(json) };

@@ -53,13 +53,14 @@ export async function recordPlan(call: Call, file: string): Promise<RecordedPlan
 export async function replayPlan(call: Call, file: string): Promise<Planned> {
   if (call.flags.share) throw failure('USAGE', '--share: a replayed plan has no digest, so it is not stored.');
   const recording = await readRecording(call.host.cwd, file);
-  const opened = await openPlaybook(call, call.playbooks, (own) => replayedVariables(call, recording.env, own));
+  const replaying = { ...call, replayedLog: snapshotLog(file, recording.log) };
+  const opened = await openPlaybook(replaying, call.playbooks, (own) => replayedVariables(call, recording.env, own));
   if (recording.infra !== VERSION) call.listener.note(`infra ${recording.infra} made ${file}, and this is ${VERSION}.`);
   // The steps are read as in a live plan, though nothing leaves the process.
   const loaded = { ...opened, options: { ...opened.options, offline: false } };
   const tape = new Player(recording.exchanges, loaded.playbook.steps);
   const replay = { file, recorded_at: recording.recorded_at, target: recording.target };
-  return runPlaybook({ ...call, tape, replayedLog: snapshotLog(file, recording.log) }, loaded, (run) =>
+  return runPlaybook({ ...replaying, tape }, loaded, (run) =>
     planAndStore({ ...run, ports: { ...run.ports, replay } }),
   );
 }

@@ -4,7 +4,7 @@ import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from '../outcome.ts';
-import { outputsSection } from '../outputs.ts';
+import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
@@ -54,6 +54,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
       undeclaredSection({ ...report, undeclared: stillUndeclared(report) }),
       outputsSection(report.outputs),
+      ...outputChangeSections(report),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     diagnostics: report.diagnostics,
@@ -192,7 +193,7 @@ function resultLine(report: ApplyReport): string {
     'not there': absent,
     'no longer declared': stillUndeclared(report).length,
   });
-  return `Result: ${counts.join(', ') || 'nothing to do'}.`;
+  return `Result: ${[...counts, ...outputCounts(report)].join(', ') || 'nothing to do'}.`;
 }
 
 /** Confirming the same digest again retries these. Other outcomes need a new plan. */

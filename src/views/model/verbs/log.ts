@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { HistoryEntry, OwnedEntry, OwnedReport } from '../../../core/documents/reports.ts';
 import { compareText, groupBy } from '../../../core/graph.ts';
 import type { ProviderFact } from '../../../core/log/facts.ts';
@@ -45,6 +45,11 @@ function historyPhrases({ item }: HistoryEntry): readonly string[] {
       const code = item.code === null ? '' : ` (${item.code})`;
       const operation = item.operationName === null ? '' : `, operation ${item.operationName}`;
       return [`row ${item.intentSequence} is ${item.status}${code}${operation}`];
+    }
+    case 'outputs': {
+      const names = shortList(item.names) || 'no outputs';
+      const deed = item.needed === null ? `publishes ${names}` : `is applied with ${names} of stack ${item.needed}`;
+      return [`stack ${item.stack} ${deed}`];
     }
     case 'other':
       return [item.type];

@@ -1,5 +1,12 @@
 import { type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
-import { hasChanges, isHeldChange, isPending, type Plan, type PlanStep } from '../../../core/documents/plan.ts';
+import {
+  hasChanges,
+  hasWork,
+  isHeldChange,
+  isPending,
+  type Plan,
+  type PlanStep,
+} from '../../../core/documents/plan.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { stackName } from '../../../core/log/fold.ts';
 import { policyErrorsOf } from '../../../core/policies/findings.ts';
@@ -9,7 +16,7 @@ import { type Verdict, verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { keptLines, keptSections } from '../kept.ts';
-import { outputsSection } from '../outputs.ts';
+import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
@@ -67,6 +74,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
       undeclaredSection(plan),
       ...keptSections(plan, options.verbose),
       outputsSection(plan.outputs),
+      ...outputChangeSections(plan),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
@@ -137,6 +145,7 @@ function summaryLine(plan: Plan): string {
     ...nonZero({ 'to move': move, 'to undelete': undelete, 'to replace': replace }),
     `${plan.summary.delete} to delete`,
     ...nonZero({ 'to adopt': adopt, 'to record in the log only': recorded }),
+    ...outputCounts(plan),
   ];
   const rest = nonZero({
     [verbWording(plan).unchanged]: none - recorded - doubted.length - left,
@@ -193,7 +202,7 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   if (!hasChanges(plan)) return [verdictLine(idleVerdict(plan), plan.gaps)];
   if (plan.digest === null) return noDigestLines(plan);
   const digest = `Digest: ${plan.digest}`;
-  if (!plan.steps.some(isPending)) return [digest, ...idleLines(plan)];
+  if (!hasWork(plan)) return [digest, ...idleLines(plan)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
   const command = `${options.applyCommand} --confirm ${plan.digest}`;

@@ -1,0 +1,44 @@
+// The log's rows about stacks that are joined by `needs`. Each replaces the earlier row of its kind and stacks.
+import type { JsonObject } from '../values/value.ts';
+
+export interface PublishedValues {
+  readonly outputs: JsonObject;
+  /** By output: the URNs of the resources that its value comes from. */
+  readonly resources: Readonly<Record<string, readonly string[]>>;
+}
+
+/** All that a stack has published. */
+export interface OutputsRow extends PublishedValues {
+  readonly type: 'stack.outputs';
+  readonly stack: string;
+  /** The names of the outputs that have no value here, because they are secret. */
+  readonly secrets: readonly string[];
+  readonly digest: string | null;
+  /** A destroy wrote the row, before its first delete. */
+  readonly destroyed?: true;
+}
+
+/** The values of `needed` that `stack` was last applied with. Its `destroy` and `drift` use them. */
+export interface NeedsRow extends PublishedValues {
+  readonly type: 'stack.needs';
+  readonly stack: string;
+  readonly needed: string;
+}
+
+export type StackRow = OutputsRow | NeedsRow;
+
+/** The newest of the rows for each stack, or pair of stacks. */
+export function newestStackRows(rows: readonly StackRow[]): readonly StackRow[] {
+  const keyOf = (row: StackRow) => JSON.stringify([row.stack, row.type === 'stack.needs' ? row.needed : null]);
+  return [...new Map(rows.map((row) => [keyOf(row), row])).values()];
+}
+
+export function publishedBy(rows: readonly StackRow[], stack: string): OutputsRow | undefined {
+  return rows.findLast((row): row is OutputsRow => row.type === 'stack.outputs' && row.stack === stack);
+}
+
+export function appliedWith(rows: readonly StackRow[], stack: string, needed: string): NeedsRow | undefined {
+  return rows.findLast(
+    (row): row is NeedsRow => row.type === 'stack.needs' && row.stack === stack && row.needed === needed,
+  );
+}

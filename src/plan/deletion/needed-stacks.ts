@@ -1,0 +1,118 @@
+// What `needs` means for a destroy and a prune.
+import { isIP } from 'node:net';
+import { advice, infra } from '../../core/advice.ts';
+import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { compareText, groupBy } from '../../core/graph.ts';
+import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
+import { eachLeaf } from '../../core/paths.ts';
+import { isUnreadAddress, type Publisher } from '../../core/steps/needs.ts';
+import { phrase } from '../../core/steps/phrases.ts';
+import { type Json, memberOf } from '../../core/values/value.ts';
+import type { Dependant } from '../../ownership/deletion.ts';
+import type { Planning } from '../context.ts';
+import { stacksOfPlaybooks } from '../declarations.ts';
+import type { PreparedStep } from '../prepare/link.ts';
+import type { Prepared } from '../prepare/prepare.ts';
+
+/** `prepared` has the delete steps of a destroy. Those of any other verb stay as they are. */
+export function destroyWithNeeds(prepared: Prepared, planning: Planning): Prepared {
+  return prepared.verb === 'destroy' ? blockNeededStacks(withoutUnnamed(prepared), planning) : prepared;
+}
+
+const UNNAMED = phrase('verbatim', 'it needs an output that was never published, and the stack owns nothing of it');
+
+/** Skips the steps that were never applied, and whose resources can't even be named for a read. */
+function withoutUnnamed(prepared: Prepared): Prepared {
+  const isUnnamed = ({ step, verdict, declaration }: PreparedStep) =>
+    verdict?.kind === 'unowned' &&
+    declaration.urn === null &&
+    prepared.declared.get(step.address)?.step.dependsOn.some(isUnreadAddress) === true;
+  const unnamed = [...prepared.steps.values()].filter(isUnnamed);
+  if (unnamed.length === 0) return prepared;
+  const steps = new Map([...prepared.steps].filter(([, item]) => !isUnnamed(item)));
+  const skipped = unnamed.map(({ step }) => ({ step, why: { reason: 'condition', why: UNNAMED } as const }));
+  const order = prepared.order.filter((address) => steps.has(address));
+  return { ...prepared, steps, order, skipped: [...prepared.skipped, ...skipped] };
+}
+
+/** The stacks outside the run that need the publisher and own resources, or are creating some. Sorted. */
+export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly string[] {
+  const { prepared, ownership, openIntents, runningIntents = [] } = planning;
+  const creating = [...openIntents.values(), ...runningIntents].filter(({ intent }) => intent.operation !== 'delete');
+  const owners = new Set([
+    ...[...ownership.model.owned.values()].flatMap(claimsOn).map(({ stack }) => stack),
+    ...creating.map(({ intent }) => intent.stack),
+  ]);
+  const own = stacksOfPlaybooks([prepared.playbook], prepared.options);
+  return [...owners].filter((stack) => !own.has(stack) && isNeededBy(stack)).sort(compareText);
+}
+
+/** Blocks the steps of a destroy in each stack that another stack still builds on. */
+function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
+  const steps = new Map(prepared.steps);
+  const diagnostics = [...prepared.diagnostics];
+  for (const publisher of prepared.playbook.publishers ?? []) {
+    const why = whyNeeded(publisher.stack, usersOf(publisher, planning));
+    if (why === null) continue;
+    const going = [...steps.values()].filter(
+      ({ stack, held, verdict }) =>
+        stackName(stack) === publisher.stack && held === null && verdict?.kind !== 'unowned',
+    );
+    for (const item of going) steps.set(item.step.address, { ...item, verdict: { kind: 'blocked', why } });
+    if (going.length === 0) diagnostics.push(why);
+  }
+  return { ...prepared, steps, diagnostics };
+}
+
+function whyNeeded(stack: string, users: readonly string[]): Diagnostic | null {
+  const [first] = users;
+  if (first === undefined) return null;
+  const who =
+    users.length === 1 ? `stack ${first}, which still owns` : `the stacks ${shortList(users)}, which still own`;
+  const hint = advice`Destroy ${first} first: ${infra('destroy', '--stack', first)}`;
+  return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
+}
+
+/**
+ * The resources of other stacks that use one of `pruned` through an output, in a field that the provider does not know
+ * as a reference. For example, a service's variable has the name of a published topic.
+ */
+export function usersOfOutputs({ ownership, stackRows }: Planning, pruned: readonly Owned[]): readonly Dependant[] {
+  const rows = stackRows.filter((row) => row.type === 'stack.needs');
+  if (rows.length === 0) return [];
+  const byKey = new Map(pruned.map((owned) => [ownership.keyOf(owned.urn), owned]));
+  const staying = [...ownership.model.owned.values()].filter(({ urn }) => !byKey.has(ownership.keyOf(urn)));
+  const byStack = groupBy(staying.flatMap(claimsOn), ({ stack }) => stack);
+  return rows.flatMap(({ stack, outputs, resources }) =>
+    Object.entries(resources).flatMap(([output, urns]) =>
+      urns.flatMap((urn) => {
+        const source = byKey.get(ownership.keyOf(urn));
+        const names = textsIn(memberOf(outputs, output)).filter((text) => source && isNameOf(source, text));
+        const mentions = ({ lastDesired }: Owned) =>
+          textsIn(lastDesired).some((text) => names.some((name) => hasWord(text, name)));
+        const user = names.length === 0 ? undefined : byStack.get(stack)?.find(mentions);
+        return user === undefined ? [] : { name: phrase('user_stays', user.urn), needs: [ownership.keyOf(urn)] };
+      }),
+    ),
+  );
+}
+
+function textsIn(value: Json = null): readonly string[] {
+  const texts: string[] = [];
+  eachLeaf(value, (leaf) => {
+    if (typeof leaf === 'string') texts.push(leaf);
+  });
+  return texts;
+}
+
+/** A name, id, URL or address. Other values, such as a subnet's region, don't lead to the resource. */
+function isNameOf({ urn, resourceId }: Owned, text: string): boolean {
+  const tails = [urn, resourceId ?? urn].map((name) => name.split(/[/:]/).at(-1) ?? name);
+  return isIP(text) !== 0 || tails.some((tail) => tail !== '' && text.includes(tail));
+}
+
+/** `events` is in `topics/events`, but not in `events-old`. */
+function hasWord(text: string, word: string): boolean {
+  const [first = '', ...rest] = text.split(word);
+  return rest.some((after, index) => !/[\w-]$/.test(rest[index - 1] ?? first) && !/^[\w-]/.test(after));
+}
