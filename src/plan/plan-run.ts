@@ -15,7 +15,6 @@ import type { PlanContext } from './context.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
 import { wayToRead } from './decide/observe.ts';
 import { digestInputOf } from './digest/entries.ts';
-import { digestedOutputs } from './digest/outputs.ts';
 import type { PlanDraft } from './draft.ts';
 import type { PlanResult } from './ports.ts';
 import { orderOf } from './prepare/link.ts';
@@ -46,10 +45,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const hasDigest = !runs.some(isUndecided);
   // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
   // then, to compare them with the reviewed plan.
-  const digestInput = {
-    ...digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map()),
-    ...digestedOutputs(published),
-  };
+  const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map(), published);
   const inOrder = draft.isReordered
     ? orderOf(runs.map(({ item }) => item)).flatMap((one) => byAddress.get(one) ?? [])
     : runs;

@@ -2,8 +2,8 @@
 import { CHANGE_TRAITS, type OutputChange } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
 import { type OutputsRow, publishedBy } from '../core/log/stack-rows.ts';
-import { isSecretOutput, type Publisher } from '../core/steps/needs.ts';
-import type { Output } from '../core/steps/step.ts';
+import { isSecretOutput } from '../core/steps/needs.ts';
+import type { Output, Publisher } from '../core/steps/step.ts';
 import { display, isKnown, jsonEquals, memberOf, referencesIn } from '../core/values/value.ts';
 import { isTargeted } from '../ownership/selection.ts';
 import type { Planning } from './context.ts';

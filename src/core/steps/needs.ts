@@ -1,6 +1,6 @@
 // What passes between stacks that are joined by `needs`.
 import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
-import type { Json, JsonObject, Value } from '../values/value.ts';
+import type { Json, Value } from '../values/value.ts';
 import type { Output } from './step.ts';
 
 /** An output, as a stack that needs it gets it. */
@@ -32,30 +32,6 @@ export function neededFromPlan(outputs: readonly Output[]): NeededStack {
   const needed = ({ value, after = [], isSecret }: Output): NeededOutput =>
     isSecret ? { kind: 'secret' } : { kind: 'value', value, after };
   return { outputs: new Map(outputs.map((output) => [output.name, needed(output)])) };
-}
-
-/** A stack that other stacks need. A plan publishes its outputs. */
-export interface Publisher {
-  readonly stack: string;
-  /** Names and patterns of infra.yaml, sorted. */
-  readonly neededBy: readonly string[];
-  /** Whether a stack needs it, directly or through others. */
-  isNeededBy(stack: string): boolean;
-  /** Under the names that the other stacks read. */
-  readonly outputs: readonly Output[];
-  /** The run has all the playbooks of the stack, so an output that it lacks has been removed. */
-  readonly isWhole: boolean;
-}
-
-/** A stack that needs other stacks. */
-export interface Dependant {
-  readonly stack: string;
-  /** The stacks that it needs, directly or through others. */
-  readonly needs: readonly string[];
-  /** The published outputs that its playbooks were rendered with, by stack. */
-  readonly read: ReadonlyMap<string, JsonObject>;
-  /** Where they were published: `cloud`, `emulator` or an endpoint. Null if the log was not read. */
-  readonly target: string | null;
 }
 
 /** Starts the address in a reference to an output that the run could not read. No step's address has a space. */

@@ -3,7 +3,6 @@ import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { JsonObject, Value, ValueObject } from '../values/value.ts';
 import type { Address } from './address.ts';
-import type { Dependant, Publisher } from './needs.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 
@@ -195,6 +194,30 @@ export interface Output {
   /** It has no value, because it reads a step that is skipped. */
   readonly needsSkipped?: true;
   readonly source: SourcePosition;
+}
+
+/** A stack that other stacks need. A plan publishes its outputs. */
+export interface Publisher {
+  readonly stack: string;
+  /** Names and patterns of infra.yaml, sorted. */
+  readonly neededBy: readonly string[];
+  /** Whether a stack needs it, directly or through others. */
+  isNeededBy(stack: string): boolean;
+  /** Under the names that the other stacks read. */
+  readonly outputs: readonly Output[];
+  /** The run has all the playbooks of the stack, so an output that it lacks has been removed. */
+  readonly isWhole: boolean;
+}
+
+/** A stack that needs other stacks. */
+export interface Dependant {
+  readonly stack: string;
+  /** The stacks that it needs, directly or through others. */
+  readonly needs: readonly string[];
+  /** The published outputs that its playbooks were rendered with, by stack. */
+  readonly read: ReadonlyMap<string, JsonObject>;
+  /** Where they were published: `cloud`, `emulator` or an endpoint. Null if the log was not read. */
+  readonly target: string | null;
 }
 
 /** A playbook after it was read, its templates were rendered and its steps were checked. */

@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { DiagnosticError } from '../../core/diagnostics.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
-import type { Dependant, NeededOutput, NeededStack, NeededStacks, Publisher } from '../../core/steps/needs.ts';
-import { combinedOutputs, type Playbook } from '../../core/steps/step.ts';
+import type { NeededOutput, NeededStack, NeededStacks } from '../../core/steps/needs.ts';
+import { combinedOutputs, type Dependant, type Playbook, type Publisher } from '../../core/steps/step.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { storeLocation } from '../../eventlog/stores/location.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
@@ -13,9 +13,11 @@ import { allNeedsOf, stacksNeeding } from '../../playbook/config/stacks.ts';
 import { readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import { outputNamesIn } from '../../playbook/files/playbook-name.ts';
 import type { Call, VerbName } from '../run/call.ts';
+import { readLogEarly } from '../wiring/logs.ts';
 import { type Configuration, configuredPaths, selectStack, settingsOfStack } from '../workspace/configuration.ts';
-import { type Workspace, workspaceOf } from '../workspace/workspace.ts';
-import type { PlaybookInputs } from './load-playbook.ts';
+import { type LoadedPlaybook, type Workspace, workspaceOf } from '../workspace/workspace.ts';
+
+type StackInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & { readonly needed?: NeededStacks };
 
 /** These verbs are about what the stack has. They take the values of its last apply, whatever is published now. */
 const LOOKS_BACK: ReadonlySet<VerbName> = new Set<VerbName>(['destroy', 'drift', 'recover', 'forget', 'why']);
@@ -24,7 +26,7 @@ const GOES_WITHOUT: ReadonlySet<VerbName> = new Set<VerbName>([...LOOKS_BACK, 'g
 
 const UNREAD: NeededOutput = { kind: 'unread' };
 
-export interface ReadNeeds {
+interface ReadNeeds {
   readonly needed: NeededStacks;
   /** Null for a stack without needs. */
   readonly dependant: Dependant | null;
@@ -36,7 +38,7 @@ export interface ReadNeeds {
  */
 export async function readNeeds(
   call: Call,
-  { config, options, needed: given = new Map() }: PlaybookInputs,
+  { config, options, needed: given = new Map() }: StackInputs,
   tryLoad: (needed: NeededStacks) => Promise<Playbook | null>,
 ): Promise<ReadNeeds> {
   const { stack } = options;
@@ -122,13 +124,13 @@ async function readAtTarget(call: Call, workspace: Workspace, emulator: boolean,
   // `graph` uses no network.
   if (call.command === 'graph' && workspace.eventlog.kind !== 'file') return null;
   const usual = emulator ? 'emulator' : 'cloud';
-  const state = await call.earlyLogs.read(call, workspace, usual);
+  const state = await readLogEarly(call, workspace, usual);
   if (state.diagnostics.some(({ code }) => code === 'LOG_SKIPPED')) return null;
   const [endpoint] = emulator ? [] : state.targets.filter((one) => one !== 'cloud' && one !== 'emulator');
   if (endpoint === undefined) return { state, target: usual };
   const playbook = await load();
   const target = playbook === null ? endpoint : destinationOf(playbook);
-  return { state: await call.earlyLogs.read(call, workspace, target), target };
+  return { state: await readLogEarly(call, workspace, target), target };
 }
 
 function destinationOf({ steps, defaults = [] }: Playbook): string {
@@ -140,7 +142,7 @@ function destinationOf({ steps, defaults = [] }: Playbook): string {
 /** Null unless another stack needs the run's. */
 export async function publisherOf(
   { host }: Call,
-  { config, options: { stack }, source }: PlaybookInputs,
+  { config, options: { stack }, source }: StackInputs,
   { outputs = [] }: Playbook,
 ): Promise<Publisher | null> {
   const stacks = config.project?.stacks;

@@ -1,6 +1,7 @@
 import { lstat } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import { failure } from '../../core/diagnostics.ts';
+import type { LogState } from '../../eventlog/event-log.ts';
 import { type JsonlLog, openJsonlLog } from '../../eventlog/file/jsonl-file.ts';
 import type { StreamLog } from '../../eventlog/file/stdin.ts';
 import type { InspectableLog } from '../../eventlog/history.ts';
@@ -32,7 +33,7 @@ export async function withLogs<T>(
   if (replayedLog !== undefined) return body({ log: replayedLog, parts: [replayedLog], chained: null, shared: null });
   const parts: AnyLog[] = [];
   const open = async (source: LogSource): Promise<AnyLog> => {
-    const log = call.earlyLogs.take(source) ?? (await openLog(call, workspace, source));
+    const log: AnyLog = call.earlyLogs.take(source) ?? (await openLog(call, workspace, source));
     parts.push(log);
     await checkExists(call, workspace, source, log);
     return log;
@@ -47,6 +48,26 @@ export async function withLogs<T>(
   } finally {
     for (const part of parts) if ('close' in part) await part.close();
   }
+}
+
+/** Reads the logs before the verb opens them. All playbooks of a call get the same state. A missing log is empty. */
+export function readLogEarly(call: Call, workspace: Workspace, target: string): Promise<LogState> {
+  const { earlyLogs, replayedLog } = call;
+  const open = async (source: LogSource) => {
+    const log = earlyLogs.take(source) ?? (await openLog(call, workspace, source));
+    earlyLogs.keep(source, log);
+    return log;
+  };
+  const read = async () => {
+    const others: InspectableLog[] = [];
+    for (const source of workspace.readEventlogs) others.push(await open(source));
+    const { combineLogs } = await import('../../eventlog/fold/combine-logs.ts');
+    return combineLogs(await open(workspace.eventlog), others).read(target);
+  };
+  const key = JSON.stringify([workspace.eventlog, target]);
+  const state = earlyLogs.states.get(key) ?? replayedLog?.read(target) ?? read();
+  earlyLogs.states.set(key, state);
+  return state;
 }
 
 /** Opens the main log alone, whether or not it exists. */
@@ -91,10 +112,10 @@ async function isMissing(path: string): Promise<boolean> {
   return (await lstat(path).catch(systemCode)) === 'ENOENT';
 }
 
-export type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
+type AnyLog = JsonlLog | StreamLog | SharedLog | InspectableLog;
 type LogCall = Pick<Call, 'host' | 'flags' | 'catalogues'> & Partial<Pick<Call, 'deadline'>>;
 
-export async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
+async function openLog(call: LogCall, { folder }: Workspace, source: LogSource): Promise<AnyLog> {
   const { host, flags, deadline } = call;
   const common = { mapForeign: call.catalogues.toOurs, skipInvalid: flags.skipInvalid };
   if (source.kind === 'stdin')

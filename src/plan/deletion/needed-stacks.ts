@@ -5,8 +5,9 @@ import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.t
 import { compareText, groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { eachLeaf } from '../../core/paths.ts';
-import { isUnreadAddress, type Publisher } from '../../core/steps/needs.ts';
+import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { phrase } from '../../core/steps/phrases.ts';
+import type { Publisher } from '../../core/steps/step.ts';
 import { type Json, memberOf } from '../../core/values/value.ts';
 import type { Dependant } from '../../ownership/deletion.ts';
 import type { Planning } from '../context.ts';

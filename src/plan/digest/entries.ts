@@ -11,9 +11,11 @@ import { digestOf, displayObject, type JsonObject } from '../../core/values/valu
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { firmDependencies } from '../prepare/soft-dependencies.ts';
+import type { PlannedOutput } from '../publishing.ts';
 import type { PlannedStep, StepRun } from '../step-run.ts';
 import { digestedExpressions, withoutExpressions } from './expressions.ts';
 import { inDigestOrder } from './order.ts';
+import { digestedOutputs } from './outputs.ts';
 import { asDigested } from './references.ts';
 import { redactForDigest } from './values.ts';
 import { hashedText } from './words.ts';
@@ -47,7 +49,11 @@ function digestedAcceptance({ acceptance }: PlannedStep): JsonObject {
   return { accepts: acceptance.of, unmanaged_fields: Object.fromEntries(fields) };
 }
 
-export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, StepRun>): DigestInput {
+export function digestInputOf(
+  prepared: Prepared,
+  steps: ReadonlyMap<string, StepRun>,
+  outputs?: readonly PlannedOutput[],
+): DigestInput {
   const { verb, target, stacks, options } = prepared;
   const planned = inDigestOrder([...steps.values()], sectionOf).map((run) =>
     digestEntry(asDigested(run, steps, options), options),
@@ -58,7 +64,14 @@ export function digestInputOf(prepared: Prepared, steps: ReadonlyMap<string, Ste
   }));
   skipped.sort((a, b) => compareText(a.address, b.address));
   const files = options.editedFiles && { files: options.editedFiles };
-  return { verb: verb === 'plan' ? 'apply' : verb, target, stacks, steps: [...planned, ...skipped], ...files };
+  return {
+    verb: verb === 'plan' ? 'apply' : verb,
+    target,
+    stacks,
+    steps: [...planned, ...skipped],
+    ...digestedOutputs(outputs),
+    ...files,
+  };
 }
 
 function sectionOf({ item }: PlannedStep): string {
