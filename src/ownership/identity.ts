@@ -210,9 +210,9 @@ export class Ownership {
     this.#byContainer ??= new Index(this.model.owned.values(), (item) => {
       const parent = this.catalogues.get(item.provider)?.parentOf?.(item);
       if (parent !== undefined) return [parent];
-      return this.hasTrait(item, 'endsWithContainer')
-        ? this.containersOf(item).map((one) => this.canonicalUrn(one))
-        : [];
+      if (this.hasTrait(item, 'endsWithContainer')) return this.containersOf(item).map((one) => this.canonicalUrn(one));
+      // An element always ends with its list, which is in its first container.
+      return this.hasTrait(item, 'isElement') ? this.containersOf(item).slice(0, 1) : [];
     });
     return this.#byContainer.get(this.canonicalUrn(container));
   }

@@ -10,7 +10,7 @@ import { isInEphemeralStack } from './facts/creation.ts';
 import { otherClaims } from './facts/log-entries.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
-import { claimsOnContents, claimsWithoutWrite, isShareable } from './wall.ts';
+import { claimsWithoutWrite, isShareable } from './wall.ts';
 
 function hasDisposableResource({ ownership, urn }: StepRun): boolean {
   return urn !== null && ownership.isDisposable(urn);
@@ -75,7 +75,7 @@ export function whyTouchesOtherStack(run: StepRun): readonly Diagnostic[] {
     const detail = `It is claimed by ${stackWords(claims)}, and an ephemeral stack never changes or takes another stack's resource.`;
     return [diagnostic('NOT_OURS', detail, { hint })];
   }
-  const theirs = claimsOnContents(run);
+  const theirs = run.otherContents;
   if (theirs.length === 0) return [];
   const detail = `It contains ${shortList(theirs.map(({ urn }) => urn))} of ${stackWords(theirs)}, and an ephemeral stack never deletes another stack's resource.`;
   return [diagnostic('NOT_OURS', detail, { hint: 'Remove those resources in their own stack first.' })];

@@ -121,6 +121,7 @@ export type DecidedStep = ObservedStep &
     | 'diagnostics'
     | 'settlement'
     | 'takenClaims'
+    | 'otherContents'
     | 'acceptance'
     | 'edited'
     | 'result'
@@ -138,6 +139,7 @@ type DecisionField =
   | 'held'
   | 'diagnostics'
   | 'takenClaims'
+  | 'otherContents'
   | 'acceptance'
   | 'edited'
   | 'requests'
@@ -187,6 +189,8 @@ export class StepRun {
   readonly diagnostics: Diagnostic[] = [];
   /** The other stack's claims that `--take-over` ends. */
   readonly takenClaims: readonly Owned[] = [];
+  /** The other stacks' claims on the resources that the step's delete takes along. */
+  readonly otherContents: readonly Owned[] = [];
   /**
    * The undeclared fields that the step's adoption accepts. Null if the step is no adoption, or accepts no such field.
    */

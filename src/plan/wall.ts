@@ -3,8 +3,9 @@
 import { quoteArgument } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import { hasPendingWrite } from '../core/documents/plan.ts';
-import { claimsOn, type Owned } from '../core/log/fold.ts';
+import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { stackWords } from '../ownership/claims.ts';
+import type { PlanContext } from './context.ts';
 import type { DangerContext } from './dangers/step-dangers.ts';
 import { contentsOf } from './deletion/deletion-guards.ts';
 import { otherClaims, ownEntry } from './facts/log-entries.ts';
@@ -21,19 +22,27 @@ export function claimsWithoutWrite(run: DecidedStep): boolean {
   return kind === 'ensure' && change === 'none' && held === null && item.reconcile !== 'adopt' && !ownEntry(run);
 }
 
-/** The claims of other stacks on the resources that the step's delete takes along. */
-export function claimsOnContents(run: DecidedStep): readonly Owned[] {
+/**
+ * The claims of other stacks on the resources that the step's delete takes along. A claim does not count if its own
+ * stack deletes the resource in this run, as under `destroy --all`.
+ */
+export function claimsOnContents({ prepared, ownership }: PlanContext, run: StepRun): readonly Owned[] {
   if (run.change !== 'delete' || run.held !== null) return [];
-  return contentsOf(run)
+  const theirs = contentsOf(run)
     .flatMap(claimsOn)
     .filter(({ stack }) => stack !== run.stack);
+  if (theirs.length === 0) return [];
+  const keyOf = (stack: string | null, urn: string | null) => `${stackName(stack)} ${ownership.keyOf(urn ?? '')}`;
+  const deletes = [...prepared.steps.values()].filter(({ spec, held }) => spec.kind === 'delete' && held === null);
+  const leaving = new Set(deletes.map(({ stack, declaration }) => keyOf(stack, declaration.urn)));
+  return theirs.filter(({ stack, urn }) => !leaving.has(keyOf(stack, urn)));
 }
 
 /** The other stacks that the step's update or delete reaches, also that of `--take-over`. */
 export function reachedStacks(run: DecidedStep): DangerContext['otherStacks'] {
   if (!hasPendingWrite(run) || run.change === 'create') return undefined;
   const stacksOf = (claims: readonly Owned[]) => [...new Set(claims.map(({ stack }) => stack))];
-  return { own: stacksOf(otherClaims(run)), contents: stacksOf(claimsOnContents(run)) };
+  return { own: stacksOf(otherClaims(run)), contents: stacksOf(run.otherContents) };
 }
 
 /**
@@ -45,7 +54,7 @@ export function whyNotExclusive(run: StepRun, takeOver: string | null): readonly
   const isStaying = ({ stack }: Owned) => stack !== takeOver;
   const reaches = (hasPendingWrite(run) || claimsWithoutWrite(run)) && !(run.kind === 'ensure' && isShareable(run));
   const claims = reaches ? otherClaims(run).filter(isStaying) : [];
-  const contents = claimsOnContents(run).filter(isStaying);
+  const contents = run.otherContents.filter(isStaying);
   const [first] = [...claims, ...contents];
   if (first === undefined) return [];
   const flag = `--take-over ${quoteArgument(first.stack)}`;

@@ -30,7 +30,7 @@ import type { Prepared } from '../prepare/prepare.ts';
 import { NO_RESULT } from '../prepare/references.ts';
 import { isNamed } from '../prepare/selection.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
-import { whyNotExclusive } from '../wall.ts';
+import { claimsOnContents, whyNotExclusive } from '../wall.ts';
 import { blockingDependency, whyStopped } from './dependencies.ts';
 import { orderOldKeys } from './key-users.ts';
 import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
@@ -272,6 +272,7 @@ async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
   publishKey(run);
   blockIfAny(run, whyKeyIsUnsafe(context.prepared, run));
   blockIfAny(run, await orderOldKeys(context, run));
+  run.otherContents = claimsOnContents(context, run);
   blockIfAny(run, whyTouchesOtherStack(run));
   if (context.ports.isExclusive) blockIfAny(run, whyNotExclusive(run, context.prepared.options.takeOver));
   blockIfAny(run, await whyTakesLogAlong(run, context.ports.log));

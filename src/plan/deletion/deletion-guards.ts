@@ -7,7 +7,7 @@ import type { EventLog } from '../../eventlog/event-log.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
 import { declaredElsewhere } from '../stack-declarations.ts';
-import type { DecidedStep, StepRun } from '../step-run.ts';
+import type { StepRun } from '../step-run.ts';
 import { planDeletions } from './plan-deletions.ts';
 
 /** The error for a planned delete that would delete the event log too, such as the delete of the log's bucket. */
@@ -68,7 +68,7 @@ function asClaimed({ item: { spec, playbook }, urn, stack, address, liveId }: St
  * project or the disks that go with a machine. Only resources that the log owns are listed, and none that is known to
  * be gone already.
  */
-export function contentsOf(run: DecidedStep): readonly Owned[] {
+export function contentsOf(run: StepRun): readonly Owned[] {
   const { urn, live, ownership, item } = run;
   const inside = [urn ?? '', live?.id ?? ''].flatMap((name) => ownership.deletedWith(name));
   const all = new Set([...inside, ...ownership.takenAlongBy(item.spec, live?.resource)]);
@@ -77,7 +77,7 @@ export function contentsOf(run: DecidedStep): readonly Owned[] {
 }
 
 /** The resources that the reads before this step have shown to be gone. */
-function absentBefore({ ownership, dependencies, item: { gone = new Set() } }: DecidedStep): ReadonlySet<ResourceKey> {
+function absentBefore({ ownership, dependencies, item: { gone = new Set() } }: StepRun): ReadonlySet<ResourceKey> {
   const absent = dependencies.filter(({ kind, present }) => kind === 'delete' && present === false);
   return absent.length === 0 ? gone : new Set([...gone, ...absent.map((other) => ownership.keyOf(other.urn ?? ''))]);
 }

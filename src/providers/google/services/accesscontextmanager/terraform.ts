@@ -2,6 +2,16 @@ import { named, type TerraformRules, within } from '../../definition/terraform-r
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
 
+const LISTS = { resource: 'resources', ingress_policy: 'ingressPolicies', egress_policy: 'egressPolicies' };
+
+const ELEMENT_TYPES = Object.entries(LISTS).flatMap(([type, list]) => {
+  const step = `write a google.${ACCESS}.servicePerimeters.${list}.ensure step`;
+  return [
+    [`access_context_manager_service_perimeter_${type}`, step],
+    [`access_context_manager_service_perimeter_dry_run_${type}`, `${step} with config: spec`],
+  ];
+});
+
 export const terraform: TerraformRules = {
   types: {
     access_context_manager_access_policy: within(ACCESS, '{parent}'),
@@ -14,6 +24,7 @@ export const terraform: TerraformRules = {
       },
     ),
   },
+  instead: Object.fromEntries(ELEMENT_TYPES),
   restricting: /^(spec|status|basic)$/,
   givenIds: /\baccessPolicies\/\d+\b/,
 };

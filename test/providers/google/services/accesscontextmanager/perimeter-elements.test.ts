@@ -145,6 +145,11 @@ it.each(['member', 'rule'] as const)("keeps a perimeter that has another stack's
   await applySteps(cloud, [steps[which]()]);
   const plan = await planOwner(cloud, [{ step: 'end' }], '--prune');
   expect(plan.steps.filter(({ change, held }) => change === 'delete' && held === null)).toEqual([]);
+  await planOwner(cloud, owner({}));
+  const destroy = async () => JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout);
+  expect(await destroy()).toMatchObject({ other_stacks: ['prod'] });
+  cloud.writeText('infra.yaml', 'exclusive: true');
+  expect(await destroy()).toMatchObject({ summary: { delete: 0, blocked: 2 } });
 });
 
 it('is one resource by the id and by the number of its project', async () => {
@@ -194,6 +199,15 @@ it('keeps what another writer added between its read and its write', async () =>
   expectExit(await cloud.apply(digest), 0);
   expect(cloud.writes).toHaveLength(2);
   expect(await live()).toMatchObject({ status: { resources: [OWN, 'projects/777', number] } });
+});
+
+it("repeats the owner's update after a stale etag", async () => {
+  const { cloud } = await openPerimeter();
+  const message =
+    "The eTag provided 'a' does not match the eTag of the current version of the Access Policy, which is 'b'.";
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message } };
+  cloud.emulator.addFault({ method: 'PATCH', nth: 1, action: { kind: 'respond', status: 400, body } });
+  expect((await applySteps(cloud, owner({ resources: [] }), NET)).writes).toHaveLength(2);
 });
 
 it('obeys a guard', async () => {
