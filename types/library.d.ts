@@ -154,6 +154,10 @@ export interface PlanOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
+  /** `--all`: every lasting stack of infra.yaml, in the order of their needs */
+  readonly all?: boolean | undefined;
+  /** `--stacks <a,b>`: these lasting stacks of infra.yaml, in the order of their needs */
+  readonly stacks?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
@@ -239,6 +243,10 @@ export interface ApplyOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
+  /** `--all`: every lasting stack of infra.yaml, in the order of their needs */
+  readonly all?: boolean | undefined;
+  /** `--stacks <a,b>`: these lasting stacks of infra.yaml, in the order of their needs */
+  readonly stacks?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** The opposite of `--prune`: also delete owned resources that the playbook no longer declares */
@@ -694,6 +702,10 @@ export interface Plan {
     diff: string;
     written: boolean;
   };
+  deferred?: Array<{
+    stack: string;
+    reason: string;
+  }>;
   summary: {
     create: number;
     update: number;
@@ -873,6 +885,10 @@ export interface ApplyReport {
     diff: string;
     written: boolean;
   };
+  deferred?: Array<{
+    stack: string;
+    reason: string;
+  }>;
   summary: {
     changed: number;
     noop: number;

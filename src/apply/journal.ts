@@ -55,11 +55,11 @@ export interface Conclusion {
   readonly isRepeat?: boolean;
 }
 
-/** Another run's row came first, so nothing was logged. `refusals` has the `STALE` error of each step that lost. */
+/** Another run's row came first, so nothing was logged. `refusals` has the `STALE` error of each intent that lost, by its index. */
 export class LostRace extends DiagnosticError {
-  readonly refusals: ReadonlyMap<string, Diagnostic>;
+  readonly refusals: ReadonlyMap<number, Diagnostic>;
 
-  constructor(refusals: ReadonlyMap<string, Diagnostic>) {
+  constructor(refusals: ReadonlyMap<number, Diagnostic>) {
     super([...refusals.values()]);
     this.refusals = refusals;
   }
@@ -155,12 +155,12 @@ export class Journal {
     if (intents.length === 0) return [];
     const replaced = intents.flatMap(({ replaces }) => (replaces === undefined ? [] : [closing(replaces, 'failed')]));
     const wanted = intents.map(intentRow);
-    const refusals = new Map<string, Diagnostic>();
+    const refusals = new Map<number, Diagnostic>();
     const rows = await this.#append(() => {
       refusals.clear();
-      for (const row of wanted) {
+      for (const [index, row] of wanted.entries()) {
         const why = this.#races?.whyNotIntended(row) ?? this.#stackRaces?.whyNot(row.stack);
-        if (why) refusals.set(row.address, why);
+        if (why) refusals.set(index, why);
       }
       return refusals.size > 0 ? [] : [...wanted, ...replaced];
     });

@@ -1,5 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { withinStack } from '../core/steps/address.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
@@ -161,7 +162,7 @@ async function endUnlogged(execution: Execution, runs: readonly StepRun[], error
     return null;
   }
   for (const run of runs) {
-    const why = error.refusals.get(run.address);
+    const why = error.refusals.get(runs.filter((one) => resumed(one) === null).indexOf(run));
     if (why !== undefined) finish(execution, run, ended('refused', run.locate(why)));
   }
   const remaining = () => runs.filter(({ end }) => end === null);
@@ -242,7 +243,7 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
   const logged = await journal.intend(
     fresh.map((run) => ({
       run,
-      address: run.address,
+      address: withinStack(run.address, run.item.step.selectedStack) ?? run.address,
       operation: run.write,
       nonce,
       fact: journal.stamp(intendedFact(run)),

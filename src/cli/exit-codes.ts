@@ -5,6 +5,7 @@ import {
   type AppliedStep,
   type ApplyReport,
   hasChanges,
+  hasDeferred,
   type Outcome,
   type Plan,
   type PlanStep,
@@ -58,7 +59,9 @@ export function exitOfApply(report: ApplyReport, signal: SignalName | null = nul
     ...steps.map((step) => exitOfStep(step, signal)),
   ]);
   // A step can also be blocked during the run without any failure: a value stays unknown, or a successor is missing.
-  return code === EXIT.done && steps.some(({ outcome }) => outcome === 'blocked') ? EXIT.refused : code;
+  if (code !== EXIT.done) return code;
+  if (steps.some(({ outcome }) => outcome === 'blocked')) return EXIT.refused;
+  return hasDeferred(report) ? EXIT.pending : EXIT.done;
 }
 
 function isTimeout(item: Diagnostic): boolean {

@@ -32,5 +32,5 @@ function viewOf(result: PlannedOrApplied, detail: Detail): View {
   const options = { ...detail, applyCommand: result.applyCommand };
   return result.kind === 'planned'
     ? planView(result.report, options)
-    : applyView(result.report, { ...options, recoverCommand: result.recoverCommand });
+    : applyView(result.report, { ...options, recoverCommand: result.recoverCommand, planCommand: result.planCommand });
 }

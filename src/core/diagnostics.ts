@@ -46,6 +46,8 @@ export interface Diagnostic extends Hinted {
    * cloud's own message.
    */
   readonly answer?: string | undefined;
+  /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
+  readonly awaits?: readonly string[];
   /** For a policy's finding: the name of the policy. */
   readonly policy?: string;
   /** For a problem with the log: some of the log's facts could not be read, so the run must delete nothing. */

@@ -23,6 +23,12 @@ export function stackName(text: string): string {
   return text;
 }
 
+export function stackNames(text: string): readonly string[] {
+  const names = text.split(',').map((name) => name.trim());
+  if (names.includes('')) throw new InvalidFlagValue('Name the stacks with commas between them, as in org,prod.');
+  return names;
+}
+
 export function serviceAccounts(value: string): string {
   if (value.split(',').every((account) => /^[a-z0-9-]+@[a-z0-9.-]+$/.test(account.trim()))) return value;
   throw new InvalidFlagValue('Expected the e-mail addresses of service accounts, separated by commas.');

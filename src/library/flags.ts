@@ -1,5 +1,5 @@
 import { withoutPassword } from '../core/text/urls.ts';
-import { digest, parseDuration, serviceAccounts, stackName, wholeNumber } from './flag-values.ts';
+import { digest, parseDuration, serviceAccounts, stackName, stackNames, wholeNumber } from './flag-values.ts';
 
 export interface Flag<Value = unknown> {
   /** As commander reads it: `-q, --quiet`, `--stack <stack>`. */
@@ -46,6 +46,11 @@ const COMMON_FLAGS = {
     "the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml",
     stackName,
   ),
+  all: toggle('--all', 'every lasting stack of infra.yaml, in the order of their needs'),
+  stacks: {
+    ...repeated('--stacks <a,b>', 'these lasting stacks of infra.yaml, in the order of their needs'),
+    parse: (text: string, previous: readonly string[] = []): readonly string[] => [...previous, ...stackNames(text)],
+  },
   reconcile: oneOf(
     '--reconcile <mode>',
     ['report', 'enforce', 'adopt'],
@@ -224,6 +229,7 @@ export const LOG_FLAGS = ['eventlog', 'readEventlogs', 'skipInvalid'] as const;
 export const INPUT_FLAGS = ['sets', 'workloads', ...LOG_FLAGS] as const;
 const ACCESS_FLAGS = ['allowEndpoints', 'impersonate', 'yc'] as const;
 const STEP_FLAGS = ['stack', 'reconcile', 'targets', 'steps', 'excludes'] as const;
+export const STACKS_FLAGS = ['all', 'stacks'] as const;
 const RUN_FLAGS = ['timeoutMs', 'offline', 'emulator', 'parallelism', 'failFast', 'lockTimeoutMs'] as const;
 export const POLICY_FLAGS = ['policies', 'rulesFrom'] as const;
 /** Each lifts a safety check. A stored plan keeps them. */
@@ -289,6 +295,7 @@ const REPORT_FLAGS = [
 export const METHOD_FLAGS = {
   plan: [
     ...PLAYBOOK_FLAGS,
+    ...STACKS_FLAGS,
     'prune',
     NO_PRUNE,
     'replaces',
@@ -299,7 +306,7 @@ export const METHOD_FLAGS = {
     'record',
     'replay',
   ],
-  apply: ['confirm', ...PLAYBOOK_FLAGS, 'prune', NO_PRUNE, 'replaces', 'preflight', 'maxAgeMs'],
+  apply: ['confirm', ...PLAYBOOK_FLAGS, ...STACKS_FLAGS, 'prune', NO_PRUNE, 'replaces', 'preflight', 'maxAgeMs'],
   adopt: [
     reworded('confirm', 'the digest of the reviewed adoption'),
     ...PLAYBOOK_FLAGS,
@@ -371,7 +378,13 @@ export function flagWords(flags: Flags, ...names: readonly FlagName[]): readonly
   return names.flatMap((name) => {
     const [word, value] = [longName(FLAGS[name]), flags[name]];
     if (value === FLAGS[name].unset) return [];
+    if (name === 'stacks') return flags.stacks.length === 0 ? [] : [word, flags.stacks.join(',')];
     if (typeof value === 'boolean') return value ? word : word.replace(/^--(no-)?/, '--no-');
     return [value].flat().flatMap((item) => [word, withoutPassword(String(item))]);
   });
+}
+
+/** Whether the run is under `--all` or `--stacks`. */
+export function hasSeveralStacks({ all, stacks }: Flags): boolean {
+  return all || stacks.length > 0;
 }

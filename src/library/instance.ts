@@ -128,7 +128,8 @@ function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Nam
   const own = ['playbooks', 'signal', 'onEvent', ...(name === 'output' ? ['name'] : [])];
   const values = readOptions({ name, flags: METHOD_FLAGS[name], own }, written);
   const isStoredPlan = name === 'apply' && operands.playbooks.length === 0 && values.stack === undefined;
-  const inherited: FlagValues = isStoredPlan ? omit(defaults, PLANNED_FLAGS) : defaults;
+  const hasStacks = values.all === true || values.stacks !== undefined;
+  const inherited: FlagValues = isStoredPlan && !hasStacks ? omit(defaults, PLANNED_FLAGS) : defaults;
   return {
     options: { ...flagsFrom((flag) => values[flag] ?? inherited[flag]), ...operands } as OptionsOf<Name>,
     warnings: idleFlags(name, { operands: operands.playbooks, flags: flagsFrom((flag) => values[flag]) }),

@@ -1,11 +1,13 @@
 import type { Owned } from '../core/log/fold.ts';
-import { isWithin, withoutKeys } from '../core/steps/address.ts';
+import { isWithin, withinStack, withoutKeys } from '../core/steps/address.ts';
 import type { Ownership } from './identity.ts';
 
 /** The values of the flags `--target` and `--exclude`. */
 export interface Selection {
   readonly targets: readonly string[];
   readonly excludes: readonly string[];
+  /** The stacks of `--all` or `--stacks`. An address then starts with `<stack>:`. */
+  readonly stacks?: readonly string[] | undefined;
 }
 
 export function isTargeted({ targets, excludes }: Selection): boolean {
@@ -16,21 +18,23 @@ export function isSelected({ targets, excludes }: Selection, matches: (word: str
   return (targets.length === 0 || targets.some(matches)) && !excludes.some(matches);
 }
 
-type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook'>>;
+type Named = Pick<Owned, 'urn'> & Partial<Pick<Owned, 'step' | 'playbook' | 'stack'>>;
 
 /**
  * Whether `word`, a value of `--target` or `--exclude`, names the owned resource: by one of its URNs, or by the step
  * that last declared it. For the step `queue[dev]/topic`, the words `queue`, `queue[dev]` and `queue/topic` all match.
  */
-export function isNameOf(ownership: Ownership, { urn, step = null, playbook }: Named, word: string): boolean {
-  const isStep = localWords(word, playbook).some(
+export function isNameOf(ownership: Ownership, named: Named, word: string, { stacks }: Selection): boolean {
+  const { urn, step = null, playbook, stack } = named;
+  const isStep = localWords(withinStack(word, stacks && stack), playbook).some(
     (local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local),
   );
   return isStep || ownership.keyOf(word) === ownership.keyOf(urn);
 }
 
 /** The word itself, and also the word without its prefix if it starts with `<playbook>/`. */
-export function localWords(word: string, playbook: string | null | undefined): readonly string[] {
+export function localWords(word: string | null, playbook: string | null | undefined): readonly string[] {
+  if (word === null) return [];
   return playbook && word.startsWith(`${playbook}/`) ? [word, word.slice(playbook.length + 1)] : [word];
 }
 

@@ -4,7 +4,7 @@ import { diagnosticsOf, isError, throwErrors } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { isWithin } from '../core/steps/address.ts';
-import { localAddress, type Playbook, playbooksIn, type Step } from '../core/steps/step.ts';
+import { isPartOf, localAddress, type Playbook, playbooksIn, type Step } from '../core/steps/step.ts';
 import { isJsonObject, isKnown, jsonEquals } from '../core/values/value.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { withLoggedKeys } from '../ownership/keys.ts';
@@ -72,7 +72,7 @@ export class Declarations {
     const resources = new StepResources(ownership, linked);
     for (const [address, item] of linked) {
       const { step, spec, declaration } = item;
-      const playbook = playbooks.find(({ name }) => name === (step.playbook ?? name));
+      const playbook = playbooks.find((part) => isPartOf(part, step));
       if (spec.kind === 'read' || playbook === undefined) continue;
       const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), resolved?.get(address)];
       const declarer = { playbook, step, item, urn };
@@ -114,7 +114,9 @@ export class Declarations {
 
   /** The steps without a URN that match the claim: a skipped step that applied it last, or one that may mean it. */
   #byLog(claim: Owned): readonly Declarer[] {
-    const possible = (this.#unresolved.get(claim.resourceType) ?? []).filter(({ item }) => mayDeclare(item, claim));
+    const possible = (this.#unresolved.get(claim.resourceType) ?? []).filter(
+      ({ item, playbook }) => mayBeOf(playbook, claim.stack) && mayDeclare(item, claim),
+    );
     return [
       ...this.skippedAuthorsOf(claim),
       ...possible.map((one) => ({ ...one, isDoubtful: !isAuthor(one, claim) && this.#hasClaim(one, claim.stack) })),
@@ -132,7 +134,13 @@ export class Declarations {
 }
 
 function isAuthor({ playbook, step }: Declarer, claim: Owned): boolean {
-  return playbook.name === (claim.playbook ?? playbook.name) && isWithin(claim.step, localAddress(step));
+  const isOfPlaybook = playbook.name === (claim.playbook ?? playbook.name) && mayBeOf(playbook, claim.stack);
+  return isOfPlaybook && isWithin(claim.step, localAddress(step));
+}
+
+/** In a run of several stacks, a playbook answers only for the stack that it was loaded for. */
+export function mayBeOf({ selectedStack }: Pick<Playbook, 'selectedStack'>, stack: string): boolean {
+  return (selectedStack ?? stack) === stack;
 }
 
 /**
@@ -141,7 +149,8 @@ function isAuthor({ playbook, step }: Declarer, claim: Owned): boolean {
  * any more. A step without a stack counts for `--stack`, or else for `<unscoped>`.
  */
 export function stacksOfPlaybooks(playbooks: readonly Playbook[], options: VerbOptions): ReadonlySet<string> {
-  const stacks = playbooks.flatMap(playbooksIn).flatMap(({ steps, defaults }) => {
+  const stacks = playbooks.flatMap(playbooksIn).flatMap(({ steps, defaults, selectedStack }) => {
+    if (selectedStack !== undefined) return selectedStack;
     const named = steps.filter(({ skip }) => skip === null).map(({ stack }) => stack);
     const fallback = defaults?.[0]?.stack ?? null;
     return fallback === null && named.length > 0 ? named : [...named, fallback];

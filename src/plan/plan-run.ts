@@ -71,6 +71,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
     outputs,
     ...(published && { output_changes: published.map(showOutputChange) }),
     ...(authorities && { kept: authorities.kept }),
+    ...(playbook.selectedStacks && { deferred: playbook.deferred ?? [] }),
     ...(replay && { replay, mode: 'offline', target: replay.target, digest: null }),
     diagnostics: [
       ...dropWarningsForLiveValues(prepared.diagnostics, byAddress),

@@ -6,6 +6,7 @@ import type { Catalogues } from '../core/steps/catalogue.ts';
 import type { Declaration, InputProblem } from '../core/steps/resource.ts';
 import type { GuardSpec, Playbook, Reconcile } from '../core/steps/step.ts';
 import type { Actor, EventLog, LogState } from '../eventlog/event-log.ts';
+import type { Sessions } from '../ownership/readers.ts';
 import type { Selection } from '../ownership/selection.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
@@ -68,6 +69,8 @@ export interface VerbOptions extends Selection {
   readonly baseline?: boolean | undefined;
   /** The stack from `--stack` or infra.yaml. A `stack` in a step or in the playbook's `defaults` overrides it. */
   readonly stack: string | null;
+  /** True under `--all`. `stacks` then has the stacks that infra.yaml had at the time. */
+  readonly all?: boolean | undefined;
   /**
    * The value of `--reconcile`. `report` overrides every step's own mode. Any other value applies only to steps that
    * set no mode.
@@ -138,6 +141,8 @@ export interface PlanRequest {
   readonly playbook: Playbook;
   readonly options: VerbOptions;
   readonly settings: RunSettings;
+  /** The reads that the run has made already, which a plan need not repeat. An apply does not rely on them. */
+  readonly sessionOf?: Sessions;
 }
 
 /**

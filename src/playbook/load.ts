@@ -45,6 +45,8 @@ export interface LoadSettings {
   readonly stack?: string | null;
   /** The outputs of the stacks that `stack` needs. A stack that is missing here has published nothing. */
   readonly needed?: NeededStacks;
+  /** Goes before each address: `<stack>:` in a run of several stacks. */
+  readonly addressPrefix?: string;
   readonly callerGuard?: GuardSpec | null;
   /** Set only by `infra exec`. */
   readonly executionId?: number | null;
@@ -173,9 +175,11 @@ function render(unrendered: readonly Unrendered[], compiler: TemplateCompiler): 
   for (const { name } of unrendered.flatMap(({ written }) => written.steps)) uses.set(name, (uses.get(name) ?? 0) + 1);
   const shared: SharedSteps = new Map();
   const playbooks = unrendered.map((playbook) => openPlaybook(playbook, compiler, shared));
-  for (const { written, context } of playbooks)
-    for (const step of written.steps)
-      context.results.add(new WorkflowEntry(step, context, uses.get(step.name) === 1 ? '' : `${written.name}/`));
+  for (const { written, context, settings } of playbooks)
+    for (const step of written.steps) {
+      const prefix = (settings.addressPrefix ?? '') + (uses.get(step.name) === 1 ? '' : `${written.name}/`);
+      context.results.add(new WorkflowEntry(step, context, prefix));
+    }
 
   const hasWrongInput =
     playbooks.filter(({ inputs, context, settings }) => !settings.isDefaultsOnly && !inputs.check(context)).length > 0;

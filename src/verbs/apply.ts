@@ -13,6 +13,7 @@ import { UNSCOPED } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
+import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { stacksOfPlaybooks } from '../plan/declarations.ts';
@@ -45,7 +46,8 @@ export async function applyPlaybook(ports: EnginePorts, request: ApplyRequest): 
 
 function stacksToLock(prepared: Prepared): readonly string[] {
   const { steps, playbook, options } = prepared;
-  if (prunesUndeclared(prepared)) return [...stacksOfPlaybooks([playbook], options)];
+  if (prunesUndeclared(prepared) || playbook.selectedStacks !== undefined)
+    return [...stacksOfPlaybooks([playbook], options)];
   const stacks = [...steps.values()].flatMap(({ spec, stack, reconcile }) =>
     spec.kind === 'read' && reconcile === null ? [] : [stackName(stack)],
   );
@@ -62,11 +64,16 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
   const earlierFacts = await log.factsOf(confirm);
   // An earlier apply of this digest may have pruned the resource that `--target` names.
   if (earlierFacts.length === 0) refuseUnknownTargets(planning);
-  const recorded = earlierFacts.flatMap(({ step, playbook }) =>
-    step === undefined ? [] : [step, `${playbook}/${step}`],
+  const addressIn = (stack: string, address: string) =>
+    prepared.options.stacks === undefined || isUrn(address) ? address : stackPrefix(stack) + address;
+  const recorded = earlierFacts.flatMap(({ stack, step, playbook }) =>
+    step === undefined ? [] : [addressIn(stack, step), addressIn(stack, `${playbook}/${step}`)],
   );
   const creating = log.openIntents.filter(({ intent }) => intent.digest === confirm && intent.operation === 'create');
-  const alreadyWritten = new Set([...recorded, ...creating.map(({ intent }) => intent.address)]);
+  const alreadyWritten = new Set([
+    ...recorded,
+    ...creating.map(({ intent }) => addressIn(intent.stack, intent.address)),
+  ]);
   const planned = await planAsConfirmed(confirm, planning, log, (from) =>
     planVerb({ ...from, alreadyWritten }, request.verb),
   );
@@ -83,7 +90,9 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     ...log.stackRows.flatMap((row) =>
       row.type === 'stack.outputs' && row.digest === confirm ? `${row.stack}:outputs` : [],
     ),
-    ...settlements.flatMap(({ open: { intent } }) => (intent.digest === confirm ? [intent.address] : [])),
+    ...settlements.flatMap(({ open: { intent } }) =>
+      intent.digest === confirm ? [addressIn(intent.stack, intent.address)] : [],
+    ),
   ]);
   const stale = checkConfirmation(request, planned, begun);
   const brokenLeases = log.diagnostics.filter(({ code }) => code === 'LEASE_EXPIRED');

@@ -23,7 +23,7 @@ export function graphOfPlaybook(
     action: step.action,
     provider: step.provider,
     urn: declaration.urn,
-    stack,
+    stack: step.selectedStack ?? stack,
     depends_on: selected(dependsOn),
     after: selected(after),
     source: step.source,

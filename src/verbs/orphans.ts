@@ -71,11 +71,11 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const ownership = await withAliases(request, logged, declared);
   const { model } = ownership;
   const owned = [...model.owned.values()];
-  refuseUnknown(request, (word) => owned.some((item) => isNameOf(ownership, item, word)));
+  refuseUnknown(request, (word) => owned.some((item) => isNameOf(ownership, item, word, request)));
 
   const all = detectOrphansScoped(ownership, stack, declared);
-  const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word)));
-  const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word)));
+  const orphans = all.filter((item) => isSelected(request, (word) => isNameOf(ownership, item, word, request)));
+  const excluded = all.filter((item) => request.excludes.some((word) => isNameOf(ownership, item, word, request)));
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
   const found = await request.grants?.([...forStack(model, stack).owned.values()], model);
   const notice = stackNotice(model, request.isStackGiven ? stack : null);
@@ -197,7 +197,7 @@ function unidentified({ item: { step } }: DeclaredResource, why: Diagnostic | nu
 async function withAliases(request: OrphansRequest, logged: Ownership, declared: Declarations): Promise<Ownership> {
   const { stack, targets, excludes } = request;
   const selected = detectOrphans(logged, declared).filter(
-    (item) => item.stack === stack && isSelected(request, (word) => isNameOf(logged, item, word)),
+    (item) => item.stack === stack && isSelected(request, (word) => isNameOf(logged, item, word, request)),
   );
   const suspects = new Set(selected.map(({ urn }) => urn));
   const open = (container: Declaration) => openReader(request, stack, container);

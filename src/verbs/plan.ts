@@ -2,6 +2,7 @@ import { infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/diagnostics.ts';
 import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import type { Plan, PlanVerb } from '../core/documents/plan.ts';
+import { isUrn, stackPrefix } from '../core/steps/address.ts';
 import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
@@ -27,7 +28,8 @@ export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Pr
   const local = await checkLocally(ports, prepared);
   const log = await ports.log.read(prepared.target);
   ports.onLogRead?.(prepared.target, log);
-  const planning = await startPlanning(ports, prepared, log);
+  const started = await startPlanning(ports, prepared, log);
+  const planning = { ...started, sessionOf: request.sessionOf ?? started.sessionOf };
   refuseUnknownTargets(planning);
   const { plan, digestInput } = await (request.settings.preflight ? planWithPreflight : planForReview)(
     planning,
@@ -154,7 +156,8 @@ function refuseUnknownRemovals(planning: Planning, { steps, excluded }: PlanRun)
   const isUnread = ({ item, change }: StepRun) =>
     item.declaration.authority !== undefined && (change === 'unknown' || change === 'blocked');
   const unmatched = prepared.options.excludes.filter(
-    (word) => mayBeRemoval(prepared, word) && !excluded.some((urn) => isNameOf(ownership, { urn }, word)),
+    (word) =>
+      mayBeRemoval(prepared, word) && !excluded.some((urn) => isNameOf(ownership, { urn }, word, prepared.options)),
   );
   if (unmatched.length === 0 || [...steps.values()].some(isUnread)) return;
   const hint = 'The plan has no such removal either. Plan without this --exclude, and copy the address from there.';
@@ -163,17 +166,25 @@ function refuseUnknownRemovals(planning: Planning, { steps, excluded }: PlanRun)
 
 function authoritiesOf({ declared }: Prepared): readonly string[] {
   return [
-    ...new Set([...declared.values()].flatMap(({ step, declaration }) => (declaration.authority ? step.name : []))),
+    ...new Set(
+      [...declared.values()].flatMap(({ step, declaration }) =>
+        declaration.authority ? stackPrefix(step.selectedStack) + step.name : [],
+      ),
+    ),
   ];
 }
 
 function mayBeRemoval(prepared: Prepared, word: string): boolean {
-  return isConverging(prepared) && /^[a-z]+:/.test(word) && authoritiesOf(prepared).length > 0;
+  return (
+    isConverging(prepared) &&
+    (prepared.options.stacks ? isUrn(word) : /^[a-z]+:/.test(word)) &&
+    authoritiesOf(prepared).length > 0
+  );
 }
 
 function unknownWords({ prepared, ownership }: Planning, words: readonly string[]): readonly Diagnostic[] {
   const { owned, tombstones } = ownership.model;
   const isUnlogged = (word: string) =>
-    ![...owned.values(), ...tombstones.values()].some((entry) => isNameOf(ownership, entry, word));
+    ![...owned.values(), ...tombstones.values()].some((entry) => isNameOf(ownership, entry, word, prepared.options));
   return unknownTargets([...prepared.declared.values()], words.filter(isUnlogged));
 }

@@ -4,7 +4,7 @@ import type { Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import type { Hold, ShownHold } from '../steps/hold.ts';
 import type { PlannedRequest, Words, WriteChange } from '../steps/resource.ts';
-import type { Reconcile } from '../steps/step.ts';
+import type { DeferredStack, Reconcile } from '../steps/step.ts';
 import type { Json, JsonObject } from '../values/value.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut } from './inventory.ts';
@@ -221,6 +221,8 @@ export interface Plan {
    * The grants and settings of IAM policies that authoritative steps leave alone. Missing if the plan has no such step.
    */
   readonly kept?: readonly LeftOut[];
+  /** The selected stacks that the plan leaves out. Present only under `--all` and `--stacks`. */
+  readonly deferred?: readonly DeferredStack[];
   /** Under `--replay`: the recording that answered the plan's reads in place of the cloud. */
   readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
   /** The diagnostics about the whole run. A step's diagnostics are in that step. */
@@ -290,7 +292,7 @@ export function hasWork({ steps, output_changes = [] }: Plan): boolean {
  * under `dry_run`, counts too. A held step whose resource needs no change does not.
  */
 export function hasChanges(plan: Plan): boolean {
-  return hasWork(plan) || plan.steps.some((step) => CHANGE_TRAITS[step.change].differs);
+  return hasWork(plan) || hasDeferred(plan) || plan.steps.some((step) => CHANGE_TRAITS[step.change].differs);
 }
 
 /**
@@ -334,6 +336,12 @@ export interface DigestInput {
   readonly steps: readonly DigestEntry[];
   /** The changes of published outputs. Missing if there is none. */
   readonly outputs?: readonly DigestEntry[] | undefined;
+  /** The names of the deferred stacks, if there are any. */
+  readonly deferred?: readonly string[] | undefined;
   /** Only for `adopt --write`: the SHA-256 of each file that the run may edit, by path. */
   readonly files?: Readonly<Record<string, string>>;
+}
+
+export function hasDeferred({ deferred = [] }: Pick<Plan, 'deferred'>): boolean {
+  return deferred.length > 0;
 }

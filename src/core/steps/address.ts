@@ -52,3 +52,22 @@ export function innerAddresses(printed: string): readonly string[] {
   const slashes = [...printed.matchAll(/\[.*?\](?=\/|$)|\//g)].filter(([text]) => text === '/');
   return slashes.map(({ index }) => printed.slice(index + 1));
 }
+
+/** The start of an address in a run of several stacks. Empty without a stack. */
+export function stackPrefix(stack: string | undefined): string {
+  return stack === undefined ? '' : `${stack}:`;
+}
+
+/** Whether a word has the form `<provider>:<service>:<type>:<name>`. It is then no address, whatever the stacks are called. */
+export function isUrn(word: string): boolean {
+  return /^(?:google|yandex):[\w.-]+:[\w.-]+:./.test(word);
+}
+
+/**
+ * The word as its stack alone would spell it, if `selectedStack` is set. Null if it is then a URN, or does not start
+ * with `<stack>:`.
+ */
+export function withinStack(word: string, selectedStack: string | undefined): string | null {
+  if (selectedStack === undefined) return word;
+  return word.startsWith(`${selectedStack}:`) && !isUrn(word) ? word.slice(selectedStack.length + 1) : null;
+}

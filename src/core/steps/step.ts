@@ -127,9 +127,12 @@ export interface Step {
    */
   readonly declares?: readonly Step[];
   /**
-   * `<playbook>/`, if the address starts with that because another playbook of the plan has a step of the same name.
+   * The start of the address that no fact has: `<stack>:` under `--all` and `--stacks`, and then `<playbook>/` if
+   * another playbook of the stack has a step of the same name.
    */
   readonly prefix?: string;
+  /** Under `--all` and `--stacks`: the stack that the step's playbook was loaded for. */
+  readonly selectedStack?: string;
   /** In a plan of several playbooks: the name of the step's playbook. */
   readonly playbook?: string;
   readonly provider: string;
@@ -220,6 +223,12 @@ export interface Dependant {
   readonly target: string | null;
 }
 
+/** A selected stack that a plan leaves out, because it can't be planned before another stack is applied. */
+export interface DeferredStack {
+  readonly stack: string;
+  readonly reason: string;
+}
+
 /** A playbook after it was read, its templates were rendered and its steps were checked. */
 export interface Playbook {
   /** The playbook's file path, as given on the command line. */
@@ -250,6 +259,11 @@ export interface Playbook {
    * are then those of the first part.
    */
   readonly parts?: readonly Playbook[];
+  /** Under `--all` and `--stacks`: the stack that this part was loaded for. Parts of different stacks may share a name. */
+  readonly selectedStack?: string;
+  /** Under `--all` and `--stacks`: the stacks of the parts, needed ones first, each with those that it needs itself. */
+  readonly selectedStacks?: ReadonlyMap<string, readonly string[]>;
+  readonly deferred?: readonly DeferredStack[];
 }
 
 /** The usable parts of a playbook that has errors. They are checked further, so that one run reports more problems. */
@@ -298,7 +312,12 @@ export function playbooksIn(playbook: Playbook): readonly Playbook[] {
   return playbook.parts ?? [playbook];
 }
 
-/** The step's address without its `<playbook>/` prefix. Facts and derived resource names use this local address. */
+/** Finds the part of a joined playbook that a step is of. */
+export function isPartOf({ name, selectedStack }: Playbook, step: Step): boolean {
+  return name === (step.playbook ?? name) && selectedStack === step.selectedStack;
+}
+
+/** The step's address without its `prefix`. Facts and derived resource names use this local address. */
 export function localAddress({ address, prefix = '' }: Step): string {
   return address.slice(prefix.length);
 }

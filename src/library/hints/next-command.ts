@@ -21,7 +21,7 @@ import { CONFIG_NAME } from '../../playbook/config/project.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
 import { shellCommand, shellQuote } from '../../views/shell.ts';
-import { type Flags, flagWords, OVERRIDE_FLAGS } from '../flags.ts';
+import { type Flags, flagWords, hasSeveralStacks, OVERRIDE_FLAGS, STACKS_FLAGS } from '../flags.ts';
 import { stackNames } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { emulatorHint, withoutConsoleLinks, withoutRealCloud } from './emulator-hints.ts';
@@ -54,7 +54,7 @@ function withRunFlags(run: HintContext, hint: Hint): Hint {
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
   if (verb === 'recover') return { verb, words: recoverWords(run, given) };
-  const stack = given.includes('--stack') ? [] : flagWords(run.flags, 'stack');
+  const stack = given.includes('--stack') ? [] : stackWords(run.flags, verb);
   const playbook = run.loaded && [...typedWords(run.loaded), ...stack];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
@@ -62,7 +62,16 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
   // A stack of infra.yaml stands for its playbooks.
   const hasOperand =
     given.some(isPlaybook) || (first !== undefined && !(typeof first === 'string' && first.startsWith('-')));
-  return { verb, words: [...words, ...contextWords(run, verb, hasOperand)] };
+  const hasOwnStacks = hasSeveralStacks(run.flags) && given.some((word) => STACK_WORDS.includes(word));
+  return { verb, words: [...words, ...contextWords(run, verb, hasOperand || hasOwnStacks)] };
+}
+
+const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--all'];
+
+/** The flags that select the run's stacks. `adopt` and the like take one stack at a time. */
+function stackWords(flags: Flags, verb: string): readonly string[] {
+  if (!hasSeveralStacks(flags)) return flagWords(flags, 'stack');
+  return ['plan', 'apply', 'destroy', 'drift', 'orphans'].includes(verb) ? flagWords(flags, ...STACKS_FLAGS) : [];
 }
 
 /** `recover` stays in one stack: the run's, unless the words start with `--stack <stack>`. */
@@ -97,7 +106,7 @@ function stackOfRun({ command, flags, loaded }: HintContext): string | null {
 /** The playbooks that give `recover` its auth and endpoint. Without them, it takes the auth of its stack in infra.yaml. */
 function authWords(run: HintContext, stack: string | null): readonly string[] {
   const { flags, host, loaded } = run;
-  if (!loaded || flags.emulator) return [];
+  if (!loaded || flags.emulator || hasSeveralStacks(flags)) return [];
   const isOthers = stack !== stackOfRun(run) && stackNames(loaded.config).length > 0;
   // A stored plan may have been made in another folder, and a program's playbook has no file.
   const { files } = loaded.source;
@@ -149,7 +158,7 @@ export function contextWords(given: HintContext, verb: string, hasOperand = true
   const { flags } = run;
   // A command that has its operand is not given the run's playbook too.
   const unnamed = hasOperand ? null : (run.loaded ?? null);
-  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) return planningWords(flags, unnamed);
+  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) return planningWords(flags, verb, unnamed);
   if (verb === 'log copy') return flagWords(flags, 'impersonate');
   if (verb === 'unlock') return flagWords(flags, 'emulator', 'eventlog', 'config', 'impersonate');
   if (['why', 'log show', 'log verify'].includes(verb)) return logWords(flags);
@@ -167,9 +176,9 @@ function withConfigNamed(run: HintContext): HintContext {
   return { ...run, flags: { ...run.flags, config } };
 }
 
-function planningWords(flags: Flags, playbook: LoadedPlaybook | null): readonly string[] {
+function planningWords(flags: Flags, verb: string, playbook: LoadedPlaybook | null): readonly string[] {
   const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
-  const operands = playbook === null ? [] : [...typedWords(playbook), ...flagWords(flags, 'stack')];
+  const operands = playbook === null ? [] : [...typedWords(playbook), ...stackWords(flags, verb)];
   return [...operands, ...callerWords({ ...flags, allowEndpoints })];
 }
 
@@ -218,6 +227,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
   const options = flagWords(
     flags,
     'stack',
+    ...STACKS_FLAGS,
     'reconcile',
     'targets',
     'excludes',
@@ -257,8 +267,9 @@ export function asPlanned<Run extends HintContext>(
   run: Run,
   { options, config }: Pick<LoadedPlaybook, 'options' | 'config'>,
 ): Run {
-  const { guard, stack, ...planned } = options;
-  return { ...run, flags: { ...run.flags, ...planned, stack: stack === config.stack ? null : stack } };
+  const { guard, stack, all = false, stacks = [], ...planned } = options;
+  const selection = { stack: stack === config.stack ? null : stack, all, stacks: all ? [] : stacks };
+  return { ...run, flags: { ...run.flags, ...planned, ...selection } };
 }
 
 export function pathWord(path: string): string {

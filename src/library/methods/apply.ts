@@ -3,9 +3,10 @@ import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts'
 import { hasChanges, hasWork, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import { policyErrorsOf } from '../../core/policies/findings.ts';
 import { MethodFailure } from '../caller.ts';
-import { flagWords } from '../flags.ts';
+import { flagWords, hasSeveralStacks, STACKS_FLAGS } from '../flags.ts';
 import { applyCommandFor, asPlanned, completeReport, pathWord } from '../hints/next-command.ts';
-import { openPlaybook, openStoredPlan } from '../playbooks/open.ts';
+import { openStoredPlan } from '../playbooks/open.ts';
+import { openSelected, openStoredStacks } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { changedPlaybookWarning, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { type Applied, applyPlan } from '../run/apply-plan.ts';
@@ -22,10 +23,11 @@ type ApplyResult =
 
 export async function apply(given: Call): Promise<ApplyResult> {
   // A digest alone means its stored plan, whichever stack infra.yaml has as its default.
-  const call = given.flags.confirm !== null && given.flags.stack === null ? given : await inStack(given);
+  const isDigestAlone = given.flags.confirm !== null && given.flags.stack === null && !hasSeveralStacks(given.flags);
+  const call = isDigestAlone ? given : await inStack(given);
   const { host, playbooks } = call;
   const { confirm, offline, maxAgeMs } = call.flags;
-  const hasPlaybook = playbooks.length > 0;
+  const hasPlaybook = playbooks.length > 0 || hasSeveralStacks(call.flags);
   if (confirm === null && !(hasPlaybook && call.prompter?.canAsk())) {
     const hint = hasPlaybook
       ? advice`run ${planCommand(call)}, review it, and confirm its digest`
@@ -36,8 +38,8 @@ export async function apply(given: Call): Promise<ApplyResult> {
     const hint = advice`leave --offline out, or preview with ${infra('plan', '--offline')}`;
     throw failure('USAGE', '--offline: nothing can be applied without a network.', hint);
   }
-  if (confirm === null) return runPlaybook(call, await openPlaybook(call), askAndApply);
-  const loaded = await (hasPlaybook ? openPlaybook(call) : openStoredPlan(call, confirm));
+  if (confirm === null) return runPlaybook(call, await openSelected(call), askAndApply);
+  const loaded = await (hasPlaybook ? openSelected(call) : openStoredPlan(call, confirm, openStoredStacks));
   return runPlaybook(hasPlaybook ? call : asPlanned(call, loaded), loaded, async (run): Promise<ApplyResult> => {
     const reviewed = await reviewedPlan(run, confirm);
     if (maxAgeMs !== null) requireSavedSince(reviewed?.savedAt ?? null, host.now() - maxAgeMs);
@@ -50,7 +52,7 @@ export async function apply(given: Call): Promise<ApplyResult> {
 function planCommand({ playbooks: paths, hasStackPlaybooks, flags }: Call): Advice {
   const playbooks = hasStackPlaybooks ? [] : paths.map(pathWord);
   const sets = flags.sets.flatMap((set) => ['--set', { placeholder: `${set.split('=', 1)[0]}=<value>` }]);
-  return infra('plan', ...playbooks, ...flagWords(flags, 'stack', 'workloads'), ...sets);
+  return infra('plan', ...playbooks, ...flagWords(flags, 'stack', ...STACKS_FLAGS, 'workloads'), ...sets);
 }
 
 /** Warns if the files have changed since the plan stored them. Only a person at a terminal is asked. */

@@ -1,4 +1,4 @@
-import { openPlaybook } from '../playbooks/open.ts';
+import { openSelected } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import type { Call } from '../run/call.ts';
 import { type Planned, planAndStore, runPlaybook } from '../run/playbook-run.ts';
@@ -9,5 +9,5 @@ export async function plan(given: Call): Promise<Planned | RecordedPlan> {
   const { record, replay } = call.flags;
   if (record !== null) return (await import('./plan/recorded.ts')).recordPlan(call, record);
   if (replay !== null) return (await import('./plan/recorded.ts')).replayPlan(call, replay);
-  return runPlaybook(call, await openPlaybook(call), planAndStore);
+  return runPlaybook(call, await openSelected(call), planAndStore);
 }

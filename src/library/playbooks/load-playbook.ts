@@ -17,6 +17,8 @@ export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options
   readonly isDefaultsOnly?: boolean;
   /** The outputs of needed stacks that are in the same plan. Those of the others are read from the log. */
   readonly needed?: NeededStacks;
+  /** Goes before each address: `<stack>:` in a run of several stacks. */
+  readonly addressPrefix?: string;
 };
 
 const NEEDS_SECRETS: readonly VerbName[] = ['plan', 'apply', 'adopt', 'exec'];
@@ -38,7 +40,15 @@ export async function loadPlaybook(call: Call, inputs: PlaybookInputs, tokenOf: 
 
 async function loadWithNeeds(
   call: Call,
-  { config, source, options, isBystander, isDefaultsOnly = false, needed = new Map() }: PlaybookInputs,
+  {
+    config,
+    source,
+    options,
+    isBystander,
+    isDefaultsOnly = false,
+    needed = new Map(),
+    addressPrefix = '',
+  }: PlaybookInputs,
   tokenOf: TokenOf,
 ) {
   const { host, flags, command, catalogues } = call;
@@ -50,6 +60,7 @@ async function loadWithNeeds(
     project: config.project,
     stack: options.stack,
     needed,
+    addressPrefix,
     callerGuard: options.guard,
     executionId: command === 'exec' ? host.now() : null,
     tokenOf,

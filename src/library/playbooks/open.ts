@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, failure, throwErrors } from '../../core/diagnostics.ts';
+import type { Plan } from '../../core/documents/plan.ts';
 import { type GuardSpec, NO_GUARD } from '../../core/steps/step.ts';
 import type { VerbOptions } from '../../plan/ports.ts';
 import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
@@ -82,8 +83,12 @@ async function sharedConfiguration(call: Call, first: string, others: readonly s
   return config;
 }
 
-/** Reads the playbook of a stored plan, with the options that it was planned with. */
-export async function openStoredPlan(call: Call, digest: string): Promise<LoadedPlaybook> {
+/** Reads the playbook of a stored plan, with the options that it was planned with. `openStacks` reads one of several stacks. */
+export async function openStoredPlan(
+  call: Call,
+  digest: string,
+  openStacks: (call: Call, inputs: PlaybookInputs, plan: Plan) => Promise<LoadedPlaybook>,
+): Promise<LoadedPlaybook> {
   const { flags } = call;
   refusePlaybookFlags(flags);
   const unselected = await readConfiguration(call);
@@ -109,7 +114,10 @@ export async function openStoredPlan(call: Call, digest: string): Promise<Loaded
     allowUsedServices: flags.allowUsedServices || stored.options.allowUsedServices,
     rollback: flags.rollback && stored.options.rollback,
   };
-  const loaded = await openSource(call, { config, source, options }, digest);
+  const inputs = { config, source, options };
+  const loaded = await (options.stacks === undefined
+    ? openSource(call, inputs, digest)
+    : openStacks(call, inputs, stored.plan));
   return { ...loaded, notices: [...loaded.notices, ...overruledByStoredPlan(flags, stored.options)] };
 }
 

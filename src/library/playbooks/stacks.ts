@@ -8,6 +8,7 @@ import { type Playbook, playbooksIn, type Step } from '../../core/steps/step.ts'
 import { didYouMean } from '../../core/text/nearest.ts';
 import { expandGlobs } from '../../playbook/files/globs.ts';
 import { isObjectPath } from '../../playbook/files/playbook-files.ts';
+import { flagWords, hasSeveralStacks, STACKS_FLAGS } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { withLogs } from '../wiring/logs.ts';
 import {
@@ -27,7 +28,8 @@ import { type LoadedPlaybook, workspaceOf } from '../workspace/workspace.ts';
  */
 export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const { flags, playbooks: given, host, command } = call;
-  if (given.length > 0 && flags.stack === null) return call;
+  if (hasSeveralStacks(flags)) refuseFlagsOfOneStack(call);
+  if (hasSeveralStacks(flags) || (given.length > 0 && flags.stack === null)) return call;
   const config = await readConfiguration(call, given[0]);
   if (stackNames(config).length === 0) return call;
   await requireKnownStack(call, config);
@@ -44,6 +46,23 @@ export async function inStack<Given extends Call>(call: Given): Promise<Given> {
   const isFound = async (path: string) => (await readConfiguration(call, path)).file === config.file;
   const pinned = (await Promise.all(paths.map(isFound))).includes(false) ? { config: config.file } : {};
   return { ...call, playbooks: paths, hasStackPlaybooks: true, flags: { ...flags, stack, ...pinned } };
+}
+
+function refuseFlagsOfOneStack({ flags, playbooks }: Call): void {
+  const [word] = flagWords(flags, ...STACKS_FLAGS);
+  if (flags.all && flags.stacks.length > 0)
+    throw failure('USAGE', '--all and --stacks both select stacks.', 'give only one of the two');
+  if (playbooks.length > 0)
+    throw failure('USAGE', `${word} takes the playbooks of each stack from infra.yaml.`, 'leave the playbooks out');
+  const given = (...names: readonly (keyof typeof flags)[]) => names.flatMap((name) => flagWords(flags, name)[0] ?? []);
+  const [valueFlag] = given('stack', 'sets', 'workloads');
+  if (valueFlag !== undefined) {
+    const detail = `${valueFlag} can't be used with ${word}: each stack has its own name and values in infra.yaml.`;
+    throw failure('USAGE', detail, `leave ${valueFlag} out, or run one stack with --stack`);
+  }
+  const [other] = given('record', 'replay', 'planDestroy');
+  if (other !== undefined)
+    throw failure('USAGE', `${other} works on one stack at a time.`, `use --stack in place of ${word}`);
 }
 
 function chosenStack({ flags, command }: Call, config: Configuration): string {

@@ -21,6 +21,8 @@ export interface Applied {
   /** The command that resumes the apply, without ` --confirm <digest>`. */
   readonly applyCommand: string;
   readonly recoverCommand: string;
+  /** The command that plans the deferred stacks. */
+  readonly planCommand: string;
 }
 
 /** Throws DiagnosticError to stop a confirmed plan before its first step. */
@@ -90,5 +92,5 @@ export async function applyPlan(run: PlaybookRun, confirmed: Confirmed, check?: 
   const report = completeReport(run, { ...result.report, diagnostics });
   const applyCommand = applyCommandFor(report.command, run, true);
   const recoverCommand = completeCommands(run, infra('recover'));
-  return { kind: 'applied', report, applyCommand, recoverCommand };
+  return { kind: 'applied', report, applyCommand, recoverCommand, planCommand: completeCommands(run, infra('plan')) };
 }

@@ -6,13 +6,14 @@ import { stackName } from '../../core/log/fold.ts';
 import { lazily } from '../../core/values/value.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
+import { readSessions } from '../../ownership/readers.ts';
 import { stacksOfPlaybooks } from '../../plan/declarations.ts';
-import type { EnginePorts, PlanRequest, PlanResult } from '../../plan/ports.ts';
+import type { EnginePorts, OtherPlaybooks, PlanRequest, PlanResult } from '../../plan/ports.ts';
 import { planPlaybook } from '../../verbs/plan.ts';
 import { MethodFailure } from '../caller.ts';
 import type { SignalName } from '../exit-codes.ts';
 import { applyCommandFor, completeEvent, completeHints, completeReport } from '../hints/next-command.ts';
-import { keepPlan, keepSharedPlan } from '../playbooks/stored-plan.ts';
+import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { withPorts } from '../wiring/providers.ts';
 import { type Configuration, selectStack } from '../workspace/configuration.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
@@ -47,37 +48,47 @@ export async function withPlaybookRun<T>(
 ): Promise<T> {
   const { command, listener } = call;
   const { playbook, options, mayWrite } = opened;
-  const stacks = [options.stack, ...[...playbook.steps, ...(playbook.defaults ?? [])].map(({ stack }) => stack)];
-  const { policies, notices } = await openPolicies(call, opened.config, [...new Set(stacks)].map(stackName));
-  const loaded = { ...opened, notices: [...opened.notices, ...notices] };
-  // The last step of a provider may have left the playbook.
-  if (options.prune ?? playbook.prune) await call.catalogues.loadAll();
+  const named = [...playbook.steps, ...(playbook.defaults ?? [])].map(({ stack }) => stack);
+  const stacks = options.stacks ?? [...new Set([options.stack, ...named])].map(stackName);
+  const { policies, notices } = await openPolicies(call, opened.config, stacks);
   const inFlight = new Set<string>();
   const interrupts = call.listenForInterrupts(mayWrite, () => [...inFlight]);
-  const settings = runSettings(call, loaded, interrupts);
+  const settings = runSettings(call, opened, interrupts);
   const verb = command === 'plan' || command === 'adopt' || command === 'destroy' ? command : 'apply';
-  const request: PlanRequest = { verb, playbook, options, settings };
-  const run = { ...call, loaded, request, interruptedBy: interrupts.received };
-  const emit = (event: EngineEvent): void => {
-    if (event.type === 'step_start') inFlight.add(event.address);
-    else if (event.type === 'step_outcome') inFlight.delete(event.step.address);
-    // Progress lines show no hints.
-    listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
-  };
   const isExclusive = [opened.config.project, opened.config.rules].some((file) => file?.isExclusive);
+  const reads = opened.withOtherStacks && { sessionOf: readSessions() };
+  const requestOf = ({ playbook }: LoadedPlaybook): PlanRequest => ({ verb, playbook, options, settings, ...reads });
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
-  return withPorts({ call, workspace: loaded, playbooks: [loaded], ...access }, (ports, sharedPlans) =>
-    body({
-      ...run,
-      sharedPlans,
-      ports: { ...ports, emit, policies, isExclusive, ...otherPlaybooksPort(call, loaded) },
-    }).catch((error: unknown) => {
+  return withPorts({ call, workspace: opened, playbooks: [opened], ...access }, async (ports, sharedPlans, use) => {
+    let loaded = opened;
+    try {
+      if (opened.withOtherStacks !== undefined) {
+        const { confirm } = call.flags;
+        const reviewed = confirm === null ? null : await reviewedPlan({ ...call, loaded, sharedPlans }, confirm);
+        const requestFor = (next: LoadedPlaybook) => use(next).then(() => requestOf(next));
+        loaded = await opened.withOtherStacks({ ports, requestFor, reviewed: reviewed?.plan ?? null });
+        await use(loaded);
+      }
+      loaded = { ...loaded, notices: [...loaded.notices, ...notices] };
+      // The last step of a provider may have left the playbook.
+      if (options.prune ?? loaded.playbook.prune) await call.catalogues.loadAll();
+      const run = { ...call, loaded, request: requestOf(loaded), interruptedBy: interrupts.received };
+      const emit = (event: EngineEvent): void => {
+        if (event.type === 'step_start') inFlight.add(event.address);
+        else if (event.type === 'step_outcome') inFlight.delete(event.step.address);
+        // Progress lines show no hints.
+        listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
+      };
+      const others = otherPlaybooksPort(call, loaded);
+      return await body({ ...run, sharedPlans, ports: { ...ports, emit, policies, isExclusive, ...others } });
+    } catch (error) {
       if (error instanceof MethodFailure) throw error;
+      const run = { ...call, loaded };
       // A look-alike character is often the cause of the error.
       const causes = loaded.notices.filter(({ code }) => code === 'LOOK_ALIKE');
       throw new DiagnosticError(completeHints(run, [...withResetHints(run, diagnosticsOf(error)), ...causes]));
-    }),
-  );
+    }
+  });
 }
 
 /** The emulator keeps the organisation name of its first run, so a changed guard needs a reset. */
@@ -92,7 +103,11 @@ export function withResetHints(
   return found.map((item) => (isOtherName(item) ? { ...item, ...hinted(reset) } : item));
 }
 
+const NO_OTHER_PLAYBOOKS: OtherPlaybooks = { list: async () => [], load: async () => ({ playbooks: [], errors: [] }) };
+
 export function otherPlaybooksPort(call: Call, loaded: LoadedPlaybook | null): Pick<EnginePorts, 'otherPlaybooks'> {
+  // Each selected stack is loaded with all its playbooks.
+  if (loaded?.options.stacks !== undefined) return { otherPlaybooks: NO_OTHER_PLAYBOOKS };
   const configs = loaded === null ? [] : listingsOf(loaded);
   if (loaded === null || configs.length === 0) return {};
   const reader = () => import('../playbooks/other-playbooks.ts');

@@ -17,13 +17,27 @@ import { type YandexCloud, yandexCloud } from './yandex.ts';
 
 type Ports = EnginePorts & { readonly log: InspectableLog };
 
-/** Connects the engine to concrete providers and logs, runs `body`, and closes them. */
+/**
+ * Connects the engine to concrete providers and logs, runs `body`, and closes them. A run that loads more stacks
+ * meanwhile passes its new playbook to `use`.
+ */
 export function withPorts<T>(
   context: CloudContext,
-  body: (ports: Ports, plans: SharedPlans | null) => Promise<T>,
+  body: (ports: Ports, plans: SharedPlans | null, use: (loaded: LoadedPlaybook) => Promise<void>) => Promise<T>,
 ): Promise<T> {
   return withLogs(context.call, context.workspace, ({ log, shared }) => {
-    const { named, close } = cloudsOf({ ...context, fence: shared?.fence.bind(shared) });
+    const playbooks = [...context.playbooks];
+    const openClouds = () => cloudsOf({ ...context, playbooks, fence: shared?.fence.bind(shared) });
+    let clouds = openClouds();
+    const named = (provider: string) => clouds.named(provider);
+    const close = () => clouds.close();
+    const use = async (loaded: LoadedPlaybook) => {
+      playbooks[0] = loaded;
+      // An emulator is seeded from the playbook when it starts.
+      if (!loaded.options.emulator) return;
+      await close();
+      clouds = openClouds();
+    };
     const { tape } = context.call;
     const open = async (request: ProviderRequest) => {
       const connect = async () => missingAuth(context, request) ?? named(request.provider).open(request);
@@ -33,7 +47,7 @@ export function withPorts<T>(
     };
     const checkLocally = async (step: Declaration) => named(step.action.provider).checkLocally?.(step) ?? [];
     const ports = { ...logPorts(context.call, log), pool: { open, close }, checkLocally };
-    return body(ports, shared?.plans ?? null).finally(close);
+    return body(ports, shared?.plans ?? null, use).finally(close);
   });
 }
 

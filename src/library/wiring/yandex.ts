@@ -74,14 +74,15 @@ async function findYc({ call, workspace, playbooks }: CloudContext): Promise<Res
   return resolveExecutable({ given: call.flags.yc ?? (env['INFRA_YC'] || null), path: env['PATH'], cwd, untrusted });
 }
 
-function userDataPlace({ call: { host, flags }, playbooks: [loaded] }: CloudContext): UserDataPlace {
-  const folders = loaded?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
+function userDataPlace({ call: { host, flags }, playbooks }: CloudContext): UserDataPlace {
+  const folders = () => playbooks[0]?.source.files.map(({ fullPath }) => dirname(fullPath)) ?? [];
   return {
-    folder: folders[0] ?? null,
+    folder: folders()[0] ?? null,
     folderOf: (address) => {
+      const [loaded] = playbooks;
       const index = loaded?.playbook.parts?.findIndex(({ steps }) => steps.some((step) => step.address === address));
       const module = loaded?.playbook.steps.find((step) => step.address === address)?.module;
-      return module?.folder ?? folders[index ?? 0] ?? null;
+      return module?.folder ?? folders()[index ?? 0] ?? null;
     },
     allowed: flags.allowPaths.map((path) => resolve(host.cwd, path)),
     uid: host.uid,

@@ -1,9 +1,10 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
+import type { Plan } from '../../core/documents/plan.ts';
 import type { Playbook } from '../../core/steps/step.ts';
 import { type StoreLocation, storeLocation } from '../../eventlog/stores/location.ts';
-import type { VerbOptions } from '../../plan/ports.ts';
+import type { EnginePorts, PlanRequest, VerbOptions } from '../../plan/ports.ts';
 import type { PlanSource } from '../../playbook/files/playbook-files.ts';
 import type { RenderContext } from '../../playbook/render/render.ts';
 import type { Flags } from '../flags.ts';
@@ -37,6 +38,17 @@ export interface LoadedPlaybook extends Workspace {
   readonly mayWrite: boolean;
   /** Warnings and notes from loading, to be printed with the result. */
   readonly notices: readonly Diagnostic[];
+  /** Set if further selected stacks can be loaded only once the outputs of these are planned. */
+  readonly withOtherStacks?: (run: StacksRun) => Promise<LoadedPlaybook>;
+}
+
+/** The parts of an open run that `withOtherStacks` needs. */
+export interface StacksRun {
+  readonly ports: EnginePorts;
+  /** Lets the providers know these playbooks, and returns the request that plans them. */
+  requestFor(loaded: LoadedPlaybook): Promise<PlanRequest>;
+  /** The plan that `--confirm` names, if it is stored. */
+  readonly reviewed: Plan | null;
 }
 
 /** The workspace of a verb without a playbook. `mustWrite` refuses a log that can only be read. */

@@ -52,7 +52,9 @@ export function removalSteps(
   const deletes = own.filter(({ kind, held }) => kind === 'delete' && held === null);
   const taken = new Set(deletes.map(({ urn }) => ownership.keyOf(urn ?? '')));
   const isExcluded = (urn: string) =>
-    prepared.options.excludes.some((word) => isNameOf(ownership, ownership.entryOf(urn) ?? { urn }, word));
+    prepared.options.excludes.some((word) =>
+      isNameOf(ownership, ownership.entryOf(urn) ?? { urn }, word, prepared.options),
+    );
   const logged = loggedGrants(context);
   const found = authorities.reviews.flatMap((review) => removalsOf(context, authorities, review, logged));
   // Several authoritative steps may want to remove the same grant. It gets one delete step, preferably from a step that
@@ -167,7 +169,15 @@ function deleteStep({ urn, desired, by, held }: Removal): PreparedStep | null {
   if (removal === null || spec == null || declaration === null) return null;
   const { name, source, provider, auth, endpoint, guard, poll, timeoutMs, settings, dryRun } = by.item.step;
   const access = { name, source, provider, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, stack };
-  const step: Step = { ...BLANK_STEP, ...access, action: removal.action, input: removal.input, address: urn };
+  const { selectedStack } = by.item.step;
+  const step: Step = {
+    ...BLANK_STEP,
+    ...access,
+    ...(selectedStack && { selectedStack }),
+    action: removal.action,
+    input: removal.input,
+    address: urn,
+  };
   return {
     step,
     playbook,

@@ -3,6 +3,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite, isHeldChange } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { displayObject, isKnown, objectOf, once, textAt } from '../../core/values/value.ts';
@@ -211,7 +212,8 @@ function stuckSuccessors(prepared: Prepared, resources: readonly Owned[], planne
   const stuck = new Map(planned.filter(isStuck).map((run) => [fullStepName(run.item), run]));
   return new Map(
     resources.flatMap((owned) => {
-      const successor = stuck.get(`${playbookOf(prepared, owned).name}/${stepNameOf(owned)}`);
+      const { name, selectedStack } = playbookOf(prepared, owned);
+      const successor = stuck.get(`${stackPrefix(selectedStack)}${name}/${stepNameOf(owned)}`);
       return successor === undefined ? [] : [[owned.urn, successor] as const];
     }),
   );

@@ -14,6 +14,7 @@ import { stacksOfPlaybooks } from '../declarations.ts';
 import type { VerbOptions } from '../ports.ts';
 import { usualStackOf } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
+import { recordedBy } from './undeclared.ts';
 
 /** The most URNs that one message spells out. */
 const MAX_NAMED = 20;
@@ -30,24 +31,22 @@ export async function unansweredClaims(
   const { options } = run;
   const playbooks = run.playbooks.flatMap(playbooksIn);
   const stacks = stacksOfPlaybooks(playbooks, options);
-  const given = new Set(playbooks.map(({ name }) => name));
+  const isGiven = recordedBy(playbooks, options);
   const claims = [...ownership.model.owned.values()].flatMap(claimsOn);
-  const ofOthers = claims.filter(
-    ({ stack, playbook }) => stacks.has(stack) && playbook !== null && !given.has(playbook),
-  );
+  const ofOthers = claims.filter((claim) => stacks.has(claim.stack) && !isGiven(claim));
   const ofLeftStacks = playbooks.flatMap((playbook) => inLeftStacks(playbook, claims, stacks, options));
   if (ofOthers.length + ofLeftStacks.length === 0) return [];
 
   const listed = (await ports.otherPlaybooks?.list()) ?? [];
   const names = new Set(listed.map(({ name }) => name));
   const suspects = [...ofOthers.filter(({ playbook }) => !names.has(playbook)), ...ofLeftStacks].filter((claim) =>
-    isSelected(options, (word) => isNameOf(ownership, claim, word)),
+    isSelected(options, (word) => isNameOf(ownership, claim, word, options)),
   );
   const { undeclared, errors } = await new StackDeclarations(ports, ownership, run).partition(suspects);
   const groups = groupBy(undeclared.toSorted(byUrn), ({ stack, playbook }) => `${stack} ${playbook}`);
   const found = [...groups.values()].map((group, index) => {
     const [{ stack, playbook }] = group as [Owned];
-    const isOfGiven = given.has(playbook ?? '');
+    const isOfGiven = !stacks.has(stack);
     const why = isOfGiven ? 'which has no step in that stack any more' : 'which infra.yaml does not list';
     const more = group.length > MAX_NAMED ? ` and ${group.length - MAX_NAMED} more` : '';
     const urns = group.slice(0, MAX_NAMED).map(({ urn }) => urn);

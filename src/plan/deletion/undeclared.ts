@@ -1,13 +1,13 @@
 import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
-import { compareText } from '../../core/graph.ts';
+import { compareText, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
 import { rivalsOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected } from '../../ownership/selection.ts';
-import { stacksOfPlaybooks } from '../declarations.ts';
+import { mayBeOf, stacksOfPlaybooks } from '../declarations.ts';
 import type { VerbOptions } from '../ports.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import { type GivenPlaybooks, invalidPlaybook, StackDeclarations, type StackPorts } from '../stack-declarations.ts';
@@ -54,7 +54,7 @@ export async function findUndeclared(
   const { declared, undeclared: left, urns: declaredUrns, errors } = await stack.partition(recorded);
   const rank = (owned: Owned) => (ownership.hasTrait(owned, 'isGrant') ? 0 : 1);
   const all = left.toSorted((a, b) => rank(a) - rank(b) || byUrn(a, b));
-  const selected = all.filter((owned) => isSelected(options, (word) => isNameOf(ownership, owned, word)));
+  const selected = all.filter((owned) => isSelected(options, (word) => isNameOf(ownership, owned, word, options)));
   const entries = selected.map((owned): UndeclaredEntry => {
     const { urn, stack, resourceType: resource_type, step, playbook, lastDesired: last_desired } = owned;
     return { urn, stack, resource_type, step, playbook, last_desired, protected: ownership.isProtected(owned) };
@@ -68,9 +68,10 @@ export async function findUndeclared(
  * fact that names no playbook passes for every playbook of its stack.
  */
 export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions): (owned: Owned) => boolean {
-  const names = new Set(playbooks.flatMap(playbooksIn).map(({ name }) => name));
+  const byName = groupBy(playbooks.flatMap(playbooksIn), ({ name }) => name);
   const stacks = stacksOfPlaybooks(playbooks, options);
-  return ({ stack, playbook }) => stacks.has(stack) && (playbook === null || names.has(playbook));
+  return ({ stack, playbook }) =>
+    stacks.has(stack) && (playbook === null || byName.get(playbook)?.some((part) => mayBeOf(part, stack)) === true);
 }
 
 /**
@@ -79,7 +80,9 @@ export function recordedBy(playbooks: readonly Playbook[], options: VerbOptions)
  * the merged playbook of them all.
  */
 export function playbookOf({ playbook, options }: Prepared, owned: Owned): Playbook {
-  const parts = (playbook.parts ?? []).toSorted((a, b) => compareText(a.name, b.name));
+  const parts = (playbook.parts ?? [])
+    .filter((part) => mayBeOf(part, owned.stack))
+    .sort((a, b) => compareText(a.name, b.name));
   const named = parts.find(({ name }) => name === owned.playbook);
   return named ?? parts.find((part) => stacksOfPlaybooks([part], options).has(owned.stack)) ?? playbook;
 }

@@ -64,6 +64,7 @@ export function digestInputOf(
   }));
   skipped.sort((a, b) => compareText(a.address, b.address));
   const files = options.editedFiles && { files: options.editedFiles };
+  const deferred = prepared.playbook.deferred?.map(({ stack }) => stack) ?? [];
   return {
     verb: verb === 'plan' ? 'apply' : verb,
     target,
@@ -71,6 +72,7 @@ export function digestInputOf(
     steps: [...planned, ...skipped],
     ...digestedOutputs(outputs),
     ...files,
+    ...(deferred.length > 0 && { deferred }),
   };
 }
 

@@ -28,6 +28,8 @@ export function recordedDependencies({ kind, item, dependencies }: DeclaredStep)
   };
   const found = new Set(dependencies.filter(isRecorded));
   for (const run of found) if (run.kind === 'read') for (const behind of run.dependencies) found.add(behind);
-  const urns = [...found].flatMap((run) => (run.kind === 'ensure' ? (run.urn ?? []) : []));
+  // The stack alone would not know the steps of another stack.
+  const own = [...found].filter((run) => run.item.step.selectedStack === item.step.selectedStack);
+  const urns = own.flatMap((run) => (run.kind === 'ensure' ? (run.urn ?? []) : []));
   return urns.sort().slice(0, MOST_RECORDED);
 }

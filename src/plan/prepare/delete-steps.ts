@@ -30,7 +30,11 @@ export function linkRemovals(
   /** By URN, the reason why a resource has no usable delete step. */
   const undeletable = new Map<string | null, Phrase>();
   const drafts = resources.flatMap((owned, index) => {
-    const draft = draftRemoval(request.catalogues, owned, { index, ...accessOf(owned) });
+    const draft = draftRemoval(request.catalogues, owned, {
+      index,
+      ...accessOf(owned),
+      ...(request.options.stacks && { selectedStack: owned.stack }),
+    });
     if (draft === null) undeletable.set(owned.urn, phrase('no_delete_step'));
     return draft ?? [];
   });

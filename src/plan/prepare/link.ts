@@ -2,6 +2,7 @@ import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
 import { type Edges, junctionsIn, topologicalOrder } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import type { Catalogues, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold.ts';
@@ -158,9 +159,9 @@ export function isByAuthority({ declaration }: PreparedStep): boolean {
   return declaration.removedWith !== undefined;
 }
 
-/** `playbook/step`: a name that all the elements of one step's loop share, and that differs between playbooks. */
+/** `playbook/step`: a name that all the elements of one step's loop share, and that differs between playbooks and stacks. */
 export function fullStepName({ playbook, step }: PreparedStep): string {
-  return `${playbook}/${step.name}`;
+  return `${stackPrefix(step.selectedStack)}${playbook}/${step.name}`;
 }
 
 /**

@@ -77,7 +77,9 @@ export function prepare(
     ...request,
     playbook,
     target: destinationOf(steps.size === 0 ? declared : steps, playbook, options),
-    stacks: [...new Set([...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
+    stacks: [
+      ...new Set(playbook.selectedStacks?.keys() ?? [...steps.values()].flatMap(({ stack }) => stack ?? [])),
+    ].sort(),
     steps,
     declared,
     order: ordering.order.filter((address) => steps.has(address)),
@@ -203,6 +205,7 @@ export function targetsOfStep({ endpoint }: Step): readonly string[] {
 }
 
 function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: Playbook, options: VerbOptions) {
+  if (playbook.selectedStacks !== undefined) return items;
   const stacks = new Map(playbooksIn(playbook).map((one) => [one.name, usualStackOf(one, options)]));
   const withStack = (item: PreparedStep): PreparedStep => {
     const playbookStack = stacks.get(item.playbook);
@@ -214,6 +217,6 @@ function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: 
 }
 
 /** The stack of the playbook's steps that name none of their own. */
-export function usualStackOf({ defaults }: Playbook, options: VerbOptions): string {
-  return stackName(defaults?.[0]?.stack ?? options.stack);
+export function usualStackOf({ defaults, selectedStack }: Playbook, options: VerbOptions): string {
+  return stackName(selectedStack ?? defaults?.[0]?.stack ?? options.stack);
 }

@@ -1,7 +1,7 @@
 // Finds the steps that `--target`, `--exclude` and `--replace` name.
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
-import { isMeantBy } from '../../core/steps/address.ts';
+import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
 import { localWords } from '../../ownership/selection.ts';
 import type { LinkRequest, StepNode } from './link.ts';
@@ -40,7 +40,9 @@ export function selectSteps({ verb, options }: LinkRequest, steps: readonly Sele
 export function unknownTargets(steps: readonly Selectable[], words: readonly string[]): readonly Diagnostic[] {
   const unknown = [...new Set(words)].filter((word) => !steps.some((item) => isNamed(item, word)));
   return unknown.map((word) => {
-    const names = [...new Set(steps.map(({ step }) => step.name))].slice(0, 20).join(', ');
+    const names = [...new Set(steps.map(({ step }) => stackPrefix(step.selectedStack) + step.name))]
+      .slice(0, 20)
+      .join(', ');
     const quoted = JSON.stringify(word);
     const hint = names === '' ? `There are no steps. Leave out ${quoted}.` : `The steps are: ${names}`;
     return diagnostic('UNKNOWN_STEP', `no step has the address, name or URN ${quoted}.`, { hint });
@@ -52,6 +54,7 @@ export function unknownTargets(steps: readonly Selectable[], words: readonly str
  * name, which covers all the elements of its loop.
  */
 export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
-  if ([step.address, step.name, declaration?.urn].includes(word)) return true;
-  return localWords(word, playbook).some((local) => isMeantBy(step.segments, local));
+  const inStack = withinStack(word, step.selectedStack);
+  if (word === declaration?.urn || (inStack !== null && (word === step.address || inStack === step.name))) return true;
+  return localWords(inStack, playbook).some((local) => isMeantBy(step.segments, local));
 }

@@ -18,6 +18,8 @@ const guard = z.object({
 
 const options = z.object({
   stack: nullableText,
+  stacks: z.optional(texts),
+  all: z.optional(z.boolean()),
   reconcile,
   targets: texts,
   excludes: texts,
@@ -65,6 +67,7 @@ const plan = z.looseObject({
   digest: z.string(),
   stacks: texts,
   steps: z.array(step),
+  deferred: z.optional(z.array(z.object({ stack: z.string(), reason: z.string() }))),
   diagnostics: z.array(z.looseObject({ code: z.string() })),
 });
 
@@ -75,6 +78,7 @@ const digestInput = z.object({
   stacks: texts,
   steps: digestEntries,
   outputs: z.optional(digestEntries),
+  deferred: z.optional(texts),
 });
 
 const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.string(), text: z.string() }))));
@@ -82,6 +86,7 @@ const dataFiles = z.optional(z.record(z.string(), z.array(z.object({ path: z.str
 const playbookFile = {
   path: z.string(),
   full_path: z.string(),
+  stack: z.optional(z.string()),
   text: nullableText,
   data: dataFiles,
   modules: z.optional(
@@ -96,7 +101,10 @@ const storedPlan = z.object({
   source: z.object({
     ...playbookFile,
     sets: texts,
-    workloads: z._default(z.array(z.object({ path: z.string(), text: nullableText })), []),
+    workloads: z._default(
+      z.array(z.object({ path: z.string(), text: nullableText, stack: z.optional(z.string()) })),
+      [],
+    ),
     // Releases up to 0.2.0 stored the text of a single workload file under this key, without its path.
     workload: z.optional(nullableText),
     secret_at: z.optional(z.object({ path: z.string(), line: z.optional(z.number()) })),

@@ -4,7 +4,7 @@
 import { dirname, resolve } from 'node:path';
 import { type Diagnostic, diagnostic, diagnosticsOf, failure, throwErrors } from '../../core/diagnostics.ts';
 import type { ActionCatalogue, Catalogues } from '../../core/steps/catalogue.ts';
-import type { Playbook, Step } from '../../core/steps/step.ts';
+import { isPartOf, type Playbook, type Step } from '../../core/steps/step.ts';
 import { once, textAt } from '../../core/values/value.ts';
 import type { PlaybookFile } from './playbook-files.ts';
 import { readBytes } from './read-bytes.ts';
@@ -39,7 +39,7 @@ export async function withInputFiles(playbook: Playbook, access: FileAccess): Pr
   const read = new Map<Step, Step>();
   const errors: Diagnostic[] = [];
   for (const { step, path, place } of namedFiles(playbook, access.catalogues)) {
-    const own = playbook.parts?.find(({ name }) => name === step.playbook) ?? playbook;
+    const own = playbook.parts?.find((part) => isPartOf(part, step)) ?? playbook;
     const folder =
       step.module?.folder ?? dirname(access.files.find((file) => file.path === own.path)?.fullPath ?? own.path);
     try {

@@ -33,6 +33,8 @@ export interface PlaybookFile {
   readonly fullPath: string;
   /** Null if the source holds a secret. The playbook must then be given again. */
   readonly text: string | null;
+  /** In a plan of several stacks: the stack that the file was read for. */
+  readonly stack?: string | undefined;
   /** Set once the data files have been read. They are never read from disk again. */
   readonly data?: DataFiles | undefined;
   /** The same for modules, by the file that uses one and the text of its `use`. */
@@ -45,7 +47,7 @@ export interface PlanSource {
   /** Each `--set` as typed: `a.b=value`. */
   readonly sets: readonly string[];
   /** The `--workload` files, in order. */
-  readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text'>[];
+  readonly workloads: readonly Pick<PlaybookFile, 'path' | 'text' | 'stack'>[];
   /** Why `storableSource` has dropped the texts. */
   readonly secretAt?: SecretPlace | undefined;
 }
@@ -118,9 +120,12 @@ export function storableSource(source: PlanSource, playbook: Playbook, tokens: R
   const files = [...source.files, ...modules].flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
   const texts = [...files, ...source.workloads].map(({ path, text }) => ({ path, text: text ?? '' }));
   const secretAt = spelledSecret({ files: texts, sets: source.sets }, playbook, tokens);
-  if (secretAt === null) return source;
-  const withoutTexts = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
+  return secretAt === null ? source : withoutTexts(source, secretAt);
+}
+
+export function withoutTexts(source: PlanSource, secretAt: SecretPlace): PlanSource {
+  const files = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
   // Keys and paths stay, so that a hint can repeat the command.
   const sets = source.sets.map((set) => `${set.split('=', 1)[0]}=...`);
-  return { files: withoutTexts, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })), secretAt };
+  return { files, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })), secretAt };
 }

@@ -131,7 +131,7 @@ export class Renderer implements Scope {
   /** A value that must be known before anything runs. */
   static(node: TreeNode, what: string): Json | undefined {
     const value = what === 'auth' ? this.#auth(node) : this.value(node, what);
-    return value === undefined || isKnown(value) ? value : this.#refuseUnknown(node, what);
+    return value === undefined || isKnown(value) ? value : this.#refuseUnknown(node, what, value);
   }
 
   /**
@@ -141,7 +141,7 @@ export class Renderer implements Scope {
   lazy(node: TreeNode, what: string): Known | undefined {
     const value = outlineOf(this.#render(node, false));
     if (value === undefined || awaitedBy(value).length === 0 || hasKnownKeys(value)) return value as Known;
-    return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what);
+    return holdsSecret(value) ? this.refuseSecret(node, what, value) : this.#refuseUnknown(node, what, value);
   }
 
   /** Renders a node again with every variable of the environment as a secret. A template that fails gives null. */
@@ -387,9 +387,13 @@ export class Renderer implements Scope {
     return source ? Secret.of(String(leaf), source) : leaf;
   }
 
-  #refuseUnknown(node: TreeNode, what: string): undefined {
+  #refuseUnknown(node: TreeNode, what: string, value: Rendered): undefined {
     const detail = `${what} can't wait for another step's result; it must be known before anything runs or is read.`;
-    this.findings.add('STATIC_REQUIRED', detail, node, { hint: 'use literals, workload, data and env, or --set' });
+    const hint = 'use literals, workload, data and env, or --set';
+    this.findings.add('STATIC_REQUIRED', detail, node, {
+      hint,
+      awaits: awaitedBy(value).map(({ address }) => address),
+    });
     return undefined;
   }
 }

@@ -22,6 +22,7 @@ const BARE_ENV = /(?<![\w.]|\bin\s+)env\b(?!\s*[.[])/;
 const QUOTED = /'[^']*'|"[^"]*"/g;
 const ITER = /(?<![\w.])iter\b/;
 const PER_ELEMENT = "to leave elements out, filter the loop's `in`, with `selectattr` or `$when`";
+const BY_RESULT = 'It needs the result of a step, but the steps are chosen before any is read.';
 const BY_VALUE = 'decide by a workload value; `infra output` can print the result for --set';
 const HINT =
   'write one expression over `workload` and `env`, such as "{{ workload.env == \'prod\' }}", and choose with --set';
@@ -149,12 +150,12 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   const text = isTemplate(written) ? written : `{{ ${written} }}`;
   const findings = new Findings();
   const value = new Renderer({ ...entry.context, findings }).withDecimals({ ...node, value: text }, 'A condition');
-  if (awaitedBy(value).length > 0 && awaitedBy(value).every(({ address }) => isUnreadAddress(address))) {
+  const awaits = awaitedBy(value).map(({ address }) => address);
+  if (awaits.length > 0 && awaits.every(isUnreadAddress)) {
     entry.isUndecided = true;
     return entry.context.findings.add('STATIC_REQUIRED', 'The condition reads an unknown output.', node) ?? undefined;
   }
-  if (awaitedBy(value).length > 0)
-    return refuse(node, entry, 'It needs the result of a step, but the steps are chosen before any is read.', BY_VALUE);
+  if (awaits.length > 0) return refuse(node, entry, BY_RESULT, BY_VALUE, awaits);
   const [problem] = findings.list();
   if (problem?.code === 'SECRET_MISPLACED' || problem?.code === 'OUTPUT_NOT_PUBLISHED')
     return entry.context.findings.add(problem.code, problem.detail, node, { hint: hintOf(problem) }) ?? undefined;
@@ -169,7 +170,13 @@ function conditionValue(node: TreeNode, entry: WorkflowEntry): Known | undefined
   return (value ?? null) as Known;
 }
 
-function refuse(node: TreeNode, { written: step, context }: WorkflowEntry, why: string, hint = HINT): undefined {
+function refuse(
+  node: TreeNode,
+  { written: step, context }: WorkflowEntry,
+  why: string,
+  hint = HINT,
+  awaits?: readonly string[],
+): undefined {
   const detail = `A condition of step "${step.name}" can't be evaluated before the run. ${why}`;
-  context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint });
+  context.findings.add('CONDITIONAL_ROUTE', detail, node, { address: step.name, hint, ...(awaits && { awaits }) });
 }

@@ -67,7 +67,7 @@ export interface ChosenTool extends ChosenAction {
 export class WorkflowEntry {
   readonly written: WrittenStep;
   readonly context: PlaybookContext;
-  /** `<playbook>/` if another playbook of the plan has a step of this name. */
+  /** See `Step.prefix`. */
   readonly prefix: string;
   readonly address: string;
   /** With the names of the steps that use its module: `queue/topic`. */

@@ -37,7 +37,15 @@ export function groupSteps(steps: readonly StepEntry[]): readonly StepGroup[] {
 }
 
 function loopKey({ step, sign, act }: StepEntry): string {
-  return JSON.stringify([step.step, step.action, sign, act, step.held, step.source]);
+  return JSON.stringify([
+    step.address.startsWith(`${step.stack}:`) && step.stack,
+    step.step,
+    step.action,
+    sign,
+    act,
+    step.held,
+    step.source,
+  ]);
 }
 
 /** Keeps the given order, but pulls each dependency in front of the first item that needs it. */

@@ -91,6 +91,7 @@ export function planDocument(plan: Plan): object {
     ...notChecked(plan.gaps),
     ...keptKeys(plan),
     ...outputChangeKeys(plan),
+    ...deferredKeys(plan),
     ...(plan.replay && { replay: { file: plan.replay.file, recorded_at: plan.replay.recorded_at } }),
   };
 }
@@ -109,7 +110,12 @@ export function applyDocument(report: ApplyReport): object {
     ...notChecked(report.gaps),
     ...keptKeys(report),
     ...outputChangeKeys(report),
+    ...deferredKeys(report),
   };
+}
+
+function deferredKeys({ deferred }: Pick<Plan, 'deferred'>): object {
+  return deferred === undefined ? {} : { deferred: deferred.map(({ stack, reason }) => ({ stack, reason })) };
 }
 
 function keptKeys({ kept }: Pick<Plan, 'kept'>): object {

@@ -214,6 +214,7 @@ const PLAN_KEYS = {
   kept: z.optional(listOf({ reason: text, count, entries: texts })),
   replay: z.optional(z.object({ file: text, recorded_at: text })),
   write: z.optional(playbookEdit),
+  deferred: z.optional(listOf({ stack: text, reason: text })),
 };
 
 export const failure = named('failure', { ...ENVELOPE, error: z.literal(true), differences });

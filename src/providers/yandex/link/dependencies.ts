@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { append, closureOf, reversed } from '../../../core/graph.ts';
+import { stackPrefix } from '../../../core/steps/address.ts';
 import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
@@ -47,10 +48,11 @@ function bind(
   drafts: ReadonlyMap<string, Draft>,
   addresses: ReadonlySet<string>,
 ): InputProblem | null {
-  const { module, playbook } = draft.step;
-  // A module sees only its own steps.
-  const address = module ? `${module.address}/${named.address}` : named.address;
-  const target = drafts.get(`${playbook}/${address}`) ?? drafts.get(address);
+  const { module, playbook, selectedStack } = draft.step;
+  // A module sees only its own steps, and so does a stack.
+  const scope = module ? `${module.address}/` : stackPrefix(selectedStack);
+  const address = scope + named.address;
+  const target = drafts.get(`${scope}${playbook}/${named.address}`) ?? drafts.get(address);
   if (target === undefined) return unknownStep({ ...named, address }, addresses);
   const wrong = mismatch(draft, named, target);
   if (wrong !== null || !isEnsure(target)) return wrong;

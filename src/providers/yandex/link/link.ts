@@ -36,7 +36,8 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
     ...sameChildren(resources.filter(({ step }) => !unnamed.has(step.address))),
   );
   const deletes = deleteOrder(resources);
-  const declaredIds = resources.map(({ owner }) => owner.logicalId);
+  const byStack = groupBy(resources, ({ step }) => step.selectedStack);
+  const declaredIds = new Map([...byStack].map(([stack, own]) => [stack, own.map(({ owner }) => owner.logicalId)]));
   const inferred = inferredOrder(resources);
   const declaredKinds = [
     ...new Set(
@@ -50,7 +51,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
   for (const draft of drafts) {
     const { step, action } = draft;
     const own = hasResource(draft)
-      ? declareResource(draft, declaredIds, declaredKinds)
+      ? declareResource(draft, declaredIds.get(step.selectedStack) ?? [], declaredKinds)
       : { urn: null, desired: draft.values, options: { folder_id: draft.folderId }, needs: [] };
     const recordedOrder = inferred.get(draft) ?? [];
     const earlier = hasResource(draft) ? [...new Set([...own.needs, ...recordedOrder])] : readOrder(draft, resources);

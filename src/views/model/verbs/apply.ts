@@ -1,5 +1,11 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { AppliedStep, ApplyReport, Outcome } from '../../../core/documents/plan.ts';
+import {
+  type AppliedStep,
+  type ApplyReport,
+  hasDeferred,
+  type Outcome,
+  summarizeOutcomes,
+} from '../../../core/documents/plan.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
@@ -7,6 +13,7 @@ import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeCl
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
+import { deferredNames, deferredSection, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -31,6 +38,8 @@ const DONE = 'Done';
 interface ApplyOptions extends PlanOptions {
   /** `infra recover` with the flags of this run. */
   readonly recoverCommand: string;
+  /** `infra plan` with the flags of this run, for its deferred stacks. */
+  readonly planCommand?: string;
 }
 
 export function applyView(report: ApplyReport, options: ApplyOptions): View {
@@ -53,21 +62,24 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       section('Uncertain or still running', 'open'),
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
       undeclaredSection({ ...report, undeclared: stillUndeclared(report) }),
+      deferredSection(report),
       outputsSection(report.outputs),
       ...outputChangeSections(report),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
     diagnostics: report.diagnostics,
     summary:
-      verdictLine(resultLine(report), report.gaps) +
+      verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps) +
       otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed'),
     closing: [
+      ...stackLines(report, (own) => outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) })),
       ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
       ...heldLines(steps, listed, options),
       ...stoppedLines(steps, listed, options),
       ...forbiddenLines(steps, options),
       ...continuation(report, options),
+      ...deferredLines(report, options),
     ],
   });
 }
@@ -166,7 +178,7 @@ function stillUndeclared({ steps, undeclared }: ApplyReport): ApplyReport['undec
   return undeclared.filter(({ urn }) => !gone.has(urn));
 }
 
-function resultLine(report: ApplyReport): string {
+function outcomeCounts(report: ApplyReport): string {
   const { steps, summary } = report;
   const absent = steps.filter(isAbsentAdoption).length;
   const notStarted = steps.filter(isNotStarted).length;
@@ -193,7 +205,7 @@ function resultLine(report: ApplyReport): string {
     'not there': absent,
     'no longer declared': stillUndeclared(report).length,
   });
-  return `Result: ${[...counts, ...outputCounts(report)].join(', ') || 'nothing to do'}.`;
+  return [...counts, ...outputCounts(report)].join(', ') || 'nothing to do';
 }
 
 /** Confirming the same digest again retries these. Other outcomes need a new plan. */
@@ -213,4 +225,9 @@ function continuation({ steps, summary, digest }: ApplyReport, options: ApplyOpt
       'The remaining steps were refused or are blocked. Fix the cause, plan again, and confirm the new digest.',
     ];
   return summary.held === 0 ? [] : [`${count(summary.held, 'step')} held: an apply leaves held steps alone.`];
+}
+
+function deferredLines(report: ApplyReport, { planCommand: command }: ApplyOptions): readonly Line[] {
+  if (!hasDeferred(report) || command === undefined) return [];
+  return ['', `Deferred, and not applied: ${deferredNames(report)}. To go on, review a new plan:`, { command }];
 }

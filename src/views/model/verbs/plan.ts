@@ -1,11 +1,13 @@
 import { type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
 import {
   hasChanges,
+  hasDeferred,
   hasWork,
   isHeldChange,
   isPending,
   type Plan,
   type PlanStep,
+  summarize,
 } from '../../../core/documents/plan.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
 import { stackName } from '../../../core/log/fold.ts';
@@ -19,6 +21,7 @@ import { keptLines, keptSections } from '../kept.ts';
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
+import { deferredNames, deferredSection, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -72,14 +75,16 @@ export function planView(plan: Plan, options: PlanOptions): View {
     sections: [
       { layout: 'steps', title: 'Steps', entries },
       undeclaredSection(plan),
+      deferredSection(plan),
       ...keptSections(plan, options.verbose),
       outputsSection(plan.outputs),
       ...outputChangeSections(plan),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
-    summary: summaryLine(plan) + otherStacksSentence(plan.steps, 'changes'),
+    summary: `Plan: ${changeCounts(plan)}.${otherStacksSentence(plan.steps, 'changes')}`,
     closing: [
+      ...stackLines(plan, (own) => changeCounts({ ...plan, ...own, summary: summarize(own.steps) })),
       ...keptLines(plan, options.verbose),
       ...gapLines(plan),
       ...preflightSummary(plan.steps),
@@ -121,7 +126,7 @@ function foreignTemplateLines(entries: readonly StepEntry[]): readonly Line[] {
 }
 
 export function playbookPaths({ playbook, playbooks }: Pick<Plan, 'playbook' | 'playbooks'>): string {
-  return shortList([playbook, ...playbooks.slice(1)].map(({ path }) => path));
+  return shortList([...new Set([playbook, ...playbooks.slice(1)].map(({ path }) => path))]);
 }
 
 function titleLine(plan: Plan): string {
@@ -134,7 +139,7 @@ function titleLine(plan: Plan): string {
   return parts.join(', ');
 }
 
-function summaryLine(plan: Plan): string {
+function changeCounts(plan: Plan): string {
   const { create, update, move, undelete, replace, adopt, none, read, held, blocked, unknown, skipped } = plan.summary;
   const recorded = plan.steps.filter((step) => step.change === 'none' && isPending(step)).length;
   const doubted = plan.steps.filter((step) => doubtAbout(step) !== null && !isPending(step));
@@ -158,7 +163,7 @@ function summaryLine(plan: Plan): string {
     skipped,
     'no longer declared': plan.undeclared.length,
   });
-  return `Plan: ${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}.`;
+  return `${changes.join(', ')}${rest.length === 0 ? '' : `; ${rest.join(', ')}`}`;
 }
 
 /** A plan without changes has its gaps in the last line, and one without a digest explains them there. */
@@ -205,8 +210,11 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
   if (!hasWork(plan)) return [digest, ...idleLines(plan)];
   const blocked =
     plan.summary.blocked > 0 ? ['Blocked steps and their dependants are left out; the rest can be applied.'] : [];
+  const deferred = hasDeferred(plan)
+    ? [`This digest does not cover ${deferredNames(plan)}. Plan again after the apply.`]
+    : [];
   const command = `${options.applyCommand} --confirm ${plan.digest}`;
-  return [digest, ...blocked, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
+  return [digest, ...blocked, ...deferred, '', `To ${confirmingVerb(plan)} exactly this:`, { command }];
 }
 
 /** The verdict on a plan without changes. */
@@ -247,6 +255,7 @@ function idleLines(plan: Plan): readonly string[] {
   const why = [...new Set(held.map((step) => escapeText(step.held ?? '')))].join('; ');
   const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
   if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
+  if (hasDeferred(plan)) reasons.push(`${deferredNames(plan)} deferred, see above`);
   const isProtected = held.some(({ hold }) =>
     hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected',
   );

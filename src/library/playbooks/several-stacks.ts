@@ -1,0 +1,263 @@
+// Loads the stacks of `--all` and `--stacks` as one playbook. A stack is loaded after those that it needs, with their
+// outputs as far as the plan knows them.
+import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, shortList } from '../../core/diagnostics.ts';
+import type { Plan } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
+import { joinStacks } from '../../core/steps/join-stacks.ts';
+import { neededFromPlan } from '../../core/steps/needs.ts';
+import type { DeferredStack, Output, Step } from '../../core/steps/step.ts';
+import { isKnown } from '../../core/values/value.ts';
+import type { VerbOptions } from '../../plan/ports.ts';
+import { targetsOfStep } from '../../plan/prepare/prepare.ts';
+import {
+  awaitingOtherStacks,
+  needsKnownValue,
+  resultsFor,
+  unplannable,
+  withResults,
+} from '../../plan/stack-outputs.ts';
+import { type PlanSource, withoutTexts } from '../../playbook/files/playbook-files.ts';
+import { hasSeveralStacks } from '../flags.ts';
+import type { Call } from '../run/call.ts';
+import { selectStack, settingsOfStack } from '../workspace/configuration.ts';
+import type { LoadedPlaybook, StacksRun } from '../workspace/workspace.ts';
+import type { PlaybookInputs } from './load-playbook.ts';
+import { openPlaybook, openSource, optionsOf } from './open.ts';
+import { overruledByPlaybook } from './overruled-flags.ts';
+import { type SelectedStacks, selectStacks } from './select-stacks.ts';
+import { refuseOtherStacks } from './stacks.ts';
+
+/** The stacks of `--all` or `--stacks`, else the call's playbooks. Throws DiagnosticError. */
+export async function openSelected(call: Call): Promise<LoadedPlaybook> {
+  if (!hasSeveralStacks(call.flags)) return openPlaybook(call);
+  const selected = await selectStacks(call);
+  const stacks = [...selected.sources.keys()];
+  const options = { ...optionsOf(call.flags, selected.config), stack: null, stacks, all: call.flags.all };
+  return new StackLoader(call, selected, options).load(null);
+}
+
+/** The stacks of a stored plan. Throws DiagnosticError. */
+export function openStoredStacks(call: Call, { config, source, options }: PlaybookInputs, plan: Plan) {
+  const sourceOf = (stack: string): PlanSource => ({
+    files: source.files.filter((file) => file.stack === stack),
+    sets: [],
+    workloads: source.workloads.filter((file) => file.stack === stack),
+  });
+  const sources = new Map(options.stacks?.map((stack) => [stack, sourceOf(stack)]));
+  const loader = new StackLoader(call, { config, sources }, options, plan.digest ?? undefined);
+  loader.deferAsIn(plan);
+  return loader.load(null);
+}
+
+class StackLoader {
+  readonly #call: Call;
+  readonly #selected: SelectedStacks;
+  readonly #options: VerbOptions;
+  readonly #storedDigest: string | undefined;
+  readonly #loaded = new Map<string, LoadedPlaybook>();
+  /** The outputs of loaded stacks, with the values filled in that the plan knows. */
+  readonly #planned = new Map<string, readonly Output[]>();
+  /** The reason for each deferred stack. */
+  readonly #deferred = new Map<string, string>();
+
+  constructor(call: Call, selected: SelectedStacks, options: VerbOptions, storedDigest?: string) {
+    this.#call = call;
+    this.#selected = selected;
+    this.#options = options;
+    this.#storedDigest = storedDigest;
+  }
+
+  /** A digest never confirms a stack that its plan has deferred, even once that stack could be planned. */
+  deferAsIn(reviewed: Plan | null): void {
+    for (const { stack, reason } of reviewed?.deferred ?? []) {
+      this.#deferred.set(stack, reason);
+      this.#loaded.delete(stack);
+    }
+  }
+
+  /** Without a `run`, it stops at the first stack whose needs have to be planned. Throws DiagnosticError. */
+  async load(run: StacksRun | null): Promise<LoadedPlaybook> {
+    for (let wave = this.#nextWave(); wave.length > 0; wave = this.#nextWave()) {
+      const needed = new Set(wave.flatMap((stack) => this.#selectedNeeds(stack)));
+      const unplanned = [...needed].filter((stack) => !this.#planned.has(stack) && this.#hasUnknownOutput(stack));
+      if (unplanned.length > 0 && this.#call.command !== 'graph') {
+        if (run === null) return { ...this.#joined(), withOtherStacks: (opened) => this.#goOn(opened) };
+        await this.#planOutputs(run, unplanned);
+      }
+      await this.#loadWave(wave);
+      if (run !== null) await this.#deferUnplannable(run, wave);
+    }
+    return this.#joined();
+  }
+
+  #goOn(run: StacksRun): Promise<LoadedPlaybook> {
+    this.deferAsIn(run.reviewed);
+    return this.load(run);
+  }
+
+  /** The stacks whose needs are loaded. Those that need a deferred stack are deferred too. */
+  #nextWave(): readonly string[] {
+    const open = [...this.#selected.sources.keys()].filter((one) => !this.#loaded.has(one) && !this.#deferred.has(one));
+    for (const stack of open) {
+      const need = this.#selectedNeeds(stack).find((one) => this.#deferred.has(one));
+      if (need !== undefined) this.#deferred.set(stack, `It needs the stack ${need}, which is deferred.`);
+    }
+    return open.filter((stack) => this.#selectedNeeds(stack).every((one) => this.#loaded.has(one)));
+  }
+
+  #needsOf(stack: string): readonly string[] {
+    return [...new Set(settingsOfStack(this.#selected.config, stack)?.needs.values())];
+  }
+
+  /** A destroy plans no output, so each of its stacks reads the published values, as it would alone. */
+  #selectedNeeds(stack: string): readonly string[] {
+    return this.#call.command === 'destroy'
+      ? []
+      : this.#needsOf(stack).filter((one) => this.#selected.sources.has(one));
+  }
+
+  #outputsOf(stack: string): readonly Output[] {
+    return this.#planned.get(stack) ?? this.#loaded.get(stack)?.playbook.outputs ?? [];
+  }
+
+  #hasUnknownOutput(stack: string): boolean {
+    return this.#outputsOf(stack).some(({ value, isSecret }) => !isSecret && !isKnown(value));
+  }
+
+  async #planOutputs({ ports, requestFor, reviewed }: StacksRun, stacks: readonly string[]): Promise<void> {
+    const all = stacks.flatMap((stack) => this.#outputsOf(stack));
+    const results = await resultsFor(ports, await requestFor(this.#joined()), all);
+    for (const stack of stacks) {
+      const asReviewed = ({ name }: Output) => reviewed?.outputs?.[stackPrefix(stack) + name];
+      this.#planned.set(
+        stack,
+        this.#outputsOf(stack).map((output) => withResults(output, results, asReviewed(output))),
+      );
+    }
+  }
+
+  /** Throws the errors of all the wave's stacks. */
+  async #loadWave(wave: readonly string[]): Promise<void> {
+    const errors: Diagnostic[] = [];
+    const load = async (stack: string) => {
+      try {
+        this.#loaded.set(stack, await this.#loadStack(stack));
+        return [];
+      } catch (error) {
+        const found = diagnosticsOf(error);
+        const decisive = found.find((one) => this.#awaitsNeed(stack, one));
+        if (decisive === undefined) return found.map((one) => namingStack(stack, one));
+        this.#defer(stack, decisive);
+        return [];
+      }
+    };
+    errors.push(...(await Promise.all(wave.map(load))).flat());
+    if (errors.length > 0) throw new DiagnosticError(errors);
+  }
+
+  async #loadStack(stack: string): Promise<LoadedPlaybook> {
+    const { config, sources } = this.#selected;
+    const { stacks: _stacks, all: _all, ...options } = this.#options;
+    const call = { ...this.#call, flags: { ...this.#call.flags, stack } };
+    const inputs = {
+      config: selectStack(config, stack),
+      source: sources.get(stack) ?? { files: [], sets: [], workloads: [] },
+      options: { ...options, stack },
+      needed: new Map(this.#selectedNeeds(stack).map((need) => [need, neededFromPlan(this.#outputsOf(need))])),
+      addressPrefix: stackPrefix(stack),
+    };
+    const loaded = await openSource(call, inputs, this.#storedDigest);
+    refuseOtherStacks(call, loaded);
+    return loaded;
+  }
+
+  /** Whether an error of loading comes from an output that only the apply will know. */
+  #awaitsNeed(stack: string, found: Diagnostic): boolean {
+    if (found.awaits !== undefined) return found.awaits.some((address) => !address.startsWith(stackPrefix(stack)));
+    return needsKnownValue(found) && this.#selectedNeeds(stack).some((one) => this.#hasUnknownOutput(one));
+  }
+
+  async #deferUnplannable({ ports, requestFor }: StacksRun, wave: readonly string[]): Promise<void> {
+    const isRead = ({ provider, action }: Step) =>
+      ports.catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
+    for (;;) {
+      const loaded = this.#joined();
+      const steps = awaitingOtherStacks(loaded.playbook, isRead).filter(({ stack }) => wave.includes(stack ?? ''));
+      const found = steps.length === 0 ? [] : await unplannable(ports, await requestFor(loaded), steps);
+      if (found.length === 0) return;
+      const stackAt = new Map<string | null, string | null>(steps.map(({ address, stack }) => [address, stack]));
+      for (const one of found.toReversed()) this.#defer(stackAt.get(one.address) ?? '', one);
+    }
+  }
+
+  #defer(stack: string, { detail, source }: Diagnostic): void {
+    const place = source === null ? '' : ` At ${source.file}:${source.line}:${source.column}: ${detail}`;
+    const needs = shortList(this.#selectedNeeds(stack));
+    this.#deferred.set(stack, `It can be planned only after the apply of ${needs}.${place}`);
+    this.#loaded.delete(stack);
+  }
+
+  /** The stacks that are loaded so far. */
+  #joined(): LoadedPlaybook {
+    const { config, sources } = this.#selected;
+    const all = [...sources.keys()].flatMap((stack) => {
+      const loaded = this.#loaded.get(stack);
+      return loaded === undefined ? [] : { ...loaded, stack, needs: this.#needsOf(stack) };
+    });
+    const [first, ...others] = all;
+    if (first === undefined) throw failure('DIGEST_STALE', 'The stored plan has no stack.', 'plan again');
+    if (!this.#options.emulator && this.#call.command !== 'graph') requireOneTarget(all);
+    const deferred = [...sources.keys()].flatMap((stack): DeferredStack[] => {
+      const reason = this.#deferred.get(stack);
+      return reason === undefined ? [] : [{ stack, reason }];
+    });
+    const playbook = { ...joinStacks([first, ...others]), deferred };
+    const fullSource = {
+      files: all.flatMap((one) => one.fullSource.files),
+      sets: [],
+      workloads: all.flatMap((one) => one.fullSource.workloads),
+    };
+    const secretAt = all.find(({ source }) => source.secretAt !== undefined)?.source.secretAt;
+    const options = this.#options;
+    // A flag is idle only if it is so in all stacks.
+    const notices = all.flatMap((one) => one.notices).filter(({ code }) => code !== 'FLAG_UNUSED');
+    const idle = this.#storedDigest === undefined ? overruledByPlaybook(this.#call, { playbook, options }) : [];
+    const { folder, eventlog, readEventlogs, scope, mayWrite } = first;
+    return {
+      config: { ...config, allowedEndpoints: first.config.allowedEndpoints },
+      folder,
+      eventlog,
+      readEventlogs,
+      scope,
+      mayWrite,
+      playbook,
+      options,
+      fullSource,
+      source: secretAt === undefined ? fullSource : withoutTexts(fullSource, secretAt),
+      typedSource: { files: [], sets: [], workloads: [] },
+      notices: [...new Map(notices.map((one) => [JSON.stringify(one), one])).values(), ...idle],
+    };
+  }
+}
+
+/** One playbook may serve several stacks, so a file's position alone does not tell whose values are wrong. */
+function namingStack(stack: string, found: Diagnostic): Diagnostic {
+  if (found.address === null) return { ...found, detail: `In stack ${stack}: ${found.detail}` };
+  return found.address.startsWith(stackPrefix(stack))
+    ? found
+    : { ...found, address: stackPrefix(stack) + found.address };
+}
+
+/** The log keeps the facts of each target apart, and a run writes those of one. Throws DiagnosticError. */
+function requireOneTarget(stacks: readonly (LoadedPlaybook & { readonly stack: string })[]): void {
+  const targetOf = ({ playbook: { steps, defaults = [] } }: LoadedPlaybook) => {
+    const running = steps.filter(({ skip }) => skip === null);
+    return [...new Set((running.length > 0 ? running : defaults.slice(0, 1)).flatMap(targetsOfStep))].sort().join(' ');
+  };
+  const targets = [...groupBy(stacks, targetOf)].filter(([target]) => target !== '');
+  if (targets.length <= 1) return;
+  const groups = targets.map(([target, own]) => `${shortList(own.map(({ stack }) => stack))} at ${target}`);
+  const detail = `The stacks use different endpoints (${groups.join('; ')}), and a run records its facts for one.`;
+  throw failure('USAGE', detail, 'select the stacks of one endpoint with --stacks');
+}

@@ -1,0 +1,117 @@
+// In a plan of several stacks, a stack is loaded with the outputs of those that it needs. The functions here plan the
+// steps behind those outputs ahead of the whole plan, which then repeats none of their reads.
+
+import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { mapLeaves, memberAt } from '../core/paths.ts';
+import type { Output, Playbook, Step } from '../core/steps/step.ts';
+import { isKnown, isUnknown, type Json, referencesIn, referenceText, type Value } from '../core/values/value.ts';
+import { startPlanning } from './context.ts';
+import { prepareWithReads } from './decide/early-reads.ts';
+import { PlanDraft } from './draft.ts';
+import type { EnginePorts, PlanRequest } from './ports.ts';
+import { resolveOutput } from './prepare/outputs.ts';
+import { positionOf, type Results } from './prepare/references.ts';
+import type { StepRun } from './step-run.ts';
+
+/** Plans these steps and their dependencies, and reports nothing. Throws DiagnosticError. */
+async function planAhead(given: EnginePorts, request: PlanRequest, targets: readonly string[]) {
+  const ports = { ...given, emit: () => undefined, policies: undefined };
+  const options = { ...request.options, targets: [...new Set(targets)], excludes: [] };
+  const prepared = await prepareWithReads(ports, { ...request, options });
+  const planning = await startPlanning(ports, prepared, await ports.log.read(prepared.target));
+  const draft = new PlanDraft({ ...planning, sessionOf: request.sessionOf ?? planning.sessionOf });
+  await draft.planOwn(prepared.order.flatMap((address) => prepared.steps.get(address) ?? []));
+  return draft.own;
+}
+
+/** The results that these outputs refer to, as far as the plan knows them. Throws DiagnosticError. */
+export async function resultsFor(
+  ports: EnginePorts,
+  request: PlanRequest,
+  outputs: readonly Output[],
+): Promise<Results> {
+  const addresses = outputs.flatMap(({ value }) => referencesIn(value).map(({ address }) => address));
+  const runs = new Map((await planAhead(ports, request, addresses)).map((run) => [run.address, run]));
+  return (address) => runs.get(address)?.result;
+}
+
+/**
+ * The output with each value filled in that the plan knows. Its readers still run after the steps that gave the value.
+ * A value that the `reviewed` plan did not know stays a reference, so that an interrupted apply plans the same steps.
+ */
+export function withResults(output: Output, results: Results, reviewed?: Json): Output {
+  const value = mapLeaves(output.value, (leaf, keys) => {
+    const unknown = leaf as Value;
+    if (!isUnknown(unknown) || String(memberAt(reviewed, keys)).includes('(known after apply: ')) return leaf;
+    const { value, errors } = resolveOutput({ ...output, value: unknown }, results);
+    return errors.length === 0 && isKnown(value) ? value : leaf;
+  }) as Value;
+  const after = [...(output.after ?? []), ...referencesIn(output.value).map(({ address }) => address)];
+  return { ...output, value, after: [...new Set(after)] };
+}
+
+/** Whether the error says that a value must be known before the apply. */
+export function needsKnownValue({ code }: Diagnostic): boolean {
+  return code === 'STATIC_REQUIRED' || code === 'TEMPLATE_DECIDES';
+}
+
+/** The steps whose input waits for a result of another stack, by itself or through a read step of its own stack. */
+export function awaitingOtherStacks({ steps }: Playbook, isRead: (step: Step) => boolean): readonly Step[] {
+  const byAddress = new Map(steps.map((step) => [step.address, step]));
+  const isOfOther = (step: Step, address: string) => byAddress.get(address)?.selectedStack !== step.selectedStack;
+  const readsOther = (step: Step | undefined) =>
+    step !== undefined && isRead(step) && step.dependsOn.some((address) => isOfOther(step, address));
+  return steps.filter((step) =>
+    referencesIn({ input: step.input, ...step.modifiers }).some(
+      ({ address }) => isOfOther(step, address) || readsOther(byAddress.get(address)),
+    ),
+  );
+}
+
+/**
+ * Plans the steps of `awaitingOtherStacks`, and returns an error for each that can't be planned before the other stack
+ * is applied. Throws DiagnosticError if the playbooks have only other mistakes.
+ */
+export async function unplannable(
+  ports: EnginePorts,
+  request: PlanRequest,
+  steps: readonly Step[],
+): Promise<readonly Diagnostic[]> {
+  const addresses = new Set<string | null>(steps.map(({ address }) => address));
+  const isDecisive = (found: Diagnostic) => needsKnownValue(found) && addresses.has(found.address);
+  try {
+    const runs = await planAhead(
+      ports,
+      request,
+      steps.map(({ address }) => address),
+    );
+    return runs.flatMap((run) => [...run.diagnostics, ...lateName(run)]).filter(isDecisive);
+  } catch (error) {
+    const decisive = diagnosticsOf(error).filter(isDecisive);
+    if (decisive.length === 0) throw error;
+    return decisive;
+  }
+}
+
+/** The inputs that hold a resource's own name, possibly after that of its parent. */
+const NAME_INPUTS = ['name', 'display_name'];
+
+/** A parent or a member may be unknown in a plan. A reviewer must see the resource's own name. */
+function lateName(run: StepRun): readonly Diagnostic[] {
+  const { step } = run.item;
+  if (run.kind !== 'ensure' || run.urn !== null) return [];
+  return NAME_INPUTS.flatMap((key) => {
+    const name = step.input[key];
+    if (!isUnknown(name)) return [];
+    const { parts } = name;
+    const last = parts?.slice(parts.findLastIndex((part) => typeof part === 'string' && part.includes('/')) + 1);
+    const [awaited] = (last ?? name.refs).filter((part) => typeof part !== 'string');
+    if (
+      awaited === undefined ||
+      !run.dependencies.some(({ address, result }) => address === awaited.address && !result.complete)
+    )
+      return [];
+    const detail = `"${key}" names the resource, and waits for ${referenceText(awaited)}.`;
+    return run.locate(diagnostic('TEMPLATE_DECIDES', detail, { source: positionOf(step, `input.${key}`) }));
+  });
+}

@@ -1,0 +1,37 @@
+// The parts of a plan's or an apply's view that only `--all` and `--stacks` have.
+import type { Plan, PlanStep } from '../../core/documents/plan.ts';
+import { escapeText } from '../text.ts';
+import { type EntrySection, entry, type Line, list } from './view.ts';
+
+type OfStacks<Step> = Pick<Plan, 'stacks' | 'deferred' | 'undeclared' | 'output_changes'> & {
+  readonly steps: readonly Step[];
+};
+
+/** A line for each stack. `countsOf` words the part of the report that is the stack's own. */
+export function stackLines<Step extends PlanStep>(
+  { stacks, deferred, steps, undeclared, output_changes = [] }: OfStacks<Step>,
+  countsOf: (own: Pick<OfStacks<Step>, 'steps' | 'undeclared' | 'output_changes'>) => string,
+): readonly Line[] {
+  if (deferred === undefined) return [];
+  const lineOf = (name: string) => {
+    const isOwn = ({ stack }: { readonly stack: string | null }) => stack === name;
+    const own = {
+      steps: steps.filter(isOwn),
+      undeclared: undeclared.filter(isOwn),
+      output_changes: output_changes.filter(isOwn),
+    };
+    return `  ${escapeText(name)}: ${countsOf(own)}`;
+  };
+  return [...stacks.map(lineOf), ...deferred.map(({ stack }) => `  ${escapeText(stack)}: deferred`)];
+}
+
+export function deferredSection({ deferred = [] }: Pick<Plan, 'deferred'>): EntrySection {
+  const entries = deferred.map(({ stack, reason }) =>
+    entry(escapeText(stack), { status: 'doubtful', rule: 'deferred', text: 'deferred', remarks: [escapeText(reason)] }),
+  );
+  return list('Deferred stacks', 'warning', entries);
+}
+
+export function deferredNames({ deferred = [] }: Pick<Plan, 'deferred'>): string {
+  return escapeText(deferred.map(({ stack }) => stack).join(', '));
+}
