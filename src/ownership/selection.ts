@@ -29,7 +29,7 @@ export function isNameOf(ownership: Ownership, named: Named, word: string, { sta
   const isStep = localWords(withinStack(word, stacks && stack), playbook).some(
     (local) => isWithin(step, local) || isWithin(stepNameOf({ step }), local),
   );
-  return isStep || ownership.keyOf(word) === ownership.keyOf(urn);
+  return isStep || ownership.keyOf(ownership.urnMeantBy(word)) === ownership.keyOf(urn);
 }
 
 /** The word itself, and also the word without its prefix if it starts with `<playbook>/`. */

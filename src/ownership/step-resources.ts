@@ -1,15 +1,21 @@
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import type { OwnershipCatalogue } from '../core/steps/catalogue.ts';
 import type { ActionSpec, Declaration } from '../core/steps/resource.ts';
 import { localAddress, type Step } from '../core/steps/step.ts';
 import {
+  displayObject,
+  isJsonObject,
   isKnown,
+  type Json,
+  jsonEquals,
   objectOf,
   type Reference,
   referencesIn,
   resolveValue,
   unknownsIn,
+  type Value,
   type ValueObject,
 } from '../core/values/value.ts';
 import { isRenamable, type Ownership, placeOf } from './identity.ts';
@@ -22,6 +28,8 @@ export interface LinkedStep {
   readonly spec: ActionSpec;
   readonly declaration: Declaration;
   readonly stack: string | null;
+  /** The `metadata.name` of the step's playbook. */
+  readonly playbook?: string;
   /**
    * Set if the step's identity depends on read steps that have not answered yet: the addresses of those read steps.
    * Until they answer, `declaration` is only a stand-in.
@@ -46,6 +54,12 @@ export class StepResources {
   /** The step's URN. Null if the URN contains the id of another step's resource, and the log does not have that id. */
   urnOf(item: LinkedStep): string | null {
     if (item.declaration.urn !== null) return item.declaration.urn;
+    const { urnInside } = item.declaration;
+    const outer = this.#steps.get(urnInside?.address ?? '');
+    if (outer !== undefined) {
+      const start = this.urnOf(outer);
+      return start && start + urnInside?.suffix;
+    }
     const desired = this.#withIds(item, (other) => this.#idOf(other) ?? this.#deletedIdOf(other));
     const urn = isKnown(desired) ? item.catalogue.urnOf(item.declaration, desired) : null;
     return urn === null || this.#ownership.entryOf(urn) !== null ? urn : (this.#withNumber(item, urn) ?? urn);
@@ -78,9 +92,37 @@ export class StepResources {
     if (known !== undefined) return known;
     const urn = this.urnOf(item);
     const byUrn = urn === null ? null : this.#ownership.entryOf(urn, stackName(item.stack));
-    const owned = byUrn ?? this.#byPlace(item, {}) ?? this.formerOf(item);
+    const owned = byUrn ?? this.#byPlace(item, {}) ?? this.formerOf(item) ?? this.#belowPath(item);
     this.#owned.set(item.step.address, owned);
     return owned;
+  }
+
+  /** A folder below a path that was not looked up, as in a playbook that is only loaded, is the one that its step recorded. */
+  #belowPath(item: LinkedStep): Owned | null {
+    const { aliasSuffix, lookups, desired, fields } = item.declaration;
+    if (aliasSuffix === undefined) return null;
+    const isPlaced = lookups === undefined && isKnown(this.#withIds(item, (other) => this.#idOf(other)));
+    const owned = isPlaced ? null : this.#ownership.model.owned.get(this.recordedUrn(item) ?? '');
+    const names = Object.keys(desired).filter((key) => fields[key] !== 'movable');
+    return owned && names.every((key) => desired[key] === objectOf(owned.lastDesired)[key]) ? owned : null;
+  }
+
+  /**
+   * The URN that the step recorded last under its address, unless a known part of its identity has changed since. The
+   * resource may have been deleted.
+   */
+  recordedUrn(item: LinkedStep): string | null {
+    const { desired, fields, lookups = [] } = item.declaration;
+    const isResolved = (value: Value = null) => isKnown(value) && !lookups.includes(String(value));
+    const identity = Object.keys(desired).filter((key) => fields[key] === 'identity' && isResolved(desired[key]));
+    const isOfStep = (one: Owned | ProviderFact, type: string, values: Json | undefined) =>
+      isRecordOf(item, one, type) &&
+      identity.every((key) => !isJsonObject(values) || jsonEquals(values[key], displayObject(desired)[key]));
+    const { owned, tombstones } = this.#ownership.model;
+    const entry =
+      [...owned.values()].findLast((one) => isOfStep(one, one.resourceType, one.lastDesired)) ??
+      [...tombstones.values()].findLast((one) => isOfStep(one, one.resource_type, one.desired));
+    return entry?.urn ?? null;
   }
 
   /**
@@ -134,6 +176,11 @@ export class StepResources {
   #deletedIdOf(item: LinkedStep): string | undefined {
     return this.#ownership.model.tombstones.get(this.urnOf(item) ?? '')?.resource_id;
   }
+}
+
+export function isRecordOf(item: LinkedStep, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {
+  const isOfStep = step === localAddress(item.step) && (playbook ?? '') === (item.playbook ?? playbook ?? '');
+  return isOfStep && stack === stackName(item.stack) && type === item.spec.resourceType;
 }
 
 /**

@@ -79,7 +79,7 @@ export async function startPlanning(
   const seen = asSeenBy(log.model, stacksOfPlaybooks([playbook], options), older);
   const model = { ...seen, isEphemeral: (stack: string) => stack === playbook.ephemeralStack };
   const logged = new Ownership(ports.catalogues, withoutMovedValues(model, playbook.steps));
-  const prepared = withKeysOf(logged, offline);
+  const prepared = withKeysOf(logged, offline, log.openIntents);
   const resources = new StepResources(logged, prepared.declared);
   const questions = [...prepared.steps.values()].flatMap((item) => {
     const { spec } = item;

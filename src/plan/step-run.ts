@@ -259,7 +259,11 @@ export class StepRun {
    */
   get urn(): string | null {
     const { catalogue, declaration } = this.item;
-    return declaration.urn ?? catalogue.urnOf(declaration, this.desired);
+    const { urn, urnInside } = declaration;
+    if (urn !== null) return urn;
+    const outer = urnInside && this.dependencies.find(({ address }) => address === urnInside.address);
+    if (urnInside === undefined || outer === undefined) return catalogue.urnOf(declaration, this.desired);
+    return outer.urn && outer.urn + urnInside.suffix;
   }
 
   /**

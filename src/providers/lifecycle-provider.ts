@@ -102,7 +102,9 @@ export type ReadResult =
 
 /** The reads of one phase, such as a plan. Steps share them, so each is sent once. */
 export interface ReadSession {
-  /** Replaces names that only the cloud can resolve (`folders/by-display-name/X`) by ids. */
+  /** The id for one of a declaration's `lookups`. Null if there is none; `resolve` then says why. */
+  lookUp?(declaration: Declaration, name: string): Promise<string | null>;
+  /** Replaces the names that were not looked up before the plan, such as a path in another step's result, by ids. */
   resolve(target: Target): Promise<Resolution>;
   observe(target: Target): Promise<ComparedObservation>;
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;

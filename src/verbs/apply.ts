@@ -74,7 +74,7 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     ...recorded,
     ...creating.map(({ intent }) => addressIn(intent.stack, intent.address)),
   ]);
-  const planned = await planAsConfirmed(confirm, planning, log, (from) =>
+  const planned = await planAsConfirmed(request, planning, log, (from) =>
     planVerb({ ...from, alreadyWritten }, request.verb),
   );
   emitSummary(ports, planned.plan);

@@ -1,29 +1,19 @@
 import { advice, type Hint, hintText, infra } from '../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { phraseText } from '../core/steps/phrases.ts';
-import { localAddress, playbooksIn } from '../core/steps/step.ts';
-import {
-  displayObject,
-  isJsonObject,
-  isKnown,
-  type Json,
-  jsonEquals,
-  type Reference,
-  referencesIn,
-  undecidedIn,
-} from '../core/values/value.ts';
+import { playbooksIn } from '../core/steps/step.ts';
+import { displayObject, referencesIn } from '../core/values/value.ts';
 import { Containment } from '../ownership/containment.ts';
 import type { Candidate, Container, Deletion } from '../ownership/deletion.ts';
 import { ownedReader, type ReadOwned } from '../ownership/gone.ts';
-import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
+import type { Ownership, ResourceKey } from '../ownership/identity.ts';
 import { readLiveGuards } from '../ownership/live-guards.ts';
 import { readSessions } from '../ownership/readers.ts';
 import type { Reason } from '../ownership/retention.ts';
-import { StepResources, shiftedPosition } from '../ownership/step-resources.ts';
+import { isRecordOf, shiftedPosition } from '../ownership/step-resources.ts';
 import type { Planning } from '../plan/context.ts';
-import { readAsDeclared } from '../plan/decide/live-steps.ts';
+import { liveStepsOf, readAsDeclared } from '../plan/decide/live-steps.ts';
 import { resolveInterruptedCreates } from '../plan/deletion/interrupted-creates.ts';
 import { type DeletionPlan, planDeletions, verdictOf } from '../plan/deletion/plan-deletions.ts';
 import { notPruned } from '../plan/deletion/removals.ts';
@@ -64,70 +54,26 @@ export async function intendDestroy(planning: Planning): Promise<Planning> {
 
 async function ensuredResources(planning: Planning, ownership: Ownership): Promise<Teardowns> {
   const { prepared: base } = planning;
-  const resources = new StepResources(ownership, base.declared);
-  const all = new Map<string, Teardown>();
-  for (const address of base.order) {
-    const item = base.steps.get(address);
-    if (item?.spec.kind !== 'ensure' || item.held !== null) continue;
-    const byIds = resources.ownedOf(item);
-    const recorded = byIds === null ? await urnByResults(item, planning, ownership) : null;
-    const urn = recorded ?? resources.urnOf(item);
-    const owned = recorded === null ? byIds : ownership.entryOf(recorded);
-    const tombstone = owned === null ? (ownership.model.tombstones.get(urn ?? '') ?? null) : null;
-    const why = shiftedPosition(item, owned);
-    all.set(address, { item, urn, owned, tombstone, verdict: why && { kind: 'blocked', why } });
-  }
-  return all;
-}
-
-/** The logged URN of a step whose name holds a result that the log lacks, such as a sink's writer or a read's answer. */
-async function urnByResults(item: PreparedStep, planning: Planning, ownership: Ownership): Promise<string | null> {
-  const { declaration } = item;
-  const { declared } = planning.prepared;
-  if (declaration.urn !== null || isRenamable(declaration)) return null;
-  if (isNamedByRead(item, declared)) {
-    // The read may mean another resource than at the last apply. So the step's own fact counts only if the read fails.
-    const live = await liveUrn(item, planning);
-    if (live === null) return recordedUrn(item, ownership);
-    return ownership.entryOf(live) !== null || ownership.model.tombstones.has(live) ? live : null;
-  }
-  const isInLog = ({ address, path, tailOf = path }: Reference) =>
-    tailOf === 'resource.name' && declared.get(address)?.spec.generic === undefined;
-  if (referencesIn(declaration.desired).every(isInLog) && undecidedIn(declaration.desired).length === 0) return null;
-  // The fact has a former address if the step was renamed or moved into a module. The live result then tells the URN.
-  const urn = recordedUrn(item, ownership);
-  if (urn !== null) return urn;
-  const moved = await liveUrn(item, planning);
-  return moved !== null && planning.ownership.entryOf(moved) !== null ? moved : null;
+  const live = liveStepsOf({ ...planning, ownership });
+  const items = base.order.flatMap((address) => base.steps.get(address) ?? []);
+  const teardowns = items
+    .filter(({ spec, held }) => spec.kind === 'ensure' && held === null)
+    .map(async (item): Promise<[string, Teardown]> => {
+      const located = await live.locate(item);
+      const { owned } = located;
+      const tombstone = owned === null ? (ownership.model.tombstones.get(located.urn ?? '') ?? null) : null;
+      // A resource that the log does not know is only read, by the name that its step has.
+      const urn = (owned ?? tombstone) === null ? live.resources.urnOf(item) : located.urn;
+      const why = shiftedPosition(item, owned);
+      return [item.step.address, { item, urn, owned, tombstone, verdict: why && { kind: 'blocked', why } }];
+    });
+  return new Map(await Promise.all(teardowns));
 }
 
 function isNamedByRead({ declaration }: PreparedStep, declared: Prepared['declared']): boolean {
   if (declaration.urn !== null) return false;
   const others = referencesIn(declaration.desired).flatMap(({ address }) => declared.get(address) ?? []);
   return others.some((other) => other.spec.kind === 'read' || isNamedByRead(other, declared));
-}
-
-async function liveUrn({ step, catalogue, declaration }: PreparedStep, planning: Planning): Promise<string | null> {
-  if (planning.prepared.options.offline) return null;
-  return catalogue.urnOf(declaration, (await readAsDeclared(planning, step.address)).desired);
-}
-
-function isRecordOf(item: PreparedStep, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {
-  const isOfStep = step === localAddress(item.step) && (playbook ?? '') === item.playbook;
-  return isOfStep && stack === stackName(item.stack) && type === item.spec.resourceType;
-}
-
-/** The resource that the step recorded under its address. */
-function recordedUrn(item: PreparedStep, { model }: Ownership): string | null {
-  const { desired, fields } = item.declaration;
-  const identity = Object.keys(desired).filter((key) => fields[key] === 'identity' && isKnown(desired[key] ?? null));
-  const isOfStep = (one: Owned | ProviderFact, type: string, values: Json | undefined) =>
-    isRecordOf(item, one, type) &&
-    identity.every((key) => !isJsonObject(values) || jsonEquals(values[key], displayObject(desired)[key]));
-  const entry =
-    [...model.owned.values()].findLast((one) => isOfStep(one, one.resourceType, one.lastDesired)) ??
-    [...model.tombstones.values()].findLast((one) => isOfStep(one, one.resource_type, one.desired));
-  return entry?.urn ?? null;
 }
 
 /** Warns of each owned resource that a step recorded while its read gave another name. No step deletes it. */

@@ -19,7 +19,7 @@ import { displayObject, type Json } from '../core/values/value.ts';
 import { resolveAliases } from '../ownership/aliases.ts';
 import { contestedWarning } from '../ownership/claims.ts';
 import { ownedEntries } from '../ownership/entries.ts';
-import { hasOtherId, isNameTaken, isRenamable, Ownership } from '../ownership/identity.ts';
+import { hasOtherId, isNameTaken, Ownership } from '../ownership/identity.ts';
 import { byUrn } from '../ownership/orphans.ts';
 import {
   openReader,
@@ -84,7 +84,7 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
   const isOfStack = (item: { readonly stack: string | null }) => stack === null || stackName(item.stack) === stack;
   const model = withoutMovedValues(state.model, request.playbook?.steps ?? []);
   const logged = new Ownership(request.catalogues, model);
-  const playbook = request.playbook && (await withEarlyReads(request, logged, request.playbook));
+  const playbook = request.playbook && (await withEarlyReads(request, logged, request.playbook, sessions));
   const playbooks = playbook === null ? [] : [playbook];
   const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
   const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(item)).map(declaredSubject));
@@ -194,12 +194,12 @@ function ownedSubject(
   return { urn, stack, step, author: owned, declaredUrn: null, desired, owned, declaration, observe };
 }
 
-async function declaredSubject({ item, urn, owned, locate, observe }: DeclaredResource): Promise<Subject> {
+async function declaredSubject({ item, urn, locate, observe }: DeclaredResource): Promise<Subject> {
   const { catalogue, declaration, step } = item;
   const desired = displayObject(declaration.desired);
-  const live = owned === null && (urn === null || isRenamable(declaration)) ? await locate() : null;
+  const located = await locate();
   return {
-    urn: (owned ?? live?.owned)?.urn ?? urn ?? live?.urn ?? catalogue.urnOf(declaration, desired) ?? step.address,
+    urn: located.owned?.urn ?? located.urn ?? catalogue.urnOf(declaration, desired) ?? step.address,
     stack: stackName(item.stack),
     step: step.address,
     author: { step: printAddress(step.segments), playbook: item.playbook },

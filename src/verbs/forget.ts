@@ -76,7 +76,8 @@ async function previewOf(ports: ForgetPorts, request: ForgetRequest): Promise<Fo
 
 function ownedEntry({ catalogues }: ForgetPorts, state: LogState, request: ForgetRequest): Owned {
   const { urn, stack } = request;
-  const owned = new Ownership(catalogues, state.model).entryOf(urn, stack);
+  const ownership = new Ownership(catalogues, state.model);
+  const owned = ownership.entryOf(ownership.urnMeantBy(urn), stack);
   const running = state.openIntents.find(({ intent, isRunning }) => isRunning && intent.urn === (owned?.urn ?? urn));
   if (running !== undefined) {
     const detail = `${runningRequest(running, running.intent.urn)}.`;

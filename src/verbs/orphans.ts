@@ -139,10 +139,15 @@ async function outdatedAmong(resources: readonly DeclaredResource[], ownership: 
 /** Reads the cloud only for URNs that contain an id that the log does not have. */
 async function declarationsOf(resources: readonly DeclaredResource[]): Promise<Declarations> {
   const located = resources.map(async (resource) => {
-    if (resource.urn !== null || isRenamable(resource.item.declaration)) return resource;
-    const { urn, why } = await resource.locate();
-    if (urn === null) throw unidentified(resource, why);
-    return { ...resource, urn };
+    const { urn, owned, why } = await resource.locate();
+    // `addRenamed` checks the other kinds, if an orphan is of their type.
+    const mustKnow = resource.urn === null && !isRenamable(resource.item.declaration);
+    if (mustKnow && (urn === null || why !== null)) throw unidentified(resource, why);
+    // The step's own fact stands in for a path that can't be looked up, but the path may have been edited since.
+    const seen =
+      owned !== null && owned.urn !== urn && resource.item.declaration.lookups ? await resource.observe() : null;
+    if (seen?.kind === 'unreadable' && seen.why.code === 'NOT_FOUND') throw unidentified(resource, seen.why);
+    return { item: resource.item, urn, owned };
   });
   const declared: Declarations = { resources, urns: new Set(), resourceIds: new Set(), places: [] };
   for (const { item, urn, owned } of await Promise.all(located)) {
@@ -166,8 +171,6 @@ async function addRenamed(declared: Declarations, ownership: Ownership, stack: s
       const seen = await resource.observe();
       if ('why' in seen) throw unidentified(resource, seen.why);
       if (seen.kind === 'present' && seen.id !== null) declared.resourceIds.add(seen.id);
-      const { owned } = await resource.locate();
-      if (owned !== null) declared.urns.add(owned.urn);
     });
   await Promise.all(reads);
 }

@@ -41,6 +41,21 @@ export interface WithLive {
  */
 export type StoppedBy = (desired: JsonObject, other: JsonObject) => Diagnostic | null;
 
+export type Overlap = 'same' | 'some' | 'none';
+
+/** A step that changes an existing resource, with that resource's cloud id. */
+export interface PlannedUpdate {
+  readonly declaration: Declaration;
+  readonly desired: ValueObject;
+  readonly id: string | null;
+  readonly isMove: boolean;
+  /**
+   * The read names this step in `depends_on`. That may state a side effect which no provider knows, as a cluster's
+   * update has on its instance groups.
+   */
+  readonly isStated: boolean;
+}
+
 /** The catalogue of each provider, by the provider's name. */
 export type Catalogues<Part = ProviderCatalogue> = ReadonlyMap<string, Part>;
 
@@ -87,6 +102,11 @@ export interface OwnershipCatalogue {
    * the log has for a cloud id.
    */
   canonicalUrn?(urn: string, urnsOf: (id: string) => readonly string[]): string;
+  /**
+   * Returns a test for whether an earlier release would have given this URN to an owned resource. `withId` finds that
+   * resource's containers in the log. Null if releases had no other URNs of this form.
+   */
+  aliasTestOf?(urn: string, withId: (id: string) => readonly Placed[]): ((owned: Placed) => boolean) | null;
   /**
    * Finds the part of a URN that has two spellings, such as a project's id or number. Null if there is no such part.
    */
@@ -208,6 +228,11 @@ export interface PlanCatalogue extends DangerCatalogue {
    * Undefined leaves it to the default rule: a plain reference may wait, and a computed expression may not.
    */
   mayWait?(declaration: Declaration, field: string, value: Value): boolean | undefined;
+  /**
+   * What a planned update can change of a read step's result: it updates the `same` resource that the step reads, may
+   * change `some` other part of the result, or changes `none`. Default: `some`.
+   */
+  overlapOf?(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap;
   /** Checks the values that were still unknown during `link`, now that other steps' results have filled them in. */
   validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[];
   /**

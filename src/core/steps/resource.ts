@@ -108,6 +108,12 @@ export interface Declaration {
    * Null for a read step, and while the URN needs a value that is not known yet, such as a folder's id. See `urnOf`.
    */
   readonly urn: string | null;
+  /** Set if the URN is that of another step with this suffix, and that step's URN is not known yet. */
+  readonly urnInside?: { readonly address: string; readonly suffix: string };
+  /** Set if releases gave the resource other URNs. All of those end in this text. See ownership/released-urns.ts. */
+  readonly aliasSuffix?: string;
+  /** The names in the input that only the cloud can resolve, such as a folder's path, and that have no id yet. */
+  readonly lookups?: readonly string[];
   /** The normalised values of the fields that the step manages. A value that another step's result gives is unknown. */
   readonly desired: ValueObject;
   /** Inputs that are not fields of the resource: `was`, `undelete`, `labels_authoritative`. */

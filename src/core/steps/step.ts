@@ -151,6 +151,10 @@ export interface Step {
   readonly inputWithReferences?: () => ValueObject;
   /** Set if `input` contains the answers of read steps that were run before the plan. */
   readonly earlyReads?: EarlyReads;
+  /** The cloud's ids for the names in `Declaration.lookups`, once they were looked up. */
+  readonly lookedUp?: ReadonlyMap<string, string>;
+  /** The step's references are resolved as releases up to 0.5.0 did, so that a plan of theirs can be confirmed. */
+  readonly hasOlderReferences?: true;
   /** The values of the `MODIFIER_KEYS`, such as `create_only`, that stand beside `input` in the step's `tool`. */
   readonly modifiers?: ValueObject;
   /** The real values of the secrets that `input` shows as redacted. */
@@ -315,6 +319,11 @@ export function playbooksIn(playbook: Playbook): readonly Playbook[] {
 /** Finds the part of a joined playbook that a step is of. */
 export function isPartOf({ name, selectedStack }: Playbook, step: Step): boolean {
   return name === (step.playbook ?? name) && selectedStack === step.selectedStack;
+}
+
+/** Whether a plan of the first step's playbook alone has the other step too. */
+export function isOfSamePlaybook(step: Step, other: Step): boolean {
+  return step.playbook === other.playbook && step.selectedStack === other.selectedStack;
 }
 
 /** The step's address without its `prefix`. Facts and derived resource names use this local address. */

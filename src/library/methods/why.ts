@@ -28,7 +28,9 @@ export async function why(call: Call, { subject }: { readonly subject: string })
       ? []
       : [...(await loggedSteps(parts, stack)), ...(await declaredSteps(call, workspace, owners))];
     const urns = [subject, ...urnsOfStep(steps, subject)];
-    const aliases = owners.flatMap((ownership) => urns.flatMap((urn) => ownership.spellingsOf(urn)));
+    const aliases = owners.flatMap((ownership) =>
+      urns.flatMap((urn) => ownership.spellingsOf(ownership.urnMeantBy(urn))),
+    );
     const rows = await historyOf(parts, [...urns, ...aliases], stack);
     return { entries: historyEntries(rows, workspace.config.env), diagnostics: first.diagnostics };
   });

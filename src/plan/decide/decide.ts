@@ -84,6 +84,7 @@ export async function decideStep(context: PlanContext, run: Deciding, reading: R
       decide(run, 'read');
       return run.publish(reading.resource);
     case 'deferred':
+      if (reading.stable !== undefined) run.result = { ...NO_RESULT, stable: reading.stable };
       return decide(run, 'read');
     case 'nothing_to_read':
       run.present = false;

@@ -58,14 +58,9 @@ function isWithin(path: string, outer: string): boolean {
  * only credentials are missing.
  */
 export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) => boolean): void {
-  const { catalogue, declaration, step } = run.item;
+  const { step } = run.item;
   if (run.kind === 'read' || isKnown(run.desired) || run.urn !== null) return;
-  const shown = displayObject(run.desired);
-  const errors = Object.entries(run.desired).flatMap(([field, value]) => {
-    const late = referencesIn(value).filter(isLate);
-    if (late.length === 0 || catalogue.urnOf(declaration, { ...shown, [field]: value }) !== null) return [];
-    const mayWait = catalogue.mayWait?.(declaration, field, value) ?? undecidedIn(value).length === 0;
-    if (mayWait) return [];
+  const errors = lateIdentities(run.item, run.desired, isLate).map(({ field, late }) => {
     const sources = [...new Set(late.map(referenceText))].join(', ');
     const detail = `"${field}" identifies the resource, so the plan must know it. It waits for ${sources}.`;
     const hint = `take the value from workload, or apply ${late[0]?.address} first with --target`;
@@ -74,6 +69,20 @@ export function refuseLateIdentity(run: DeclaredStep, isLate: (ref: Reference) =
     return diagnostic('TEMPLATE_DECIDES', detail, { hint, source });
   });
   throwErrors(errors);
+}
+
+/** The fields of `desired` that identify the resource and may not wait, with the late results that they are made of. */
+export function lateIdentities(
+  { catalogue, declaration }: PreparedStep,
+  desired: ValueObject,
+  isLate: (ref: Reference) => boolean,
+): readonly { readonly field: string; readonly late: readonly Reference[] }[] {
+  return Object.entries(desired).flatMap(([field, value]) => {
+    const late = referencesIn(value).filter(isLate);
+    if (late.length === 0 || (catalogue.mayWait?.(declaration, field, value) ?? undecidedIn(value).length === 0))
+      return [];
+    return catalogue.urnOf(declaration, { ...displayObject(desired), [field]: value }) === null ? { field, late } : [];
+  });
 }
 
 /** The error for a step whose resource is identified by a read step that can't be answered yet. */

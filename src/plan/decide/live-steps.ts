@@ -1,10 +1,18 @@
 import { causeOf, type Diagnostic, isError } from '../../core/diagnostics.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, stackName } from '../../core/log/fold.ts';
 import type { Catalogues } from '../../core/steps/catalogue.ts';
 import type { ComparedObservation } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type Playbook } from '../../core/steps/step.ts';
-import { isKnown, type Json, once, referencesIn, type ValueObject } from '../../core/values/value.ts';
-import { isNameTaken, type Ownership } from '../../ownership/identity.ts';
+import {
+  isKnown,
+  type Json,
+  once,
+  type Reference,
+  referencesIn,
+  undecidedIn,
+  type ValueObject,
+} from '../../core/values/value.ts';
+import { isNameTaken, isRenamable, type Ownership } from '../../ownership/identity.ts';
 import {
   type CloudAccess,
   declaredTarget,
@@ -36,6 +44,13 @@ interface LiveRequest extends Pick<Target, 'peers'> {
    * or if another resource has its name. "Not visible" for the resource itself is still returned as that.
    */
   readonly hiddenIsAbsent?: boolean;
+}
+
+/** The resource that a step means. `why` is the error of a read that would have told. */
+interface Located {
+  readonly urn: string | null;
+  readonly owned: Owned | null;
+  readonly why: Diagnostic | null;
 }
 
 const ABSENT: ComparedObservation = { kind: 'absent' };
@@ -97,6 +112,41 @@ export class LiveSteps {
       { ...target, desired: run.desired, pending, peers, deletedId: run.deletedId, urnsOf },
       sessionOf,
     );
+  }
+
+  /**
+   * Finds the resource that an ensure step means. The playbook and the log tell that, unless the URN holds a value that
+   * the log lacks, such as a read's answer or a sink's writer. Then the cloud tells, as it does in a plan. If the cloud
+   * can't, it is the resource that the step recorded last.
+   */
+  readonly locate = once(async (item: PreparedStep): Promise<Located> => {
+    const { ownership, prepared } = this.#request;
+    const { catalogue, declaration } = item;
+    const logged = { urn: this.resources.urnOf(item), owned: this.resources.ownedOf(item), why: null };
+    // The log may have a folder under another URN, which only its parent's id leads to.
+    const mayBeElsewhere =
+      declaration.lookups !== undefined || (isRenamable(declaration) && !isKnown(declaration.desired));
+    if (logged.owned !== null || (declaration.urn !== null && !mayBeElsewhere)) return logged;
+    if (logged.urn !== null && ownership.model.tombstones.has(logged.urn)) return logged;
+    const found = prepared.options.offline ? null : await this.resolve(item);
+    const urn = found?.kind === 'ready' ? catalogue.urnOf(declaration, found.target.desired) : null;
+    if (found?.kind === 'ready' && urn !== null) {
+      const owned = ownership.entryOf(urn, stackName(item.stack)) ?? this.resources.ownedAt(item, found.target.desired);
+      return { urn, owned, why: null };
+    }
+    const recorded = this.#needsCloud(item) ? this.resources.recordedUrn(item) : null;
+    const why = found?.kind === 'unreadable' ? found.why : null;
+    return { urn: recorded ?? logged.urn, owned: recorded === null ? null : ownership.entryOf(recorded), why };
+  });
+
+  /** False if the step refers only to the ids of resources that the log would have if they existed. */
+  #needsCloud({ declaration: { desired, lookups } }: PreparedStep): boolean {
+    const isInLog = ({ address, path, tailOf = path }: Reference) => {
+      const other = this.#request.prepared.declared.get(address);
+      const isLogged = other?.spec.kind === 'ensure' && other.spec.generic === undefined;
+      return tailOf === 'resource.name' && isLogged && !this.#needsCloud(other);
+    };
+    return lookups !== undefined || undecidedIn(desired).length > 0 || !referencesIn(desired).every(isInLog);
   }
 
   /**
@@ -175,6 +225,13 @@ export async function liveResults(
 /** One reader for each plan, so that a parent that several steps share is read only once. */
 const LIVE_STEPS = new WeakMap<Planning, LiveSteps>();
 
+export function liveStepsOf(planning: Planning): LiveSteps {
+  const access = accessOfSteps(planning.ports);
+  const live = LIVE_STEPS.get(planning) ?? new LiveSteps({ ...planning, access, hiddenIsAbsent: true });
+  LIVE_STEPS.set(planning, live);
+  return live;
+}
+
 /**
  * Reads the resource of the ensure step at `address` without planning that step. It uses the step's auth and the name
  * that the step declares now, not the name in the log. Returns the read, and the step's values with references and
@@ -187,9 +244,7 @@ export async function readAsDeclared(
 ): Promise<{ desired: ValueObject; seen: ComparedObservation }> {
   const item = planning.prepared.declared.get(address);
   if (item === undefined) throw new TypeError(`${address} is not a step of the playbook`);
-  const access = accessOfSteps(planning.ports);
-  const live = LIVE_STEPS.get(planning) ?? new LiveSteps({ ...planning, access, hiddenIsAbsent: true });
-  LIVE_STEPS.set(planning, live);
+  const live = liveStepsOf(planning);
   const resolved = await live.resolve(item);
   if (resolved.kind === 'unreadable') return { desired: item.declaration.desired, seen: await live.observe(item) };
   const { desired } = resolved.target;
@@ -206,11 +261,7 @@ export interface DeclaredResource {
   /** The resource's URN as far as the playbook and the log tell it, without any read. Null if they are not enough. */
   readonly urn: string | null;
   readonly owned: Owned | null;
-  /**
-   * Finds `urn` and `owned` by reading the resource's parents from the cloud. If such a read fails, `why` has its
-   * error.
-   */
-  locate(): Promise<{ readonly urn: string | null; readonly owned: Owned | null; readonly why: Diagnostic | null }>;
+  locate(): Promise<Located>;
   observe(): Promise<ComparedObservation>;
 }
 
@@ -245,11 +296,6 @@ export function declaredResources(
     urn: resources.urnOf(item),
     owned: resources.ownedOf(item),
     observe: () => live.observe(item),
-    locate: async () => {
-      const found = await live.resolve(item);
-      if (found.kind === 'unreadable') return { urn: null, owned: null, why: found.why };
-      const { declaration, desired } = found.target;
-      return { urn: item.catalogue.urnOf(declaration, desired), owned: resources.ownedAt(item, desired), why: null };
-    },
+    locate: () => live.locate(item),
   }));
 }

@@ -2,31 +2,24 @@
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
-import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
-import {
-  displayObject,
-  isKnown,
-  type Json,
-  type JsonObject,
-  type Reference,
-  referencesIn,
-} from '../../core/values/value.ts';
+import { displayObject, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
 import { isEntry, ownedEntries } from '../../ownership/entries.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import type { OpenedProvider, ReadSession, Target } from '../../providers/lifecycle-provider.ts';
+import type { OpenedProvider, Target } from '../../providers/lifecycle-provider.ts';
 import type { PlanContext } from '../context.ts';
 import { addDeletionRisks, clearObstacles } from '../deletion/obstacles.ts';
 import { isPruning } from '../deletion/undeclared.ts';
 import { findByNonce, type IntentEvidence, traceOperation } from '../intents/evidence.ts';
 import { checkGuardOffline, isConverging } from '../prepare/prepare.ts';
-import type { DecidedStep, DeclaredStep, StepRun } from '../step-run.ts';
+import type { DeclaredStep, StepRun } from '../step-run.ts';
 import { blockingDependency, lacksAuth, plannedSteps } from './dependencies.ts';
 import { dropLateLabels, refuseLateIdentity } from './late-results.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { withContainersMark } from './namesakes.ts';
+import { isNotThereYet, type ReadStepReading, sendRead } from './read-steps.ts';
 
 /** A provider that can't be used, because the plan is offline or the step's auth does not work. */
 export type Unusable = Extract<OpenedProvider, { kind: 'unusable' }>;
@@ -50,12 +43,7 @@ export type Reading =
   | { readonly kind: 'awaits_identity' }
   /** The step is authoritative and lists no member, so it has no grant of its own to read. */
   | { readonly kind: 'names_nobody' }
-  /** A read step got this answer. */
-  | { readonly kind: 'answered'; readonly resource: Json }
-  /** A read step was not sent, because it is held or because it must wait for a write of the apply. */
-  | { readonly kind: 'deferred' }
-  /** A read step was not sent, because it depends on a resource that is absent and that this plan does not create. */
-  | { readonly kind: 'nothing_to_read' };
+  | ReadStepReading;
 
 /**
  * Fills in the step's references and display names, and then reads its resource. If no read can or need be sent, as
@@ -121,20 +109,6 @@ async function observeJudged(context: PlanContext, run: StepRun, opened: OpenedP
   run.desired = desired;
   run.observation = seen;
   return { kind: 'observed', evidence: { seen, finding: null } };
-}
-
-/**
- * Sends a read step now, so that other steps can use its result. The read is `deferred` instead if the step is held, if
- * its input is not known yet, or if a dependency will be written or could not be read. There is `nothing_to_read` if a
- * dependency's resource is absent and this plan does not create it.
- */
-async function sendRead(run: StepRun, session: ReadSession): Promise<Reading> {
-  if (run.dependencies.some(staysAbsent)) return { kind: 'nothing_to_read' };
-  const waits = run.dependencies.some((other) => hasPendingWrite(other) || other.change === 'unknown');
-  if (run.held !== null || waits || !isKnown(run.desired)) return { kind: 'deferred' };
-  const answer = await session.read(run.item.declaration, run.desired);
-  if (answer.kind === 'failed') return { kind: 'refused', why: [answer.why] };
-  return { kind: 'answered', resource: answer.resource };
 }
 
 /**
@@ -208,16 +182,4 @@ function historyOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned): 
   const isOurs = owned.stack === run.stack && run.kind === 'ensure';
   const mayPrune = isConverging(prepared) && run.item.reconcile !== 'adopt';
   return { memory: owned.memory, isOurs, prunes: mayPrune && isPruning(prepared, owned) };
-}
-
-function isNotThereYet(run: DecidedStep): boolean {
-  return CHANGE_TRAITS[run.change].makesResource || staysAbsent(run);
-}
-
-/**
- * Whether the step's resource is absent and this plan will not create it: an adoption found nothing, or a read step
- * depends on such an adoption.
- */
-function staysAbsent({ present, item, kind }: DecidedStep): boolean {
-  return present === false && (item.reconcile === 'adopt' || kind === 'read');
 }

@@ -1,13 +1,19 @@
+import { DiagnosticError } from '../../core/diagnostics.ts';
 import type { DigestEntry, DigestInput } from '../../core/documents/plan.ts';
 import { mapLeaves, memberAt } from '../../core/paths.ts';
 import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { undeclaredValues } from '../../core/secrets/named-values.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
+import type { Step } from '../../core/steps/step.ts';
 import { displayObject, type Json, type JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { hasOlderClaims } from '../../ownership/claims.ts';
 import { type Planning, startPlanning } from '../context.ts';
+import { prepareWithReads } from '../decide/early-reads.ts';
 import type { PlanRun } from '../plan-run.ts';
+import type { ApplyRequest, EnginePorts } from '../ports.ts';
+import type { PreparedStep } from '../prepare/link.ts';
+import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { dependsOnNewerRules, refuseLateExpressions } from './older-late-values.ts';
 import { hashForDigest } from './values.ts';
@@ -19,16 +25,24 @@ import { hashForDigest } from './values.ts';
  * - Releases up to 0.3.0 counted only the claim of the last stack that wrote a resource.
  * - Releases up to 0.4.0 knew only the identifiers of an updated resource, and blocked each step with a late
  *   expression.
+ * - Releases up to 0.5.0 had a folder's path in URNs, and ordered and deferred reads by other rules.
  */
 export async function planAsConfirmed(
-  confirm: string,
+  request: ApplyRequest,
   planning: Planning,
   log: LogState,
   plan: (from: Planning) => Promise<PlanRun>,
 ): Promise<PlanRun> {
+  const { confirm } = request;
   const today = await plan(planning);
   if (today.plan.digest === confirm) return today;
-  const { ports, prepared } = planning;
+  const ports = { ...planning.ports, emit: () => undefined };
+  const withOlderReferences = await preparedAsReleased(ports, request, planning.prepared);
+  const prepared = withOlderReferences ?? planning.prepared;
+  if (withOlderReferences !== null) {
+    const asReleased = await plan(await startPlanning(ports, prepared, log));
+    if (asReleased.plan.digest === confirm) return asReleased;
+  }
   const claims = [
     ...([...today.steps.values()].some(dependsOnNewerRules) ? [undefined] : []),
     ...(hasOlderClaims(log.model) ? (['ignored'] as const) : []),
@@ -36,10 +50,26 @@ export async function planAsConfirmed(
   for (const olderClaims of claims) {
     const older = await startPlanning(ports, prepared, log, olderClaims);
     const olderLateValues = { refuseExpressions: refuseLateExpressions };
-    const asReleased = await plan({ ...older, olderLateValues, ports: { ...ports, emit: () => undefined } });
+    const asReleased = await plan({ ...older, olderLateValues });
     if (asReleased.plan.digest === confirm) return asReleased;
   }
   return today;
+}
+
+/** Null if the older rules for references can make no difference, or refuse the playbook. */
+async function preparedAsReleased(ports: EnginePorts, request: ApplyRequest, { declared, options }: Prepared) {
+  const mayDiffer = ({ spec, step, declaration }: PreparedStep) =>
+    spec.kind === 'read' ||
+    step.lookedUp !== undefined ||
+    (step.playbook !== undefined && declaration.needs.length > 0);
+  if (options.stacks !== undefined || ![...declared.values()].some(mayDiffer)) return null;
+  const steps = request.playbook.steps.map((step): Step => ({ ...step, hasOlderReferences: true }));
+  try {
+    return await prepareWithReads(ports, { ...request, playbook: { ...request.playbook, steps } });
+  } catch (error) {
+    if (error instanceof DiagnosticError) return null;
+    throw error;
+  }
 }
 
 /**

@@ -27,7 +27,9 @@ export function recordedDependencies({ kind, item, dependencies }: DeclaredStep)
     return stated.has(address) && spec.isGrant !== true;
   };
   const found = new Set(dependencies.filter(isRecorded));
-  for (const run of found) if (run.kind === 'read') for (const behind of run.dependencies) found.add(behind);
+  for (const run of found)
+    if (run.kind === 'read')
+      for (const behind of run.dependencies) if (!run.item.soft?.includes(behind.address)) found.add(behind);
   // The stack alone would not know the steps of another stack.
   const own = [...found].filter((run) => run.item.step.selectedStack === item.step.selectedStack);
   const urns = own.flatMap((run) => (run.kind === 'ensure' ? (run.urn ?? []) : []));

@@ -135,7 +135,10 @@ export function linkSteps({ catalogues, options, verb }: LinkRequest, steps: rea
       ...(reads && { awaitedReads: reads }),
     });
   }
-  for (const item of withSoftDependencies([...items.values()])) items.set(item.step.address, item);
+  // Under `exec`, a read that is written before a write shows the resource as it was.
+  const softOf = ({ spec, step, declaration }: PreparedStep) =>
+    spec.kind === 'read' && (verb === 'exec' || step.hasOlderReferences) ? [] : (declaration.softDependsOn ?? []);
+  for (const item of withSoftDependencies([...items.values()], softOf)) items.set(item.step.address, item);
   const { keys, diagnostics: misused } = linkKeys(items);
   for (const key of keys) items.set(key.step.address, key);
   const remaining = found.filter((one) => !(isRefusedResult(one) && awaited.has(one.address ?? '')));

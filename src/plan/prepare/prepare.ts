@@ -6,8 +6,10 @@ import { namedUrls } from '../../core/steps/services.ts';
 import type { PartialPlaybook, Playbook, Step } from '../../core/steps/step.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { once } from '../../core/values/value.ts';
+import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { lacksLogicalId, withLoggedKeys } from '../../ownership/keys.ts';
+import { withReleasedUrns } from '../../ownership/released-urns.ts';
 import type { EnginePorts, VerbOptions } from '../ports.ts';
 import { cycles, duplicateUrns, impossibleReferences, refusedAuthorities } from './checks.ts';
 import { graphOf, type Linked, type LinkRequest, linkSteps, nodeOf, type PreparedStep, whyHeld } from './link.ts';
@@ -95,12 +97,12 @@ export function prepare(
 }
 
 /**
- * Returns `prepared` with the log's URN on each step whose input alone does not give that URN. There are two such
- * cases: a key without a `logical_id`, such as a service account's key; and an edited resource that the log has under
- * its first URN, such as a group membership whose roles have changed. All other steps are unchanged.
+ * Returns `prepared` with the log's URN on each step whose input alone does not give that URN. There are three such
+ * cases: a key without a `logical_id`, such as a service account's key; an edited resource that the log has under its
+ * first URN, such as a group membership whose roles have changed; and a folder under a URN of an earlier release.
  */
-export function withKeysOf(ownership: Ownership, prepared: Prepared): Prepared {
-  const declared = withLoggedKeys(prepared.declared, ownership);
+export function withKeysOf(ownership: Ownership, prepared: Prepared, open: readonly OpenIntent[] = []): Prepared {
+  const declared = withLoggedKeys(withReleasedUrns(prepared.declared, ownership, open), ownership);
   if (declared === prepared.declared) return prepared;
   return { ...prepared, declared, steps: new Map([...declared].filter(([address]) => prepared.steps.has(address))) };
 }

@@ -3,6 +3,7 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
+import { isAliasOf } from '../../ownership/released-urns.ts';
 import { localWords } from '../../ownership/selection.ts';
 import type { LinkRequest, StepNode } from './link.ts';
 
@@ -56,5 +57,6 @@ export function unknownTargets(steps: readonly Selectable[], words: readonly str
 export function isNamed({ step, playbook, declaration }: Selectable, word: string): boolean {
   const inStack = withinStack(word, step.selectedStack);
   if (word === declaration?.urn || (inStack !== null && (word === step.address || inStack === step.name))) return true;
+  if (declaration !== undefined && isAliasOf(declaration, word)) return true;
   return localWords(inStack, playbook).some((local) => isMeantBy(step.segments, local));
 }

@@ -33,6 +33,7 @@ import { memberMayWait } from './link/late-members.ts';
 import { link } from './link/link.ts';
 import { usageIndex } from './link/name-index.ts';
 import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
+import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
@@ -100,6 +101,7 @@ export const googleCatalogue: ProviderCatalogue = {
   successionOf: (resourceType) => SUCCESSORS.get(resourceType),
   stoppedBy: (resourceType) => RULE_BOOK.ofKind(resourceType).order?.stoppedBy,
   canonicalUrn,
+  aliasTestOf: (urn, withId) => RESOURCES.flatMap((kind) => kind.aliasTestOf?.(urn, withId) ?? [])[0] ?? null,
   namedWithin,
   traitsOf: once((resourceType) => ({ ...USUAL_TRAITS, ...definitionOf(resourceType, '')?.traits })),
   dataStateOf: (resourceType, fields) => dataStateOf(RULE_BOOK.ofKind(resourceType), fields),
@@ -110,6 +112,7 @@ export const googleCatalogue: ProviderCatalogue = {
   },
   mayWait: ({ action }, field, value) =>
     action.isGrant && field === 'member' ? memberMayWait(action, value) : undefined,
+  overlapOf: overlapOfUpdate,
   validateResolved,
   complete,
   placesOf,

@@ -1,6 +1,6 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { ProviderCatalogue } from '../../core/steps/catalogue.ts';
+import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
 import type {
   ChangeContext,
   Declaration,
@@ -111,6 +111,7 @@ export const yandexCatalogue: ProviderCatalogue = {
     takesAlong: [],
   }),
   withGuardOff,
+  overlapOf,
   validateResolved,
   complete,
   defer,
@@ -121,6 +122,19 @@ export const yandexCatalogue: ProviderCatalogue = {
   readRequests,
   fromForeign: (_resourceType, urn, desired) => ({ urn, desired }),
 };
+
+/** A child, such as a secret's version, may show in its parent. */
+function overlapOf(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap {
+  const { definition, verb } = actionNamed(read.declaration.action.name);
+  const updated = kindOf(update.declaration.action.resourceType);
+  const unrelated = update.isStated ? 'some' : 'none';
+  if (updated.child !== undefined) return 'some';
+  if (definition === null ? !updated.isBasic : updated !== definition) return unrelated;
+  if (verb !== 'get')
+    return read.declaration.options['folder_id'] === update.declaration.options['folder_id'] ? 'some' : unrelated;
+  const names = [update.id, ...(updated.nameAsId === undefined ? [] : [update.desired['name']])];
+  return names.includes(textAt(read.desired, 'id')) ? 'same' : unrelated;
+}
 
 function traitsOf(resourceType: string): ResourceTraits {
   const {

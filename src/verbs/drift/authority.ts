@@ -37,7 +37,7 @@ async function findUnallowedGrants(
   sessions: Sessions,
 ): Promise<FoundGrants> {
   const ownership = new Ownership(request.catalogues, request.state.model);
-  const answered = await withEarlyReads(request, ownership, playbook);
+  const answered = await withEarlyReads(request, ownership, playbook, sessions);
   const { prepared, live } = openLiveSteps(request, ownership, answered, sessions);
   const resolve = async (item: PreparedStep) => {
     const resolved = await live.resolve(item);

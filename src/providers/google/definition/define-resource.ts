@@ -1,6 +1,6 @@
 import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import type { StoppedBy } from '../../../core/steps/catalogue.ts';
+import type { OwnershipCatalogue, StoppedBy } from '../../../core/steps/catalogue.ts';
 import type {
   ActionSpec,
   ChangeContext,
@@ -186,6 +186,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly placeKey?: string;
   /** Replaces references to other steps by names that are known before those steps run. */
   readonly linkSteps?: (desired: ValueObject, stepAt: (address: string) => LinkedStep | undefined) => ValueObject;
+  /** Set if earlier releases gave this kind's resources other URNs. */
+  readonly aliasTestOf?: OwnershipCatalogue['aliasTestOf'];
   /** Set for the kind that `placeKey` refers to. */
   readonly nesting?: {
     /** The resource's segment in a path of display names, and in its URN. */

@@ -4,12 +4,14 @@ import { diagnostic } from '../../../core/diagnostics.ts';
 import { SOURCES } from '../../../core/secrets/secret-sources.ts';
 import type { FieldRule } from '../../../core/steps/resource.ts';
 import type { DeclaredResult, ResultShape } from '../../../core/steps/result-shape.ts';
+import type { Step } from '../../../core/steps/step.ts';
 import { type JsonObject, objectOf, once } from '../../../core/values/value.ts';
 import { type InputField, uncheckedField } from '../../kit/inputs.ts';
 import type { ActionDefinition } from '../definition/define-resource.ts';
+import { withPathsAsReferences } from '../definition/folder-paths.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
-import { parseStep, shortInputs, type Verb, writtenAs } from './input/parse.ts';
+import { parseStep, shortInputs, type Verb, type Written, writtenAs } from './input/parse.ts';
 import { type ApiKind, type Collection, isFoundByFact, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
@@ -47,7 +49,7 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     ...(verb === 'ensure' && issued !== undefined && { secrets: { issued: `resource.${issued.field}` } }),
     ...(verb === 'describe' && hasPayload && { secrets: { hasPayload } }),
     parse: (step) => {
-      const { desired, problems } = parseStep(api, verb, step);
+      const { desired, problems } = parseStep(api, verb, withPaths(api, verb, step));
       const isValid = problems.every(({ isFormat }) => isFormat);
       const fields = isValid ? fieldRules(resourceOf(api, desired)) : {};
       return { desired, problems, fields, options: {} };
@@ -59,6 +61,17 @@ export function actionsOf(api: ApiKind): ActionDefinition[] {
     },
     read: (desired, reads) => (verb === 'list' ? list : describe)(resourceOf(api, desired), reads),
   }));
+}
+
+/** A delete step without a guard may repeat a fact in which a release has recorded a path's text. */
+function withPaths(api: ApiKind, verb: Verb, step: Step): Written {
+  if (verb === 'delete' && step.guard?.requireOrg == null) return step;
+  const patterns = () => api.collections().flatMap(({ pattern, parentPattern }) => [pattern, parentPattern]);
+  const { input, modifiers, lookedUp } = step;
+  return {
+    input: withPathsAsReferences(input, patterns, lookedUp),
+    modifiers: modifiers && withPathsAsReferences(modifiers, patterns, lookedUp),
+  };
 }
 
 /** Of every version, because the action alone does not tell which one a step uses. */

@@ -1,5 +1,13 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
-import { isUnknown, type Reference, textAt, type Unknown, type Value } from '../../../core/values/value.ts';
+import {
+  isUnknown,
+  type Reference,
+  textAt,
+  type Unknown,
+  unknownOf,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { GENERIC_KINDS, RULE_BOOK } from '../actions.ts';
 import { Field } from '../generic/model/field.ts';
@@ -39,6 +47,20 @@ export function idsAsLinks({ step, spec }: Pick<Draft, 'step' | 'spec'>, draftAt
     const hint = `write resource.selfLink in place of resource.id, or the resource's name${name && `: ${name}`}`;
     return stepDiagnostic(step, { code: 'ID_AS_LINK', path, detail, hint });
   });
+}
+
+/**
+ * Where a name starts with a Compute step's `name` or `id`, as a rule's does with `policy: "{{ steps.p.resource.name }}"`,
+ * takes that step's link. The other two lack the path that a name needs.
+ */
+export function withLinkAsHolder({ desired, spec }: Pick<Draft, 'desired' | 'spec'>, draftAt: Drafts): ValueObject {
+  const { name } = desired;
+  const [first, ...rest] =
+    (spec.generic !== undefined && isUnknown(name) && name.parts?.filter((part) => part !== '')) || [];
+  if (typeof first !== 'object' || !/^resource\.(?:name|id)$/.test(first.path)) return desired;
+  const holder = draftAt(first.address)?.spec;
+  if (holder?.service !== spec.service || RULE_BOOK.ofService(spec.service).hasNumericIds !== true) return desired;
+  return { ...desired, name: unknownOf([{ ...first, path: 'resource.selfLink' }, ...rest]) };
 }
 
 function idReference({ parts, refs, template }: Unknown, isCompute: (address: string) => boolean) {

@@ -3,10 +3,13 @@ import type { Declaration, InputProblem } from '../../../core/steps/resource.ts'
 import { isKnown, mapAt, omit, type ValueObject } from '../../../core/values/value.ts';
 import { readInput } from '../../kit/inputs.ts';
 import { actionNamed } from '../actions.ts';
+import { strayPaths } from '../definition/folder-paths.ts';
 import { displayPath } from '../definition/inputs.ts';
 
 export function validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
   const { action, resource } = actionNamed(declaration.action.name) ?? {};
+  const stray = declaration.action.kind === 'delete' ? [] : strayPaths(omit(desired, [resource?.placeKey ?? '']));
+  if (stray.length > 0) return stray;
   if (action?.reparse !== undefined) return action.reparse(desired).problems.filter(({ isDoubt }) => !isDoubt);
   const certain = readLate(declaration, desired).problems.filter(({ isFormat }) => !isFormat);
   if (certain.length > 0) return certain;

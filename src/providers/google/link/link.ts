@@ -3,27 +3,21 @@ import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { SOURCES, sourcesOf } from '../../../core/secrets/secret-sources.ts';
 import type { Declaration, FormatStrictness, LinkResult } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
-import {
-  displayObject,
-  isUnknown,
-  mapAt,
-  omit,
-  textAt,
-  type Value,
-  type ValueObject,
-} from '../../../core/values/value.ts';
+import { displayObject, isUnknown, omit, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type LinkProblem, readInput } from '../../kit/inputs.ts';
 import { type DraftResult, draftAll, stepDiagnostic } from '../../kit/linking.ts';
 import { actionNamed, type GoogleAction } from '../actions.ts';
-import type { LinkedStep, ParsedInput } from '../definition/define-resource.ts';
+import type { ParsedInput } from '../definition/define-resource.ts';
+import { strayPaths } from '../definition/folder-paths.ts';
 import { hasNoMember } from '../definition/grant-inputs.ts';
 import { displayPath, withOrganizationAsParent } from '../definition/inputs.ts';
 import { withLogicalId } from '../generic/keys/logical-id.ts';
 import { readWithoutMember, withAuthority } from './authority.ts';
-import { idsAsLinks } from './compute-ids.ts';
+import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
+import { type Identity, identitiesOf, withIds } from './identities.ts';
 import { lateMemberProblems } from './late-members.ts';
 import { Order } from './order.ts';
-import { type Draft, declaredTree, FolderResolver, folderName, isFolder } from './places.ts';
+import { type Draft, FolderResolver } from './places.ts';
 
 /** Reads the inputs of all steps and ties them together: places, URNs, order. */
 export function link(
@@ -43,8 +37,8 @@ export function link(
       diagnostics.push(linkDiagnostic(found, draft.step, strictness(draft.step)));
   }
   const order = new Order(drafts, places);
-  const urns = urnsOf(drafts, places);
-  const declarations = drafts.map((draft) => withAuthority(declare(draft, urns.get(draft) ?? null, places, order)));
+  const identities = identitiesOf(drafts, places);
+  const declarations = drafts.map((draft) => withAuthority(declare(draft, identities.get(draft), places, order)));
   return { declarations: new Map(withSecretModels(declarations).map((one) => [one.address, one])), diagnostics };
 }
 
@@ -68,7 +62,8 @@ function parseStep(step: Step, strictness: FormatStrictness): DraftResult<Parsed
   const { action, spec, resource } = named;
   const parsed = withSecrets(parseOnce(action, step) ?? parseInput(named, step), named, step);
   const { desired, options, fields } = parsed;
-  const problems = [...parsed.problems, ...logicalIdProblems(named, step, desired)];
+  const stray = spec.kind === 'delete' ? [] : strayPaths(omit(desired, [resource?.placeKey ?? '']));
+  const problems = [...parsed.problems, ...stray, ...logicalIdProblems(named, step, desired)];
   const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
   if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
   return { draft: { step, address: step.address, spec, resource, desired, options, fields }, diagnostics };
@@ -147,27 +142,28 @@ function linkDiagnostic(problem: LinkProblem, step: Step, strictness: FormatStri
   return stepDiagnostic(step, { ...problem, code: problem.isDoubt === true ? 'DOUBTFUL_VALUE' : code });
 }
 
-function draftOf(parsed: ParsedStep, stepAt: (address: string) => LinkedStep | undefined): Draft {
+function draftOf(parsed: ParsedStep, stepAt: (address: string) => ParsedStep | undefined): Draft {
   const { resource } = parsed;
-  const desired = resource?.linkSteps?.(parsed.desired, stepAt) ?? parsed.desired;
+  const desired = resource?.linkSteps?.(parsed.desired, stepAt) ?? withLinkAsHolder(parsed, stepAt);
   const place = desired[resource?.placeKey ?? ''];
   const folderReference = isUnknown(place) ? place : displayPath(String(place));
   // Extended in place: a spread with new keys is slow, and there may be 100,000 steps.
   return Object.assign(parsed, { desired, folderReference, project: resource?.order.project?.(desired) ?? '' });
 }
 
-function declare(draft: Draft, urn: string | null, places: FolderResolver, order: Order): Declaration {
-  const { address, resource, spec, options, fields } = draft;
-  const desired = places.resolve(draft).desired ?? draft.desired;
-  const tree = hasLivePath(draft, desired) ? declaredTree(draft) : null;
+function declare(draft: Draft, identity: Identity | undefined, places: FolderResolver, order: Order): Declaration {
+  const { address, resource, spec, fields } = draft;
+  const { desired, options, lookups } = withIds(draft, places);
   const logicalId = draft.step.logicalId ?? undefined;
   return {
     address,
     action: spec,
-    urn: withLogicalId(urn, logicalId),
+    ...identity,
+    urn: withLogicalId(identity?.urn ?? null, logicalId),
     ...(logicalId !== undefined && { logicalId }),
+    ...(lookups.length > 0 && { lookups }),
     desired,
-    options: tree === null ? options : { ...options, organization: tree },
+    options,
     fields,
     secrets: draft.step.secrets,
     dependsOn: order.inferredFor(draft),
@@ -175,25 +171,4 @@ function declare(draft: Draft, urn: string | null, places: FolderResolver, order
     needs: order.containersOf(draft),
     batchKey: spec.kind === 'read' ? null : (resource?.batchKey?.(desired) ?? null),
   };
-}
-
-/** Whether the step's place, or its former one, is a path of display names that only the cloud can resolve. */
-function hasLivePath({ resource, options }: Draft, desired: ValueObject): boolean {
-  const parents = [textAt(desired, resource?.placeKey ?? ''), textAt(mapAt(options, 'was'), 'parent')];
-  return parents.some((parent) => displayPath(parent) !== null);
-}
-
-/** A folder inside another declared folder extends that folder's URN, so no id is needed. */
-function urnsOf(drafts: readonly Draft[], places: FolderResolver): ReadonlyMap<Draft, string | null> {
-  const urns = new Map<Draft, string | null>();
-  const urnOf = (draft: Draft) => {
-    const { folder, desired = draft.desired } = places.resolve(draft);
-    if (folder === undefined || !isFolder(draft)) return draft.resource?.urn(desired) ?? null;
-    // Folders that contain each other get none.
-    const outer = urns.get(folder) ?? null;
-    return outer === null ? null : `${outer}/${folderName(draft)}`;
-  };
-  for (const draft of drafts.filter(({ spec }) => spec.kind !== 'read'))
-    for (const one of places.chainTo(draft, urns)) urns.set(one, urnOf(one));
-  return urns;
 }

@@ -2,8 +2,10 @@ import { append, groupBy } from '../../../core/graph.ts';
 import { isMap, textAt } from '../../../core/values/value.ts';
 import type { Stage } from '../definition/define-resource.ts';
 import { InferredEdges } from './edges.ts';
+import { withIds } from './identities.ts';
 import { alsoUsedBy, byName, parentOf, preparersOf, usedBy } from './name-index.ts';
 import { type Draft, declaredTree, type FolderResolver, isEnsure, isFolder } from './places.ts';
+import { overlapOf } from './read-overlap.ts';
 
 const PROJECT_STAGES: readonly Stage[] = ['creation', 'billing', 'apis', 'access'];
 
@@ -42,7 +44,9 @@ export class Order {
     this.#orderDeletesByName(written.filter(isDelete));
     this.#orderSiblingDeletes(written.filter(isDelete));
     if (written.some(isGrantAboveProjects)) this.#orderGrants(written);
-    if (written.some(isRead)) this.#orderReads(written);
+    if (!written.some(isRead)) return;
+    this.#orderReads(written);
+    this.#awaitWrites(written);
   }
 
   /** The addresses that a step needs, without those that it names itself. */
@@ -64,7 +68,8 @@ export class Order {
   #orderFolders(drafts: readonly Draft[]): void {
     const innermost = new Set(drafts.filter((draft) => isDelete(draft) && isFolder(draft)));
     for (const draft of drafts) {
-      const { folder } = this.#places.resolve(draft);
+      const { folder, used = [] } = this.#places.resolve(draft);
+      for (const one of used) this.#edges.add(draft, one);
       if (folder !== undefined && isEnsure(folder)) {
         this.#containers.set(draft, folder);
         this.#edges.add(draft, folder);
@@ -217,6 +222,19 @@ export class Order {
           this.#edges.addUnlessCyclic(draft, changer);
       // A move also changes the list of the former parent.
       if (isMap(options['was'])) append(changers, `${spec.resourceType}:${textAt(options['was'], 'parent')}`, draft);
+    }
+  }
+
+  /** A read also waits for its project, its API and the steps that ensure what it reads, wherever they are written. */
+  #awaitWrites(drafts: readonly Draft[]): void {
+    const linked = (draft: Draft) => ({ ...draft, desired: withIds(draft, this.#places).desired });
+    const ensures = groupBy(drafts.filter(isEnsure).map(linked), ({ spec }) => spec.service);
+    const apis = byName(drafts.filter((draft) => isEnsure(draft) && stageOf(draft) === 'apis'));
+    for (const read of drafts.filter(isRead)) {
+      const subject = linked(read);
+      const writes = (ensures.get(read.spec.service) ?? []).filter((write) => overlapOf(subject, write) !== 'none');
+      for (const one of [this.#projects.get(read.project) ?? [], usedBy(read, apis), writes].flat())
+        append(this.#soft, read, one.address);
     }
   }
 

@@ -1,9 +1,19 @@
 import { groupBy } from '../../../core/graph.ts';
+import { eachLeaf } from '../../../core/paths.ts';
 import type { ActionSpec, Declaration } from '../../../core/steps/resource.ts';
-import type { Step } from '../../../core/steps/step.ts';
-import { display, isUnknown, textAt, type Unknown, unknownOf, type ValueObject } from '../../../core/values/value.ts';
-import { type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
+import { isOfSamePlaybook, type Step } from '../../../core/steps/step.ts';
+import {
+  display,
+  isUnknown,
+  type Reference,
+  textAt,
+  type Unknown,
+  unknownOf,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import { type InputPath, type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
+import { pathsIn, withFolders } from '../definition/folder-paths.ts';
 import { displayPath } from '../definition/inputs.ts';
 
 /** A step whose input was read, before it has its place and order. */
@@ -19,7 +29,9 @@ export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'option
 interface FolderResolution {
   /** The step that ensures or deletes the folder. */
   readonly folder?: Draft;
-  /** Set if a path of display names became a reference to that step. */
+  /** The steps that ensure the folders whose paths are in the other fields of a generic kind. */
+  readonly used?: readonly Draft[];
+  /** Set if a path of display names became a reference to a step. */
   readonly desired?: ValueObject;
   readonly problem?: LinkProblem;
 }
@@ -41,10 +53,11 @@ export class FolderResolver {
 
   resolve(draft: Draft): FolderResolution {
     const { folderReference: to } = draft;
-    if (to === null) return {};
+    if (to === null && draft.spec.generic === undefined) return {};
     if (!this.#places.has(draft)) {
       this.#places.set(draft, RESOLVING);
-      this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft, to));
+      if (to === null) this.#places.set(draft, this.#inFields(draft));
+      else this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft, to));
     }
     return this.#places.get(draft) ?? {};
   }
@@ -60,10 +73,11 @@ export class FolderResolver {
     return [...chain].reverse();
   }
 
-  /** A key for the step's place: the folder's step, or the text as written. */
+  /** A key for the step's place: the folder's step, else its id, else the text as written. */
   keyOf(draft: Draft): string | null {
     const { folder } = this.resolve(draft);
-    return folder === undefined ? textAt(draft.desired, placeKey(draft)) || null : `step:${folder.address}`;
+    const written = textAt(draft.desired, placeKey(draft));
+    return folder === undefined ? (draft.step.lookedUp?.get(written) ?? written) || null : `step:${folder.address}`;
   }
 
   /** The step's organisation, if the playbook or the guard names it. */
@@ -92,23 +106,47 @@ export class FolderResolver {
 
   #byPath(draft: Draft, names: readonly string[]): FolderResolution {
     const [key, tree] = [placeKey(draft), declaredTree(draft)];
-    if (tree === null) return { problem: noTree(key, textAt(draft.desired, key)) };
+    if (tree === null) return { problem: noTree([key], textAt(draft.desired, key)) };
     const matches = this.#matching(draft, names, tree);
     const [folder] = matches;
     if (folder === undefined) return {};
-    if (matches.length > 1) return { problem: ambiguous(key, textAt(draft.desired, key), matches) };
+    if (matches.length > 1) return { problem: ambiguous([key], textAt(draft.desired, key), matches) };
     if (folder.spec.kind === 'delete') return { folder };
     const id = unknownOf([{ address: folder.address, path: 'resource.name' }]);
     return { folder, desired: { ...draft.desired, [key]: id } };
   }
 
-  /** The folder steps whose path ends in these names. A match from the top of the organisation wins. */
+  #inFields(draft: Draft): FolderResolution {
+    const paths = pathsIn(draft.desired);
+    if (paths.length === 0) return {};
+    const tree = declaredTree(draft);
+    const used: Draft[] = [];
+    const references = new Map<string, Reference>();
+    for (const path of paths) {
+      const hint = "Pin one with guard.require_org, or write the folder's id.";
+      if (tree === null) return { problem: { ...noTree(placeOfPath(draft, path), path), hint, isFormat: false } };
+      const matches = this.#matching(draft, displayPath(path) ?? [], tree);
+      if (matches.length > 1) return { problem: ambiguous(placeOfPath(draft, path), path, matches) };
+      const folder = matches.find(isEnsure);
+      if (folder === undefined) continue;
+      used.push(folder);
+      references.set(path, { address: folder.address, path: 'resource.name' });
+    }
+    return { used, desired: withFolders(draft.desired, references) };
+  }
+
+  /**
+   * The folder steps whose path ends in these names. A step of the same playbook wins, so that other playbooks in the
+   * plan can't change what the path means. Next, a match from the top of the organisation wins.
+   */
   #matching(draft: Draft, names: readonly string[], tree: string): readonly Draft[] {
-    const candidates = (this.#byName.get(names.at(-1) ?? '') ?? []).filter((folder) => {
+    const all = (this.#byName.get(names.at(-1) ?? '') ?? []).filter((folder) => {
       if (folder === draft || (this.treeOf(folder) ?? tree) !== tree) return false;
       const path = [...(displayPath(this.#rootOf(folder)) ?? []), ...this.chainTo(folder).map(folderName)];
       return names.every((name, index) => path.at(index - names.length) === name);
     });
+    const own = all.filter((folder) => isOwn(draft, folder));
+    const candidates = own.length > 0 ? own : all;
     // A folder may have both an ensure and a delete step, one of them held. The ensure counts.
     const byParent = groupBy(candidates, (folder) => JSON.stringify(folder.desired[placeKey(folder)]));
     const distinct = [...byParent.values()].flatMap((same) => same.find(isEnsure) ?? same.slice(0, 1));
@@ -122,7 +160,21 @@ export class FolderResolver {
 export const isEnsure = ({ spec }: Draft) => spec.kind === 'ensure';
 export const isFolder = ({ resource, spec }: Draft) => resource?.nesting !== undefined && spec.kind !== 'read';
 export const folderName = ({ resource, desired }: Draft) => resource?.nesting?.nameOf(desired) ?? '';
-const placeKey = ({ resource }: Draft) => resource?.placeKey ?? '';
+export const placeKey = ({ resource }: Draft) => resource?.placeKey ?? '';
+
+/** Whether the step would have this folder's step in its plan if its playbook were planned alone. */
+export function isOwn({ step }: Draft, folder: Draft): boolean {
+  return step.hasOlderReferences === true || isOfSamePlaybook(step, folder.step);
+}
+
+/** Where the playbook has written this path. */
+function placeOfPath({ step }: Draft, path: string): InputPath {
+  const places: InputPath[] = [];
+  eachLeaf({ ...step.input, '..': step.modifiers ?? {} }, (leaf, keys) => {
+    if (typeof leaf === 'string' && leaf.includes(path)) places.push(keys);
+  });
+  return places[0] ?? [];
+}
 
 /** The organisation that the step itself or its guard names. */
 export function declaredTree({ options, step }: Draft): string | null {
@@ -131,13 +183,13 @@ export function declaredTree({ options, step }: Draft): string | null {
 }
 
 /** Counts as a format problem, so that a dry step of `exec` only warns. */
-export function noTree(key: string, value: string): LinkProblem {
+export function noTree(path: InputPath, value: string): LinkProblem {
   const detail = `"${value}" is looked up below an organisation, and none is named.`;
   const hint = 'Add "organization: <number>" to the input, or pin one with guard.require_org.';
-  return { ...problem([key], detail, 'MISSING_KEY', hint), isFormat: true };
+  return { ...problem(path, detail, 'MISSING_KEY', hint), isFormat: true };
 }
 
-function ambiguous(key: string, value: string, matches: readonly Draft[]): LinkProblem {
+function ambiguous(path: InputPath, value: string, matches: readonly Draft[]): LinkProblem {
   const detail = `"${value}" fits several folders of this playbook: ${matches.map(({ address }) => address).join(', ')}.`;
-  return problem([key], detail, 'AMBIGUOUS', 'Write the path from the organisation down, or refer to the step.');
+  return problem(path, detail, 'AMBIGUOUS', 'Write the path from the organisation down, or refer to the step.');
 }

@@ -1,20 +1,22 @@
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { hideLike } from '../../../core/secrets/secret-places.ts';
-import type { Observation } from '../../../core/steps/resource.ts';
+import type { Declaration, Observation } from '../../../core/steps/resource.ts';
 import { display, listAt, textAt } from '../../../core/values/value.ts';
 import { compared } from '../../kit/change.ts';
 import { about } from '../../kit/linking.ts';
 import type { ReadSession, Resolution, Target } from '../../lifecycle-provider.ts';
 import { actionNamed, kindOf } from '../actions.ts';
 import { googleCatalogue } from '../catalogue.ts';
+import { pathsIn, withFolders } from '../definition/folder-paths.ts';
 import { displayPath } from '../definition/inputs.ts';
 import { ancestryOf, checkGuardLive } from '../guard.ts';
 import { noTree } from '../link/places.ts';
 import { lookUpFolder } from '../reads/folder-path.ts';
-import type { Reads } from '../reads/reads.ts';
+import { type Answer, type Reads, valueOr } from '../reads/reads.ts';
 
 export function openGoogleSession(reads: Reads): ReadSession {
   return {
+    lookUp: async (declaration, path) => valueOr<string | null>(await lookUp(declaration, path, reads), null),
     resolve: (target) => resolve(target, reads),
     observe: async (target) => compared(await observe(target, reads), target, googleCatalogue),
     read: async (declaration, desired) => {
@@ -42,21 +44,26 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   return { ...seen, blockers: [...seen.blockers, ...blockers] };
 }
 
-/** Looks up paths of display names, and normalises values that came from other steps' results. */
-async function resolve(target: Target, reads: Reads): Promise<Resolution> {
-  const { declaration } = target;
-  if (declaration.action.generic !== undefined) return { kind: 'resolved', desired: target.desired };
-  const resource = actionNamed(declaration.action.name)?.resource;
-  const desired = { ...target.desired, ...resource?.normalize?.(target.desired) };
-  const key = resource?.placeKey;
-  const names = key === undefined ? null : displayPath(textAt(desired, key));
-  if (key === undefined || names === null) return { kind: 'resolved', desired };
-  const tree = textAt(declaration.options, 'organization');
-  if (tree === '') {
-    const { code, detail, hint = null } = noTree(key, textAt(desired, key));
-    return { kind: 'failed', why: about(declaration, diagnostic(code, detail, { hint })) };
+/** Looks up the paths that are left, and normalises values that came from other steps' results. */
+async function resolve({ declaration, desired: given }: Target, reads: Reads): Promise<Resolution> {
+  const resource = declaration.action.generic === undefined ? actionNamed(declaration.action.name)?.resource : null;
+  const desired = resource == null ? given : { ...given, ...resource.normalize?.(given) };
+  const key = resource?.placeKey ?? '';
+  const place = textAt(desired, key);
+  const ids = new Map<string, string>();
+  for (const path of displayPath(place) === null ? pathsIn(desired) : [place]) {
+    const folder = await lookUp(declaration, path, reads);
+    if (folder.kind === 'failed') return { kind: 'failed', why: about(declaration, folder.why) };
+    ids.set(path, folder.value);
   }
-  const folder = await lookUpFolder(tree, names, reads);
-  if (folder.kind === 'failed') return { kind: 'failed', why: about(declaration, folder.why) };
-  return { kind: 'resolved', desired: { ...desired, [key]: folder.value } };
+  if (ids.size === 0) return { kind: 'resolved', desired };
+  const id = ids.get(place);
+  return { kind: 'resolved', desired: id === undefined ? withFolders(desired, ids) : { ...desired, [key]: id } };
+}
+
+async function lookUp({ options }: Declaration, path: string, reads: Reads): Promise<Answer<string>> {
+  const tree = textAt(options, 'organization');
+  if (tree !== '') return await lookUpFolder(tree, displayPath(path) ?? [], reads);
+  const { code, detail, hint = null } = noTree([], path);
+  return { kind: 'failed', status: null, why: diagnostic(code, detail, { hint }) };
 }

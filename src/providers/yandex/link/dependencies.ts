@@ -158,6 +158,21 @@ export function readOrder({ step, action, folderId }: Draft, writes: readonly Re
     .map(addressOf);
 }
 
+/** The steps that ensure what a read may answer, wherever they are written. An id is that of an existing resource. */
+export function readSources({ action, folderId, values }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
+  const { definition, verb } = action;
+  const isRead = (other: ResourceDraft) =>
+    verb === 'get' && definition?.nameAsId !== undefined
+      ? other.values['name'] === values['id']
+      : verb !== 'get' && other.folderId === folderId;
+  return writes
+    .filter(
+      (other) => isEnsure(other) && (definition === null ? other.definition.isBasic : other.definition === definition),
+    )
+    .filter(isRead)
+    .map(addressOf);
+}
+
 export function addressOf({ step }: Draft): string {
   return step.address;
 }

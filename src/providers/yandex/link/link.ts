@@ -19,7 +19,7 @@ import { isChild } from '../children/child.ts';
 import { fieldKey, idOfStep } from '../kind.ts';
 import { ownerOptions, ownershipLabels, placeOfLogicalId, positionalIds, stackPath, urnFor } from '../ownership.ts';
 import { withSpec } from '../spec.ts';
-import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder } from './dependencies.ts';
+import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder, readSources } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft, withOneMissingStack } from './drafts.ts';
 
 /** Turns the Yandex steps of a playbook into declarations, with their URNs, dependencies and order. */
@@ -62,6 +62,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
       hindrances: action.definition?.hindrances ?? {},
       changedByHand: action.definition?.changedByHand ?? [],
       dependsOn: earlier.filter((address) => !step.dependsOn.includes(address)),
+      ...(!hasResource(draft) && { softDependsOn: readSources(draft, resources) }),
       batchKey: null,
       ...(recordedOrder.length === 0 ? {} : { recordedOrder }),
       ...own,

@@ -13,7 +13,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem, scalar } from '../../../kit/inputs.ts';
-import { showPattern } from '../../tables/names.ts';
+import { relativeName, showPattern } from '../../tables/names.ts';
 import { type ApiKind, type Collection, mayOmitName } from '../model/collections.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
@@ -36,10 +36,11 @@ export function parseStep(
   step: Written,
 ): { desired: ValueObject; problems: readonly LinkProblem[] } {
   const validator = new Validator(kind.name);
-  const written = withShortInputs(kind, verb, {
+  const given = {
     ...(kind.rules.input.normalize?.(step.input) ?? step.input),
     ...readModifiers(kind, step.modifiers ?? {}, validator),
-  });
+  };
+  const written = withoutLinks(kind, withShortInputs(kind, verb, given));
   for (const key of Object.keys(step.input).filter((one) => one.startsWith(MODIFIER)))
     validator.report('UNKNOWN_KEY', [key], `google.${kind.name} has no field "${key}".`);
   const resource = validator.problems.length > 0 ? null : locate(kind, verb, written, validator);
@@ -136,6 +137,15 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   });
   for (const key of short.keys) delete values[key];
   return { name: joined(parts), ...values };
+}
+
+/** A link or a full resource name in `name`, or in a `parent` that is part of the path, means its relative name. */
+function withoutLinks(kind: ApiKind, written: ValueObject): ValueObject {
+  const key = 'name' in written ? 'name' : 'parent';
+  const link = written[key];
+  if (typeof link !== 'string' || !/^(?:https?:)?\/\//.test(link)) return written;
+  const isInPath = key === 'name' || kind.collections().every(({ parentPattern }) => parentPattern.includes('*'));
+  return isInPath ? { ...written, [key]: relativeName(link) } : written;
 }
 
 /** Null if the value can't be part of a name. */

@@ -1,0 +1,76 @@
+// Decides whether the plan sends a read step, or leaves it to the apply.
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
+import { memberAt } from '../../core/paths.ts';
+import type { Overlap, PlannedUpdate } from '../../core/steps/catalogue.ts';
+import { isKnown, type Json, referencesIn } from '../../core/values/value.ts';
+import type { ReadSession } from '../../providers/lifecycle-provider.ts';
+import type { StepResult } from '../prepare/references.ts';
+import type { DecidedStep, StepRun } from '../step-run.ts';
+
+export type ReadStepReading =
+  | { readonly kind: 'refused'; readonly why: readonly Diagnostic[] }
+  /** A read step got this answer. */
+  | { readonly kind: 'answered'; readonly resource: Json }
+  /**
+   * A read step was not sent, because it is held or because it must wait for a write of the apply. `stable` has the
+   * values that this write can't change.
+   */
+  | ({ readonly kind: 'deferred' } & Pick<StepResult, 'stable'>)
+  /** A read step was not sent, because it depends on a resource that is absent and that this plan does not create. */
+  | { readonly kind: 'nothing_to_read' };
+
+/**
+ * Sends a read step now, so that other steps can use its result. The read is `deferred` instead if the step is held, if
+ * its input is not known yet, if a dependency could not be read, or if a dependency's write can change the result. There
+ * is `nothing_to_read` if a dependency's resource is absent and this plan does not create it.
+ */
+export async function sendRead(run: StepRun, session: ReadSession): Promise<ReadStepReading> {
+  const absent = run.dependencies.filter(staysAbsent);
+  if (absent.some(({ address }) => !run.item.soft?.includes(address))) return { kind: 'nothing_to_read' };
+  const isUndecided = run.dependencies.some(({ change }) => change === 'unknown');
+  if (run.held !== null || isUndecided || !isKnown(run.desired)) return { kind: 'deferred' };
+  const writes = run.dependencies.filter(hasPendingWrite);
+  const [awaited, ...others] = writes.filter((write) => overlapOf(run, write) !== 'none');
+  if (awaited !== undefined) {
+    const isOnlyUpdated = others.length === 0 && overlapOf(run, awaited) === 'same';
+    return { kind: 'deferred', ...(isOnlyUpdated && { stable: stableIn(awaited.result) }) };
+  }
+  const answer = await session.read(run.item.declaration, run.desired);
+  if (answer.kind === 'done') return { kind: 'answered', resource: answer.resource };
+  // A write that can't change the result may still be what permits the read.
+  if (writes.length > 0) return { kind: 'deferred' };
+  return absent.length > 0 ? { kind: 'nothing_to_read' } : { kind: 'refused', why: [answer.why] };
+}
+
+function overlapOf({ item, desired }: StepRun, write: StepRun): Overlap {
+  const { step, catalogue, declaration } = item;
+  const isUpdate = write.change === 'update' || write.change === 'move';
+  if (!isUpdate || step.hasOlderReferences || write.item.step.provider !== step.provider) return 'some';
+  const references = referencesIn(step.inputWithReferences?.() ?? step.input);
+  const update: PlannedUpdate = {
+    declaration: write.item.declaration,
+    desired: write.desired,
+    id: write.liveId,
+    isMove: write.change === 'move' || 'parent' in write.diff,
+    isStated: step.dependsOn.includes(write.address) && references.every(({ address }) => address !== write.address),
+  };
+  return catalogue.overlapOf?.({ declaration, desired }, update) ?? 'some';
+}
+
+/** The values that the update of a resource leaves alone are known for a read of that resource too. */
+function stableIn({ data, stable }: StepResult): NonNullable<StepResult['stable']> {
+  return (keys) => (keys.length === 0 ? undefined : (memberAt(data, ['resource', ...keys]) ?? stable?.(keys)));
+}
+
+export function isNotThereYet(run: DecidedStep): boolean {
+  return CHANGE_TRAITS[run.change].makesResource || staysAbsent(run);
+}
+
+/**
+ * Whether the step's resource is absent and this plan will not create it: an adoption found nothing, or a read step
+ * depends on such an adoption.
+ */
+function staysAbsent({ present, item, kind }: DecidedStep): boolean {
+  return present === false && (item.reconcile === 'adopt' || kind === 'read');
+}

@@ -1,0 +1,75 @@
+// Which writes can change what a read step reads.
+import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
+import type { ActionSpec } from '../../../core/steps/resource.ts';
+import { display, type ValueObject } from '../../../core/values/value.ts';
+import { actionNamed } from '../actions.ts';
+import type { LinkedStep } from '../definition/define-resource.ts';
+
+type Subject = LinkedStep & { readonly spec: ActionSpec };
+
+export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap {
+  const subjectOf = ({ declaration: { action }, desired }: typeof read): Subject => ({
+    spec: action,
+    resource: actionNamed(action.name)?.resource ?? null,
+    desired,
+  });
+  const overlap = overlapOf(subjectOf(read), subjectOf(update));
+  // A move changes the list of the former parent, and all that the contents inherit.
+  const reachesFurther = update.isMove || (update.isStated && update.declaration.action.generic !== undefined);
+  return overlap === 'none' && reachesFurther ? 'some' : overlap;
+}
+
+/** A value that is not known yet may turn out to be any. */
+export function overlapOf(read: Subject, write: Subject): Overlap {
+  if (read.spec.service !== write.spec.service) return 'none';
+  if (read.spec.generic !== undefined && write.spec.generic !== undefined) return overlapByName(read, write);
+  if (read.resource?.policyEdit !== undefined && write.resource?.policyEdit !== undefined)
+    return mayShare('resource', read, write) ? 'some' : 'none';
+  if (read.spec.resourceType !== write.spec.resourceType) return 'none';
+  if (read.resource?.nesting !== undefined) return mayShare('parent', read, write) ? 'some' : 'none';
+  const [own = '', other = ''] = [read, write].map(({ desired }) => `projects/${shownAt(desired, 'project_id')}`);
+  if (own === other && read.resource?.order.stage === 'creation') return 'same';
+  return mayBeEqual(own, other) ? 'some' : 'none';
+}
+
+/** Whether both steps may have the same place under `key`. A place that is not known is a folder, or a full name. */
+function mayShare(key: string, read: Subject, write: Subject): boolean {
+  const places = [read, write].map(({ desired }) => shownAt(desired, key));
+  const isFolder = (place: string) => /^(?:folders\/|\(known after)/.test(place);
+  const [own = '', other = ''] = places;
+  return isFolder(own) === isFolder(other) && mayBeEqual(own, other);
+}
+
+/** A list, and a resource that Google names, have the name of their collection with a final `/`. */
+function overlapByName(read: Subject, write: Subject): Overlap {
+  const [own = '', other = ''] = [read, write].map(({ resource, desired }) => resource?.order.name?.(desired) ?? '');
+  const isOfKind = read.spec.resourceType === write.spec.resourceType;
+  if (isOfKind && own === other && !own.endsWith('/')) return 'same';
+  const ids = [own, other].map((name) => name.slice(name.lastIndexOf('/') + 1));
+  if (isOfKind && ids[0] !== ids[1] && ids.every((id) => id !== '' && !id.includes(')'))) return 'none';
+  const types = [read, write].map(({ spec }) => `${spec.resourceType}.`).sort();
+  if (!types[1]?.startsWith(types[0] ?? '')) return 'none';
+  if (!mayBeEqual(own.replace(/\/$/, ''), other.replace(/\/$/, ''))) return 'none';
+  // Such a collection has no parent in its name, as with tag keys.
+  const [inner = '', outer = ''] = [read, write].map(({ desired }) => shownAt(desired, 'parent'));
+  return isOfKind && inner !== '' && outer !== '' && !mayBeEqual(inner, outer) ? 'none' : 'some';
+}
+
+const shownAt = (desired: ValueObject, key: string) => String(display(desired[key] ?? ''));
+
+/** Whether one name may be the other, or lie inside it. A project's number may stand for any id, and so may `-`. */
+function mayBeEqual(one: string, other: string): boolean {
+  if (one === other) return true;
+  const steps = [one, other].map(
+    (name) => /^\(known after apply: ([^)]*)\.resource\.(?:name|selfLink)\)/.exec(name)?.[1],
+  );
+  if (!steps.includes(undefined)) return steps[0] === steps[1];
+  if ([one, other].some((name) => /\(known after apply|by-display-name/.test(name))) return true;
+  const [own = [], others = []] = [one, other].map((name) => name.split('/'));
+  const isNumber = (segment: string) => /^\d+$/.test(segment);
+  return own.slice(0, others.length).every((segment, index) => {
+    const facing = others[index] ?? '';
+    const isSpelling = own[index - 1] === 'projects' && isNumber(segment) !== isNumber(facing);
+    return segment === facing || segment === '-' || facing === '-' || isSpelling;
+  });
+}
