@@ -233,6 +233,14 @@ export class Ownership {
   }
 
   /**
+   * Whether `container`, one of `markingContainersOf`, lends its mark. A data store does at any depth. Any other
+   * resource does to its direct contents, as a zone to its records, except a project or folder, whose id is never reused.
+   */
+  lendsMark(container: Pick<Owned, 'provider' | 'resourceType'>, isDirect: boolean): boolean {
+    return this.hasTrait(container, 'holdsData') || (isDirect && this.hasTrait(container, 'endsWithContainer'));
+  }
+
+  /**
    * All the log's entries for a resource that was just read or written: the entries with its live cloud `id`, the
    * entries under any spelling of `urn`, and the entry whose URN is `place` (see `placeOf`) if that entry has no id.
    * The id that the log has for `urn` is not followed, because it may be out of date.

@@ -3,7 +3,7 @@
 
 import { advice, type Hint, infra, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import { isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
+import { type CreationMark, isMarkInside, isOtherMark, markInside } from '../../core/steps/creation-mark.ts';
 import type { ComparedObservation, Observation } from '../../core/steps/resource.ts';
 import { hasOtherId, hasOtherMark } from '../../ownership/identity.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
@@ -60,7 +60,7 @@ export async function namesakeOfGone({ open, sessionOf }: PlanContext, run: Step
 
 /**
  * Returns `seen` with a creation mark, which tells a resource from a later resource of the same name. A resource
- * without a mark of its own borrows the mark of the owned data store that contains it, as a database does from its
+ * without a mark of its own borrows the mark of an owned resource that contains it, as a database does from its
  * instance. This is done only for an adoption, which records the mark, and for a delete whose logged resource has a
  * mark to compare. If the container can't be read, a delete gets that failure in place of `seen`.
  */
@@ -75,12 +75,20 @@ export async function withContainersMark(
   // Release 0.5.0 recorded the container's mark also for contents that have one of their own.
   const comparesContainers = run.kind === 'delete' && isMarkInside(run.owned?.creationMark);
   if (seen.creationMark !== undefined && !comparesContainers) return seen;
-  const owned = markingContainers(run)
-    .flatMap((id) => ownership.withId(id))
-    .find((container) => ownership.hasTrait(container, 'holdsData'));
-  const container = owned && (await readOwned(ownership, { owned, open: () => open(item) }, sessionOf));
-  if (container?.kind === 'present') return { ...seen, creationMark: markInside(container.creationMark) };
-  // If the container can't be read, nothing proves that the delete would hit the owned resource and not a namesake. So
-  // the step counts as unreadable.
-  return container?.kind === 'unreadable' && run.kind === 'delete' ? container : seen;
+  const lenders = markingContainers(run).flatMap((id, depth) =>
+    ownership.withId(id).filter((container) => ownership.lendsMark(container, depth === 0)),
+  );
+  const marks: CreationMark[] = [];
+  for (const owned of lenders) {
+    const container = await readOwned(ownership, { owned, open: () => open(item) }, sessionOf);
+    // If the container can't be read, nothing proves that the delete would hit the owned resource and not a namesake.
+    if (container?.kind === 'unreadable' && run.kind === 'delete') return container;
+    const mark = container?.kind === 'present' ? markInside(container.creationMark) : undefined;
+    if (mark === undefined) continue;
+    // The log does not say which container has lent its mark, so any of them may match.
+    if (run.kind !== 'delete' || mark === run.owned?.creationMark) return { ...seen, creationMark: mark };
+    marks.push(mark);
+  }
+  const other = marks.find((mark) => isOtherMark(run.owned?.creationMark, mark));
+  return other === undefined ? seen : { ...seen, creationMark: other };
 }

@@ -3,7 +3,7 @@
 import { CHANGE_TRAITS } from '../../core/documents/plan.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../core/log/fold.ts';
-import { type CreationMark, markInside } from '../../core/steps/creation-mark.ts';
+import { type CreationMark, isMarkInside, markInside } from '../../core/steps/creation-mark.ts';
 import { displayObject } from '../../core/values/value.ts';
 import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
 import type { Creation } from '../../providers/lifecycle-provider.ts';
@@ -37,17 +37,19 @@ export function isCreate({ change }: DecidedStep): boolean {
 }
 
 /**
- * The creation mark, such as the creation time, of the data store that contains the step's resource: for a database,
- * its instance's. Undefined unless the cloud deletes the resource with that store, and the step depends on a step that
- * has created or read the store.
+ * The creation mark, such as the creation time, of a container of the step's resource: for a database, its instance's.
+ * Undefined unless the resource can't outlive that container, and the step depends on a step that has created or read it.
  */
 function containersMark(run: DecidedStep): CreationMark | undefined {
-  const stores = run.dependencies.filter(({ item }) => run.ownership.hasTrait(item.spec, 'holdsData'));
-  const ids = stores.length === 0 ? [] : markingContainers(run);
-  return stores.flatMap((store) => {
-    const made = isCreate(store) && store.endedAs('changed') ? store.end?.fact : null;
-    const [id, mark] = made ? [made.resource_id, made.creation_mark] : [store.liveId, store.live?.creationMark];
-    return ids.includes(id ?? '') ? (mark ?? []) : [];
+  const { ownership, dependencies } = run;
+  const lenders = dependencies.filter(({ item }) => ownership.lendsMark(item.spec, true));
+  const ids = lenders.length === 0 ? [] : markingContainers(run);
+  return lenders.flatMap((lender) => {
+    const made = isCreate(lender) && lender.endedAs('changed') ? lender.end?.fact : null;
+    const [id, mark] = made ? [made.resource_id, made.creation_mark] : [lender.liveId, lender.live?.creationMark];
+    const depth = ids.indexOf(id ?? '');
+    const isOwnMark = mark !== undefined && !isMarkInside(mark);
+    return depth >= 0 && isOwnMark && ownership.lendsMark(lender.item.spec, depth === 0) ? mark : [];
   })[0];
 }
 

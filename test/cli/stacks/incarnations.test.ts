@@ -81,6 +81,29 @@ describe('a service that somebody made again under its name', () => {
   });
 });
 
+test("a record in a zone that somebody made again is left by destroy, unless the stack's apply made it there", async () => {
+  const stacks = await openStacks();
+  const zones = '/dns/v1/projects/acme-dev/managedZones';
+  const zone = { name: 'main', dnsName: 'acme.example.', description: 'Shop' };
+  const record = (host: string) => ({ name: `${host}.acme.example.`, type: 'A', ttl: 60, rrdatas: ['192.0.2.1'] });
+  const recordStep = (host: string) => ({
+    step: host,
+    action: 'google.dns.managedZones.rrsets.ensure',
+    input: { project: 'acme-dev', zone: 'main', ...record(host) },
+  });
+  const zoneStep = { step: 'zone', action: 'google.dns.managedZones.ensure', input: { project: 'acme-dev', ...zone } };
+  stacks.write([zoneStep, recordStep('www')]);
+  await stacks.confirm('apply --stack dev');
+  await stacks.cloud.outOfBand('DELETE', `${zones}/main/rrsets/www.acme.example./A`, undefined, 'dns');
+  await stacks.cloud.outOfBand('DELETE', `${zones}/main`, undefined, 'dns');
+  await stacks.cloud.outOfBand('POST', zones, zone, 'dns');
+  await stacks.cloud.outOfBand('POST', `${zones}/main/rrsets`, record('www'), 'dns');
+  stacks.write([zoneStep, recordStep('www'), recordStep('api')]);
+  await stacks.confirm('apply --stack dev');
+  expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
+  expect(stacks.cloud.writes.join()).toContain('api.acme.example');
+});
+
 test('a service account that somebody made again is left by destroy', async () => {
   const stacks = await openStacks();
   const name = 'projects/acme-dev/serviceAccounts/worker@acme-dev.iam.gserviceaccount.com';
