@@ -40,7 +40,7 @@ export interface Declarer {
   readonly isDoubtful?: boolean;
 }
 
-type LinkedDeclarer = Declarer & { readonly item: LinkedStep };
+export type LinkedDeclarer = Declarer & { readonly item: LinkedStep };
 
 /** The set of resources that some playbooks declare. A held or skipped step still declares its resource. */
 export class Declarations {

@@ -5,8 +5,10 @@ import { stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
 import type { PlanContext } from '../context.ts';
+import type { LinkedDeclarer } from '../declarations.ts';
 import { awaiting, fullStepName, type PreparedStep } from '../prepare/link.ts';
 import { isConverging } from '../prepare/prepare.ts';
+import { stackOf } from '../stack-declarations.ts';
 import type { KeyUsers, StepRun } from '../step-run.ts';
 import { readAsDeclared } from './live-steps.ts';
 import { isOutdated } from './outdated.ts';
@@ -40,7 +42,8 @@ export function notUpdated(users: readonly string[]): string {
 }
 
 export function oldKeysStay(keys: readonly string[], reason: string): Diagnostic {
-  const hint = 'Apply the whole playbook again. That deletes the old key once its users have the new one.';
+  const hint =
+    "Apply the whole playbook again, and skip none of the key's users. That deletes the old key once they have the new one.";
   return diagnostic('KEY_STAYS', `The old key ${shortList(keys)} stays, because ${reason}.`, { hint });
 }
 
@@ -111,6 +114,24 @@ async function findUsers(context: PlanContext, keys: readonly PreparedStep[], is
     successors,
     recordedAt: times.length === 0 ? null : Math.max(...times),
     awaited: users.filter(isWritten).map(({ step }) => step.address),
-    lagging: (await Promise.all(users.filter((user) => !isWritten(user)).map(lags))).flat(),
+    lagging: [
+      ...(await Promise.all(users.filter((user) => !isWritten(user)).map(lags))).flat(),
+      ...skippedUsers(context, carriers),
+    ],
   };
+}
+
+/** The steps that a condition skips, and whose resources took a result of a carrier. No read shows which key they have. */
+function skippedUsers(context: PlanContext, carriers: ReadonlySet<string>): readonly string[] {
+  const { prepared, ownership } = context;
+  const isUser = ({ step, item: { spec }, urn }: LinkedDeclarer) =>
+    !prepared.declared.has(step.address) &&
+    spec.kind === 'ensure' &&
+    spec.isGrant !== true &&
+    step.dependsOn.some((address) => carriers.has(address)) &&
+    ownership.entryOf(urn ?? '') !== null;
+  return stackOf(context)
+    .given()
+    .declarers.filter(isUser)
+    .map(({ step }) => step.address);
 }

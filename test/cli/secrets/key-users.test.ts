@@ -88,6 +88,20 @@ describe("Google's old key", () => {
     await expectSettled(cloud);
   });
 
+  it('stays for a user that a condition skips', async () => {
+    const { cloud, old } = await beforeRotation();
+    declare(cloud, [...storedKey(2), { ...user, when: false }]);
+    for (const _ of [1, 2]) {
+      const { plan } = await cloud.plan();
+      expect(codesOf(stepAt(plan, 'key').diagnostics)).toContain('KEY_STAYS');
+      expectExit(await cloud.apply(plan.digest), 0);
+      expect(liveKeys(cloud)).toContain(old);
+    }
+    declare(cloud, [...storedKey(2), user]);
+    expectExit(await cloud.converge(), 0);
+    await expectSettled(cloud);
+  });
+
   it('is pruned only after the user of its successor, however often that fails', async () => {
     const other = google('other', 'iam.serviceAccounts.ensure', { project: 'acme-logs', account_id: 'vendor' });
     const moved = key(1, { parent: '{{ steps.other.resource.name }}' });
