@@ -64,20 +64,21 @@ async function judgeRename(context: StackRun, run: DecidedStep, renamed: Renamed
     return [renamed.isByAddress ? sameAddress(run, other, renamed) : declaredBy(other, renamed.urn)];
 
   const author = renamed.claim?.playbook ?? null;
+  if (author === null || author === run.item.playbook || ensurers.length > 0) return [];
   const { names, errors } = await stack.others();
-  const isKnown =
-    author === null || names.has(author) || playbooksIn(context.prepared.playbook).some(({ name }) => name === author);
-  if (isKnown || ensurers.length > 0) return [];
+  const isKnown = names.has(author) || playbooksIn(context.prepared.playbook).some(({ name }) => name === author);
   const applied = `The playbook ${JSON.stringify(author)} applied ${renamed.urn} last`;
   const [error] = errors;
-  if (error !== undefined) {
+  if (!isKnown && error !== undefined) {
     const detail = `${applied}, and may still declare it. A playbook of infra.yaml does not load: ${error.detail}`;
     return [refusal(detail, 'Fix that playbook, or remove it from playbooks: in infra.yaml.')];
   }
   if (!renamed.isByAddress) return [];
   const detail = `${applied}, with a step of the same logical id. This step would make another resource of it.`;
-  if (context.ports.otherPlaybooks !== undefined) {
-    const hint = `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
+  if (isKnown || context.ports.otherPlaybooks !== undefined) {
+    const hint = isKnown
+      ? `That playbook no longer declares it. Unless the step has moved here, ${OWN_ID}.`
+      : `infra.yaml does not list that playbook. If it is still in use, ${OWN_ID}.`;
     return [{ ...refusal(detail, hint), severity: 'warning' }];
   }
   const moved =

@@ -310,15 +310,13 @@ describe("two playbooks' steps of one name on Yandex", () => {
     expect((await data(cloud, 'plan', 'shop.yaml')).change).toBe('update');
   });
 
-  it('are one step if it has moved, or if its playbook was renamed', async () => {
+  it('are one step, with a warning of the new name, if it has moved or if its playbook was renamed', async () => {
     const cloud = await withShopsDisk();
     declare(cloud, 'shop', NETWORK);
-    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject({ change: 'update', diagnostics: [] });
+    const warned = { change: 'update', diagnostics: [{ code: 'OTHER_PLAYBOOK', severity: 'warning' }] };
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(warned);
     cloud.writeText('infra.yaml', 'playbooks: [blog.yaml]');
-    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject({
-      change: 'update',
-      diagnostics: [{ code: 'OTHER_PLAYBOOK', severity: 'warning' }],
-    });
+    expect(await data(cloud, 'plan', 'blog.yaml')).toMatchObject(warned);
   });
 
   it('are refused if they give a grant to different roles', async () => {
