@@ -6,7 +6,7 @@ import { displayObject, objectOf } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Ownership, Placed } from '../../ownership/identity.ts';
 import type { Planning } from '../context.ts';
-import { graphOf, isByAuthority } from '../prepare/link.ts';
+import { graphOf } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
@@ -42,9 +42,9 @@ export function awaitDeletesInScope({ ownership, prepared }: Planning, runs: rea
 }
 
 /** In a destroy nobody leaves, so there a person's grant waits too, unless the caller is known to be somebody else. */
-function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
+export function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
   const { item, provider } = run;
-  if (!run.ownership.hasTrait(item.spec, 'isGrant') || isByAuthority(item)) return false;
+  if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
   const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(placed(run).lastDesired));
   const answer = grant && provider?.isCaller?.(grant.member);
   return answer === 'maybe' || (answer === 'unlikely' && isDestroy);

@@ -47,6 +47,20 @@ describe.each(Object.entries(WAYS))('%s', (_way, remove) => {
   });
 });
 
+it('removes the role of a pipeline last if an authoritative step takes it away', async () => {
+  const cloud = await applied(onProject(PIPELINE));
+  const input = { project_id: 'acme-logs', role: 'roles/compute.admin', member: LEAVER, authoritative: 'roles' };
+  await cloud.run([
+    'forget',
+    (await cloud.plan()).plan.steps.find(({ address }) => address === 'admin')?.urn ?? '',
+    '--yes',
+  ]);
+  cloud.write({ steps: [grant('admins', input)], defaults: { stack: 'prod', poll: { interval_ms: 1 } } });
+  expectExit(await cloud.converge('--prune'), 0);
+  expect(written(cloud).slice(-2)).toEqual(['networks', 'projects']);
+  expect(cloud.membersOf(PROJECT, 'roles/compute.admin')).toEqual([LEAVER]);
+});
+
 it("removes a leaver's grant without waiting", async () => {
   const cloud = await applied(onProject(LEAVER));
   cloud.emulator.addFault({ method: 'DELETE', path: '/subnetworks/', action: { kind: 'delay', delayMs: 300 } });
