@@ -68,10 +68,15 @@ export function verdictOn(author: Author, open: OpenIntent, evidence: IntentEvid
   return VERDICTS.find(([, when]) => when(signs))?.[0] ?? 'not_applied';
 }
 
-/** Whether the live id proves that this is the resource of the intent. A cloud may report a delete that did nothing. */
+/**
+ * Whether the live id proves that this is the resource of the intent. A cloud may report a delete that did nothing.
+ * The id of a child, such as a database, is made of its name, so it proves nothing.
+ */
 function isSameResource({ ownership }: Author, { intent }: OpenIntent, seen: ComparedObservation): boolean {
   if (seen.kind !== 'present' || seen.byName !== true || seen.id !== intent.provider_fact.resource_id) return false;
-  return !hasOtherMark(ownership.model.owned.get(intent.urn), seen);
+  const owned = ownership.model.owned.get(intent.urn);
+  if (owned !== undefined && ownership.catalogueOf(owned.urn)?.parentOf?.(owned) !== undefined) return false;
+  return !hasOtherMark(owned, seen);
 }
 
 export function isMadeByOthers(open: OpenIntent, seen: ComparedObservation): boolean {

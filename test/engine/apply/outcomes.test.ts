@@ -89,6 +89,7 @@ test('a write leaves its intent, then outcome and fact, under one digest and id'
     step: 'alpha',
     digest,
     playbook: 'org',
+    playbook_stack: '<unscoped>',
   };
   expect(house.log.facts).toEqual([fact]);
   expect(house.log.intents).toMatchObject([

@@ -171,23 +171,19 @@ test('a grant that appears after the destroy that followed its lost create is de
   expect(writesOf(cloud).at(-1)).toBe('resource-manager cloud remove-access-binding');
 });
 
-test.each(['cluster', 'user'])(
-  'a %s that outlives the successful operation of its delete stays owned, and the next destroy deletes it',
-  async (noun) => {
-    const cloud = await cloudWith({ ...CLUSTER, owner: [DATABASE.owner[0], DATABASE.owner[1], { protect: false }] });
-    const hollow = intercepted(cloud, (run) => async (command, ...rest) => {
-      const { services } = cloud.fake.state();
-      const result = await run(command, ...rest);
-      if (command.join(' ').includes(`${noun} delete`))
-        cloud.fake.change((state) => Object.assign(state, { services }));
-      return result;
-    });
-    expectExit(await destroy(hollow), 7);
-    expectExit(await destroy(cloud), 0);
-    expect(writesOf(cloud).filter((words) => words.includes(`${noun} delete`))).toHaveLength(2);
-    expect(census(cloud)).toEqual({});
-  },
-);
+test('a cluster that outlives the successful operation of its delete stays owned, and the next destroy deletes it', async () => {
+  const cloud = await cloudWith(CLUSTER);
+  const hollow = intercepted(cloud, (run) => async (command, ...rest) => {
+    const { services } = cloud.fake.state();
+    const result = await run(command, ...rest);
+    if (command.join(' ').includes('cluster delete')) cloud.fake.change((state) => Object.assign(state, { services }));
+    return result;
+  });
+  expectExit(await destroy(hollow), 7);
+  expectExit(await destroy(cloud), 0);
+  expect(writesOf(cloud).filter((words) => words.includes('cluster delete'))).toHaveLength(2);
+  expect(census(cloud)).toEqual({});
+});
 
 test('a destroy whose steps are blocked at run time does not exit with 0', async () => {
   const cloud = await cloudWith(only(EVERYTHING, 'net', 'zone', 'web'));
