@@ -279,8 +279,10 @@ class DeletionRules {
    * It also keeps the needs of the deletion's `users` and `leftovers`, which are further resources that stay.
    */
   keepUnnamedNeeds(): void {
-    const { needs, staying: { users = [], leftovers = [], excluded = [] } = {} } = this.#deletion;
+    const { way, needs, staying: { users = [], leftovers = [], excluded = [], declared = [] } = {} } = this.#deletion;
     const { reasons } = this.retention;
+    for (const placed of waives(way, 'upkeepOfDeclared') ? [] : declared)
+      this.retention.keepNeeded(needs(placed), phrase('user_declared', placed.urn));
     for (const user of users) this.retention.keepNeeded(user.needs, user.name);
     this.retention.passOver(leftovers.flatMap((one) => this.#blockedBy(one)));
     for (const one of leftovers) if (!this.#goesAlong(one)) this.retention.keepNeeded(one.needs, one.name);

@@ -17,7 +17,9 @@ export type Rule =
   | 'defaultOfExcludedContainer'
   /** A resource that stays keeps what it needs. */
   | 'needs'
-  /** So does each owned resource that the run knows only from the log, such as another stack's. */
+  /** That includes the billing link and the way to the network of a resource that is simply still declared. */
+  | 'upkeepOfDeclared'
+  /** An owned resource that the run knows only from the log, such as another stack's, keeps what it needs too. */
   | 'needsOfStrangers'
   /** A resource stays if another playbook of the stack declares it. */
   | 'otherPlaybooks'
@@ -28,11 +30,25 @@ export type Rule =
 
 const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
   destroy: ['needsOfStrangers'],
-  prune: ['defaultOfDeclaredContainer'],
-  'clean-up': ['defaultOfDeclaredContainer', 'defaultOfExcludedContainer', 'needsOfStrangers', 'contentsGoAlong'],
+  prune: ['defaultOfDeclaredContainer', 'upkeepOfDeclared'],
+  'clean-up': [
+    'defaultOfDeclaredContainer',
+    'defaultOfExcludedContainer',
+    'upkeepOfDeclared',
+    'needsOfStrangers',
+    'contentsGoAlong',
+  ],
   // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
-  replacement: ['defaultOfDeclaredContainer', 'needsOfStrangers', 'riders', 'contentsGoAlong'],
-  rollback: ['claim', 'containerProtection', 'needsOfStrangers', 'otherPlaybooks', 'riders', 'contentsGoAlong'],
+  replacement: ['defaultOfDeclaredContainer', 'upkeepOfDeclared', 'needsOfStrangers', 'riders', 'contentsGoAlong'],
+  rollback: [
+    'claim',
+    'containerProtection',
+    'upkeepOfDeclared',
+    'needsOfStrangers',
+    'otherPlaybooks',
+    'riders',
+    'contentsGoAlong',
+  ],
   'delete step': ['claim', 'defaultProtection', 'containerProtection', 'needs', 'riders', 'contentsGoAlong'],
 };
 
