@@ -34,6 +34,8 @@ const ENDPOINT = 'http://127.0.0.1:1';
 const playbookOf = once(load);
 
 const START = Date.parse('2026-01-01T00:00:00Z');
+/** The clock stands still while a house is open. Programs that a test starts afterwards have the real time. */
+let openHouses = 0;
 const CATALOGUES = new Map([['google', googleCatalogue]]);
 
 /** Sleeps take no time; the clock advances by them. */
@@ -101,6 +103,7 @@ export class EngineHouse {
     const playbook = await playbookOf(foundationPlaybook(ENDPOINT).replace('interval_ms: 1', `$&${limit}`));
     // Whose a resource is after a lost response depends on its creation time, so all parties must agree on the time.
     vi.setSystemTime(START);
+    openHouses += 1;
     const clock = { ...SYSTEM_CLOCK, now: () => START };
     const emulator = await startGoogleEmulator({ seed: FOUNDATION_SEED, clock, ...options });
     const folder = await mkdtemp(join(tmpdir(), 'infra-safety-'));
@@ -108,6 +111,8 @@ export class EngineHouse {
   }
 
   async close(): Promise<void> {
+    openHouses -= 1;
+    if (openHouses === 0) vi.useRealTimers();
     await this.emulator.close();
     await rm(this.folder, { recursive: true, force: true });
   }
