@@ -9,6 +9,7 @@ import {
   summarize,
 } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
+import { uncheckedIn } from '../core/steps/needs.ts';
 import { playbooksIn } from '../core/steps/step.ts';
 import { digestOf } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
@@ -42,7 +43,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
   const { target, stacks, playbook, skipped } = prepared;
   const byAddress = new Map(runs.map((run) => [run.address, run]));
   const published = planOutputs(context, byAddress);
-  const hasDigest = !runs.some(isUndecided);
+  const hasDigest = !runs.some(isUndecided) && (verb === 'destroy' || uncheckedIn(playbook) === 0);
   // `plan` stores no plan that lacks a digest, so it can skip this work. The verbs that write need the entries even
   // then, to compare them with the reviewed plan.
   const digestInput = digestInputOf(prepared, hasDigest || verb !== 'plan' ? byAddress : new Map(), published);

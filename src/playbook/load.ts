@@ -253,7 +253,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
   for (const warning of context.variables.attributes.takeWarnings()) findings.push(warning);
   const found = findings.list().map((item) => tokens.scrub(item));
   const undecided = () => entriesOf(context).filter((entry) => entry.isUndecided || builder.broken.has(entry.name));
-  const { steps, diagnostics } = withUnreadNeeds(open.variables.needs, checked, undecided, found);
+  const { steps, unchecked = 0, diagnostics } = withUnreadNeeds(open.variables.needs, checked, undecided, found);
   // Checking the steps below a limit would take long, and bury the one error that matters.
   if (diagnostics.some(({ code }) => code === 'YAML_LIMIT')) return { playbook: null, partial: null, diagnostics };
   if (hasErrors(diagnostics)) return { playbook: null, partial: partialOf(built, open, tokens), diagnostics };
@@ -263,6 +263,7 @@ function finish(open: OpenPlaybook, order: Order, tokens: StepTokens): LoadResul
     name: written.name,
     sha256,
     steps,
+    ...(unchecked > 0 && { unchecked }),
     ...(outputs.length > 0 && { outputs }),
     ...defaults,
     ...(stack !== null && settingsOf(open.settings, stack)?.isEphemeral && { ephemeralStack: stack }),

@@ -3,6 +3,7 @@ import { type Diagnostic, diagnostic, shortList, throwErrors } from '../core/dia
 import { type Gap, gapsOf, uncomparedPlaces } from '../core/documents/gaps.ts';
 import type { Plan, PlanVerb } from '../core/documents/plan.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
+import { uncheckedIn } from '../core/steps/needs.ts';
 import { displayObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { isNameOf } from '../ownership/selection.ts';
@@ -126,7 +127,7 @@ function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun
   return gapsOf({
     unselected_steps: prepared.skipped.filter(({ why }) => why.reason === 'unselected').length + excluded.length,
     secrets: isConverging(prepared) ? runs.flatMap(secretsOf).length : 0,
-    unread: runs.filter(isUnread).length,
+    unread: runs.filter(isUnread).length + uncheckedIn(prepared.playbook),
     unread_log: Number(logGap !== null),
   });
 }

@@ -1,7 +1,7 @@
 // What passes between stacks that are joined by `needs`.
 import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json, Value } from '../values/value.ts';
-import type { Output } from './step.ts';
+import { type Output, type Playbook, playbooksIn } from './step.ts';
 
 /** An output, as a stack that needs it gets it. */
 export type NeededOutput =
@@ -43,6 +43,11 @@ export function unreadAddress(stack: string): string {
 
 export function isUnreadAddress(address: string): boolean {
   return address.startsWith(UNREAD);
+}
+
+/** How many steps, loops and conditions were left out for an unknown output. */
+export function uncheckedIn(playbook: Playbook): number {
+  return playbooksIn(playbook).reduce((sum, { unchecked = 0 }) => sum + unchecked, 0);
 }
 
 /** Whether the value has a secret, or would be hidden in a log: by the output's name, its keys or its form. */

@@ -244,6 +244,8 @@ export interface Playbook {
   readonly outputs?: readonly Output[];
   /** The stacks of the run that other stacks need. */
   readonly publishers?: readonly Publisher[];
+  /** How many of its steps, loops and conditions are left out, because they need an output that is unknown. */
+  readonly unchecked?: number;
   /** The stacks of the run that need other stacks. */
   readonly dependants?: readonly Dependant[];
   /** A secret's value is written out in the playbook, one of its data files, `--workload` or `--set`. */

@@ -1,7 +1,7 @@
 // A run that can't read the outputs of a needed stack still checks as much of a playbook as it can.
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { closureOf, groupBy } from '../../core/graph.ts';
-import type { Step } from '../../core/steps/step.ts';
+import type { Playbook, Step } from '../../core/steps/step.ts';
 import type { Needs } from '../render/needs.ts';
 import type { WorkflowEntry } from './instances.ts';
 
@@ -14,7 +14,7 @@ export function withUnreadNeeds(
   steps: readonly Step[],
   undecided: () => readonly WorkflowEntry[],
   diagnostics: readonly Diagnostic[],
-): { readonly steps: readonly Step[]; readonly diagnostics: readonly Diagnostic[] } {
+): Pick<Playbook, 'steps' | 'unchecked'> & { readonly diagnostics: readonly Diagnostic[] } {
   if (needs === undefined || needs.unread.size === 0) return { steps, diagnostics };
   const stacks = `${needs.unread.size === 1 ? 'stack' : 'the stacks'} ${shortList([...needs.unread].sort())}`;
   const warning = diagnostic(
@@ -25,9 +25,10 @@ export function withUnreadNeeds(
   const softened = diagnostics.map((found) =>
     found.code === 'STATIC_REQUIRED' ? diagnostic('NEEDS_UNKNOWN', detail, { source: found.source }) : found,
   );
-  const unchecked = undecided().flatMap((entry) => [entry.address, ...entry.steps.map(({ address }) => address)]);
+  const entries = undecided();
+  const addresses = entries.flatMap((entry) => [entry.address, ...entry.steps.map(({ address }) => address)]);
   const edges = steps.flatMap(({ address, dependsOn }) => dependsOn.map((on) => ({ address, on })));
   const dependants = groupBy(edges, ({ on }) => on);
-  const leftOut = closureOf(unchecked, { get: (address) => dependants.get(address)?.map((edge) => edge.address) });
-  return { steps: steps.filter(({ address }) => !leftOut.has(address)), diagnostics: [warning, ...softened] };
+  const leftOut = closureOf(addresses, { get: (address) => dependants.get(address)?.map((edge) => edge.address) });
+  return { steps: steps.filter(({ address }) => !leftOut.has(address)), unchecked: entries.length, diagnostics: [warning, ...softened] };
 }

@@ -10,7 +10,7 @@ test.each(['app', 'pr-7'])(
       output_changes: [],
       steps: [{ change: 'blocked', diagnostics: [{ code: 'STACK_NEEDED' }] }],
     });
-    expect(plan.steps[0].diagnostics[0].hint).toContain(`infra destroy --stack ${user}`);
+    expect(plan.steps[0].diagnostics[0].hint).toBe(`Destroy ${user} first: infra destroy --stack ${user}`);
     stacks.cloud.resetRequests();
     expect((await stacks.run(`destroy --stack base --confirm ${plan.digest}`)).code).toBe(5);
     expect(stacks.cloud.writes).toEqual([]);

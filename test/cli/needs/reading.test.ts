@@ -92,6 +92,14 @@ test.each(['--offline', '--untrusted'])('%s skips a shared log, so the values ar
   expect([digest, steps]).toMatchObject([null, [{ address: 'inbox' }, { address: 'own', unknown: ['labels'] }]]);
 });
 
+test('a plan that has left a loop unchecked has no digest, and says so', async () => {
+  const stacks = await openNeeds();
+  writeBase(stacks, { zones: ['one'] });
+  stacks.write([LOOP]);
+  const plan = await stacks.json(`plan --stack app --offline ${SHARED}`);
+  expect(plan).toMatchObject({ digest: null, steps: [], not_checked: [{ reason: 'unread', count: 1 }] });
+});
+
 test('a local log is read offline, from stdin, and in a replay', async () => {
   const stacks = await openNeeds('base');
   const { cloud } = stacks;
