@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IMAGE, KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { yamlText } from '../../support/e2e/playbooks.ts';
 import { FOLDER } from '../../support/e2e/yandex.ts';
@@ -7,15 +8,31 @@ import { openCloud } from '../yandex/services/support.ts';
 const step = (name: string, action: string, input: object) => ({ step: name, action: `yandex.${action}`, input });
 
 const SPARE = step('spare', 'vpc.network.ensure', { name: 'spare' });
-const NET = [step('vpc', 'vpc.network.ensure', { name: 'shop' }), step('sa', 'iam.service_account.ensure', { name: 'shop' })];
-const OUTPUTS = { network: '{{ steps.vpc.resource.id }}', account: '{{ steps.sa.resource.id }}', folder: FOLDER };
+const NET = [
+  step('subnet', 'vpc.subnet.ensure', { name: 'shared', zone_id: ZONE, ipv4_cidr: '10.1.0.0/24', network_dependency: 'vpc' }),step('vpc', 'vpc.network.ensure', { name: 'shop' }), step('sa', 'iam.service_account.ensure', { name: 'shop' })];
+const OUTPUTS = { subnet: '{{ steps.subnet.resource.id }}', network: '{{ steps.vpc.resource.id }}', account: '{{ steps.sa.resource.id }}', folder: FOLDER };
 const APP = [
-  step('vpc', 'vpc.network.get', { id: '{{ needs.net.outputs.network }}' }),
   step('subnet', 'vpc.subnet.ensure', {
     name: 'app',
-    zone_id: 'ru-central1-a',
+    zone_id: ZONE,
     ipv4_cidr: '10.0.0.0/24',
-    network_dependency: 'vpc',
+    network_id: '{{ needs.net.outputs.network }}',
+  }),
+  step('group', 'vpc.security_group.ensure', {
+    name: 'app',
+    network_id: '{{ needs.net.outputs.network }}',
+    rules: [{ direction: 'EGRESS', protocol: 'ANY', cidr: '0.0.0.0/0' }],
+  }),
+  step('disk', 'compute.disk.ensure', { name: 'app', zone_id: ZONE, size_gib: 20, image_id: IMAGE }),
+  step('machine', 'compute.instance.ensure', {
+    name: 'app',
+    zone_id: ZONE,
+    cores: 2,
+    memory_gib: 2,
+    boot_disk_dependency: 'disk',
+    subnet_id: '{{ needs.net.outputs.subnet }}',
+    security_group_id: '{{ steps.group.resource.id }}',
+    ssh_public_key: KEY,
   }),
   step('grant', 'iam.grant.ensure', {
     role: 'viewer',
@@ -28,7 +45,7 @@ test('a stack builds on the network and the account of another, which then stay'
   const cloud = await openCloud();
   const write = (name: string, folder_id: string, workflow: readonly object[], outputs = {}) => {
     const identity = { project: 'acme', owner: 'platform' };
-    const defaults = { reconcile: 'enforce', auth: { type: 'yc_profile' }, settings: { folder_id }, identity };
+    const defaults = { reconcile: 'enforce', protect: false, auth: { type: 'yc_profile' }, settings: { folder_id }, identity };
     cloud.writeText(`${name}.yaml`, yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow, outputs }));
   };
   const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
@@ -46,12 +63,12 @@ test('a stack builds on the network and the account of another, which then stay'
   await confirm('apply --stack net');
   await confirm('apply --stack app');
   expectExit(await cloud.run('plan --stack app --detailed-exitcode'.split(' ')), 0);
-  expect((await json('destroy --stack net')).summary).toMatchObject({ delete: 0, blocked: 3 });
+  expect((await json('destroy --stack net')).summary).toMatchObject({ delete: 0, blocked: 4 });
 
   write('net', FOLDER, [SPARE]);
-  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 0, held: 2 });
+  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 0, held: 3 });
   await confirm('apply --stack net');
-  expect((await json('drift --stack app')).summary).toMatchObject({ in_sync: 2 });
+  expect((await json('drift --stack app')).summary).toMatchObject({ in_sync: 5 });
   await confirm('destroy --stack app');
-  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 2, held: 0 });
+  expect((await json('plan --stack net --prune')).summary).toMatchObject({ delete: 3, held: 0 });
 });

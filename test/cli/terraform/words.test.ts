@@ -109,7 +109,7 @@ describe('explain', () => {
     ['google_logging_project_sink.custom_writer_identity', 'options.customWriterIdentity'],
     ['google_cloud_run_service_iam_member.service', 'input.resource'],
     ['yandex_vpc_subnet.v4_cidr_blocks', 'input.ipv4_cidr'],
-    ['yandex_vpc_subnet.network_id', 'input.network_dependency'],
+    ['yandex_vpc_subnet.network_id', 'input.network_dependency input.network_id'],
     ['yandex_vpc_subnet.folder_id', 'settings.folder_id'],
     ['yandex_vpc_subnet.dhcp_options', ''],
     ['yandex_vpc_security_group_rule.from_port', 'input.rules.from_port'],

@@ -176,8 +176,11 @@ function linkDependencies(drafting: Drafting, live: Live) {
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
-  for (const dependency of kindOf(live.kind).dependencies) {
-    const { kind, field, input } = dependency;
+  const { isBasic, dependencies } = kindOf(live.kind);
+  for (const stated of dependencies) {
+    const { kind, field, input } = stated;
+    // A machine or subnet is imported only together with its network.
+    const dependency = isBasic && kind.isBasic ? { ...stated, takesId: false } : stated;
     const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
     if (needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);

@@ -27,7 +27,7 @@ import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Update } from '../inputs/changes.ts';
 import { sorted } from '../inputs/fields.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, dependency } from '../kind.ts';
+import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { LiveRule } from '../live.ts';
 import type { Words } from '../model.ts';
 import { base, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -102,7 +102,7 @@ export const securityGroup = defineKind({
   readyStatus: 'ACTIVE',
   fields: [
     DESCRIPTION,
-    { ...dependency('network', network, 'replace'), flag: '--network-id' },
+    reference('network', network, 'replace', { required: true, flag: '--network-id' }),
     {
       input: listField(objectField('rules', RULE_FIELDS, readRule), { required: true, min: 1, max: 50 }, asSet),
       change: 'in place',

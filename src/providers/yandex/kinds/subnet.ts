@@ -6,7 +6,7 @@ import { problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import type { Update } from '../inputs/changes.ts';
 import { ipv4Network, subnetCidrRule } from '../inputs/formats.ts';
-import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
+import { added, DESCRIPTION, defineKind, reference, ZONE } from '../kind.ts';
 import type { LinkedStep, Words } from '../model.ts';
 import { base, id, listOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
@@ -31,7 +31,7 @@ export const subnet = defineKind({
   fields: [
     DESCRIPTION,
     ZONE,
-    { ...dependency('network', network, 'replace'), flag: '--network-id' },
+    reference('network', network, 'replace', { required: true, flag: '--network-id' }),
     { input: textField('ipv4_cidr', { required: true, rule: subnetCidrRule }), change: 'replace', flag: '--range' },
     added({
       ...reference('route_table', routeTable, 'in place', { flag: '--route-table-id', mayBeEmpty: true }),
