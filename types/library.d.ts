@@ -8014,9 +8014,10 @@ interface YandexComputeInstanceEnsureInput {
   memory_gib?: number | Numeral | Open;
   /** Required. */
   boot_disk_dependency?: Scalar;
-  /** Required. */
   subnet_dependency?: Scalar;
+  subnet_id?: Scalar;
   security_group_dependency?: Scalar;
+  security_group_id?: Scalar;
   address_dependency?: Scalar;
   nat?: Flag;
   ssh_username?: Scalar;
@@ -8095,8 +8096,8 @@ interface YandexVpcSubnetEnsureInput {
   description?: Scalar;
   /** Required. */
   zone_id?: Scalar;
-  /** Required. */
   network_dependency?: Scalar;
+  network_id?: Scalar;
   /** Required. */
   ipv4_cidr?: Scalar;
   route_table_dependency?: Scalar;
@@ -8136,8 +8137,8 @@ interface YandexVpcSecurityGroupEnsureInput {
   /** Required. */
   name?: Scalar;
   description?: Scalar;
-  /** Required. */
   network_dependency?: Scalar;
+  network_id?: Scalar;
   /** Required. */
   rules?: List<{
     /** Required. */

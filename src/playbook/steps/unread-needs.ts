@@ -30,5 +30,9 @@ export function withUnreadNeeds(
   const edges = steps.flatMap(({ address, dependsOn }) => dependsOn.map((on) => ({ address, on })));
   const dependants = groupBy(edges, ({ on }) => on);
   const leftOut = closureOf(addresses, { get: (address) => dependants.get(address)?.map((edge) => edge.address) });
-  return { steps: steps.filter(({ address }) => !leftOut.has(address)), unchecked: entries.length, diagnostics: [warning, ...softened] };
+  return {
+    steps: steps.filter(({ address }) => !leftOut.has(address)),
+    unchecked: entries.length,
+    diagnostics: [warning, ...softened],
+  };
 }

@@ -16,24 +16,28 @@ async function open(log: keyof typeof LOGS) {
   const { cloud, gate, stack } = await startRace(LOGS[log]());
   const base = stack('base', [topic('events')]);
   const app = stack('app', [{ ...topic('{{ needs.base.outputs.name }}'), step: 'own' }]);
-  for (const { cwd } of [base, app]) writeFileSync(join(cwd, 'infra.yaml'), 'stacks: { base: {}, app: { needs: [base] } }');
+  for (const { cwd } of [base, app])
+    writeFileSync(join(cwd, 'infra.yaml'), 'stacks: { base: {}, app: { needs: [base] } }');
   const playbook = JSON.parse(readFileSync(join(base.cwd, 'p.yaml'), 'utf8'));
   writeFileSync(join(base.cwd, 'p.yaml'), JSON.stringify({ ...playbook, outputs: { name: 'blue' } }));
   expect((await base.apply()).code).toBe(0);
   return { cloud, gate, base, app, digest: await app.plan('--stack', 'app') };
 }
 
-test.each(['file', 'bucket'] as const)('an apply stops if its needed stack is destroyed meanwhile (%s)', async (log) => {
-  const { cloud, gate, base, app, digest } = await open(log);
-  const held = gate.hold('GET', '/topics/blue');
-  const applying = app.run('apply', '--confirm', digest);
-  await held.reached;
-  expect((await base.destroy()).code).toBe(0);
-  held.open();
-  const { code, text } = await applying;
-  expect([code, text]).toEqual([5, expect.stringContaining('which stack app needs, is destroying it')]);
-  expect(topicWrites(cloud)).toEqual(['events']);
-});
+test.each(['file', 'bucket'] as const)(
+  'an apply stops if its needed stack is destroyed meanwhile (%s)',
+  async (log) => {
+    const { cloud, gate, base, app, digest } = await open(log);
+    const held = gate.hold('GET', '/topics/blue');
+    const applying = app.run('apply', '--confirm', digest);
+    await held.reached;
+    expect((await base.destroy()).code).toBe(0);
+    held.open();
+    const { code, text } = await applying;
+    expect([code, text]).toEqual([5, expect.stringContaining('which stack app needs, is destroying it')]);
+    expect(topicWrites(cloud)).toEqual(['events']);
+  },
+);
 
 test.each(['file', 'bucket'] as const)('a destroy stops if a stack starts to build on it (%s)', async (log) => {
   const { cloud, gate, base, app, digest } = await open(log);

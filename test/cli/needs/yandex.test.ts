@@ -9,8 +9,21 @@ const step = (name: string, action: string, input: object) => ({ step: name, act
 
 const SPARE = step('spare', 'vpc.network.ensure', { name: 'spare' });
 const NET = [
-  step('subnet', 'vpc.subnet.ensure', { name: 'shared', zone_id: ZONE, ipv4_cidr: '10.1.0.0/24', network_dependency: 'vpc' }),step('vpc', 'vpc.network.ensure', { name: 'shop' }), step('sa', 'iam.service_account.ensure', { name: 'shop' })];
-const OUTPUTS = { subnet: '{{ steps.subnet.resource.id }}', network: '{{ steps.vpc.resource.id }}', account: '{{ steps.sa.resource.id }}', folder: FOLDER };
+  step('subnet', 'vpc.subnet.ensure', {
+    name: 'shared',
+    zone_id: ZONE,
+    ipv4_cidr: '10.1.0.0/24',
+    network_dependency: 'vpc',
+  }),
+  step('vpc', 'vpc.network.ensure', { name: 'shop' }),
+  step('sa', 'iam.service_account.ensure', { name: 'shop' }),
+];
+const OUTPUTS = {
+  subnet: '{{ steps.subnet.resource.id }}',
+  network: '{{ steps.vpc.resource.id }}',
+  account: '{{ steps.sa.resource.id }}',
+  folder: FOLDER,
+};
 const APP = [
   step('subnet', 'vpc.subnet.ensure', {
     name: 'app',
@@ -45,8 +58,17 @@ test('a stack builds on the network and the account of another, which then stay'
   const cloud = await openCloud();
   const write = (name: string, folder_id: string, workflow: readonly object[], outputs = {}) => {
     const identity = { project: 'acme', owner: 'platform' };
-    const defaults = { reconcile: 'enforce', protect: false, auth: { type: 'yc_profile' }, settings: { folder_id }, identity };
-    cloud.writeText(`${name}.yaml`, yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow, outputs }));
+    const defaults = {
+      reconcile: 'enforce',
+      protect: false,
+      auth: { type: 'yc_profile' },
+      settings: { folder_id },
+      identity,
+    };
+    cloud.writeText(
+      `${name}.yaml`,
+      yamlText({ apiVersion: 'infra/v1', metadata: { name }, defaults, workflow, outputs }),
+    );
   };
   const json = async (line: string) => JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
   const confirm = async (line: string) => {
@@ -54,7 +76,10 @@ test('a stack builds on the network and the account of another, which then stay'
     expect(plan.digest, JSON.stringify(plan)).toEqual(expect.any(String));
     expectExit(await cloud.run([...line.split(' '), '--confirm', plan.digest]), 0);
   };
-  cloud.writeText('infra.yaml', 'stacks: { net: { playbooks: [net.yaml] }, app: { playbooks: [app.yaml], needs: [net] } }');
+  cloud.writeText(
+    'infra.yaml',
+    'stacks: { net: { playbooks: [net.yaml] }, app: { playbooks: [app.yaml], needs: [net] } }',
+  );
   write('net', FOLDER, [SPARE, ...NET], OUTPUTS);
   write('app', '{{ needs.net.outputs.folder }}', APP);
   expectExit(await cloud.run('plan --stack app --offline --eventlog gs://acme-log/infra'.split(' ')), 0);
