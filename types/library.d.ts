@@ -154,9 +154,9 @@ export interface PlanOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
-  /** `--all`: every lasting stack of infra.yaml, in the order of their needs */
+  /** `--all`: every lasting stack that infra.yaml names, in one run */
   readonly all?: boolean | undefined;
-  /** `--stacks <a,b>`: these lasting stacks of infra.yaml, in the order of their needs */
+  /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
@@ -243,9 +243,9 @@ export interface ApplyOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
-  /** `--all`: every lasting stack of infra.yaml, in the order of their needs */
+  /** `--all`: every lasting stack that infra.yaml names, in one run */
   readonly all?: boolean | undefined;
-  /** `--stacks <a,b>`: these lasting stacks of infra.yaml, in the order of their needs */
+  /** `--stacks <a,b>`: some of those stacks, with commas between them */
   readonly stacks?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
@@ -397,6 +397,10 @@ export interface DestroyOptions extends CallOptions {
   readonly takeOver?: string | undefined;
   /** `--include-found`: also delete resources that existed before the stack declared them */
   readonly includeFound?: boolean | undefined;
+  /** `--all`: every lasting stack that infra.yaml names, in one run */
+  readonly all?: boolean | undefined;
+  /** `--stacks <a,b>`: some of those stacks, with commas between them */
+  readonly stacks?: string | readonly string[] | undefined;
   /** `--prune`: also delete owned resources that the playbook no longer declares */
   readonly prune?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
@@ -410,6 +414,10 @@ export interface DestroyOptions extends CallOptions {
 export interface DriftOptions extends CallOptions {
   /** `--stack <stack>`: only this stack's resources */
   readonly stack?: string | undefined;
+  /** `--all`: every lasting stack that infra.yaml names, in one run */
+  readonly all?: boolean | undefined;
+  /** `--stacks <a,b>`: some of those stacks, with commas between them */
+  readonly stacks?: string | readonly string[] | undefined;
   /** `--target <address>`: only this URN, or this address or step of the playbook (repeatable) */
   readonly target?: string | readonly string[] | undefined;
   /** `--step <address>`: the same as --target */
@@ -467,6 +475,10 @@ export interface DriftOptions extends CallOptions {
 export interface OrphansOptions extends CallOptions {
   /** `--stack <stack>`: the stack (default: infra.yaml's, or the only one of the playbooks) */
   readonly stack?: string | undefined;
+  /** `--all`: every lasting stack that infra.yaml names, in one run */
+  readonly all?: boolean | undefined;
+  /** `--stacks <a,b>`: some of those stacks, with commas between them */
+  readonly stacks?: string | readonly string[] | undefined;
   /** `--unmanaged`: also list the live resources that no stack owns */
   readonly unmanaged?: boolean | undefined;
   /** `--from <scope>`: with --unmanaged: search this organisation, folder, project or Yandex folder instead */
@@ -1049,6 +1061,7 @@ export interface DriftReport {
   format_version: '1.0';
   command: 'drift';
   diagnostics: Array<Diagnostic>;
+  stacks?: Array<string>;
   target: string;
   stack: string | null;
   resources: Array<DriftEntry>;
@@ -1118,6 +1131,7 @@ export interface OrphansReport {
   }>;
   target: string;
   stack: string | null;
+  stacks?: Array<string>;
   orphans: Array<Orphan>;
   conflicts: Array<{
     urn: string;

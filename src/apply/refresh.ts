@@ -43,16 +43,19 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
   // A step that makes a key always reads again, because its intent records the keys that exist just before the create.
-  const wasRead = run.live?.isListed !== true && !run.isNamedByLateRead && !run.issuesKey;
+  // Another stack's step has just written a shared resource.
+  const isShared = item.sharesWith !== undefined;
+  const wasRead = run.live?.isListed !== true && !run.isNamedByLateRead && !run.issuesKey && !isShared;
   const isFresh = wasRead && execution.ports.clock.now() - run.observedAt <= FRESH_MS;
   // A replacement needs no read here: the step that deletes its old resource makes that read.
   const isReadLater = run.deletion !== null || item.catalogue.readsBeforeWrite?.(item.declaration) === true;
-  if (isFresh || isReadLater) run.desired = desired;
+  if (isFresh || (isReadLater && !isShared)) run.desired = desired;
   else {
     const now = await observeAgain(execution, run, desired);
     // If a list said "absent" and the resource exists, the list may have lagged. The resource may then be older than
     // the plan, and nobody has reviewed taking it over. So that case goes on, and is refused as stale.
-    if (now.change === 'none' && !isAbsentByList(run)) return await recordAlreadyDone(execution, run, now);
+    if (now.change === 'none' && (isShared || !isAbsentByList(run)))
+      return await recordAlreadyDone(execution, run, now);
     if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
     const difference = differenceFromPlan(execution, run, now);
     if (difference !== null) {
@@ -100,7 +103,8 @@ async function resolveNames(session: ReadSession, target: Target): Promise<Targe
 
 /** Reads the step's resource again, and returns a new `StepRun` with the change that a plan would decide now. */
 async function observeAgain(execution: Execution, run: StepRun, desired: ValueObject): Promise<StepRun> {
-  const session = run.issuesKey ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
+  const isUncached = run.issuesKey || run.item.sharesWith !== undefined;
+  const session = isUncached ? providerOf(run).openSession() : execution.freshSession(providerOf(run));
   const target = await resolveNames(session, { ...run.target, desired, readsAlone: true });
   const now = new StepRun(run.item, run.ownership);
   now.desired = target.desired;

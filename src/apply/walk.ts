@@ -18,6 +18,7 @@ import {
 } from './execution.ts';
 import { readLate } from './refresh.ts';
 import { mayOvertake, resumePostponed, stillNeeds } from './refused-deletes.ts';
+import { learnSharedClaim } from './shared-steps.ts';
 import { endRotations, writeBatch } from './write.ts';
 import { WriteQueue } from './write-queue.ts';
 
@@ -95,6 +96,7 @@ class Walker {
     // A step that stores a new key's secret has already ended, together with the key's step. Only free its dependants.
     this.#release(ready.filter(({ end }) => end !== null));
     for (const run of ready.filter(({ end }) => end === null)) {
+      learnSharedClaim(this.#execution, run);
       const end = this.#endWithoutWork(run);
       if (end !== null) {
         finish(this.#execution, run, end);

@@ -46,9 +46,9 @@ const COMMON_FLAGS = {
     "the stack for the steps that name none; also selects that stack's playbooks, values and policies in infra.yaml",
     stackName,
   ),
-  all: toggle('--all', 'every lasting stack of infra.yaml, in the order of their needs'),
+  all: toggle('--all', 'every lasting stack that infra.yaml names, in one run'),
   stacks: {
-    ...repeated('--stacks <a,b>', 'these lasting stacks of infra.yaml, in the order of their needs'),
+    ...repeated('--stacks <a,b>', 'some of those stacks, with commas between them'),
     parse: (text: string, previous: readonly string[] = []): readonly string[] => [...previous, ...stackNames(text)],
   },
   reconcile: oneOf(
@@ -318,12 +318,14 @@ export const METHOD_FLAGS = {
   destroy: [
     reworded('confirm', 'the digest of the reviewed destruction'),
     ...PLAYBOOK_FLAGS,
+    ...STACKS_FLAGS,
     'prune',
     'preflight',
     'save',
   ],
   drift: [
     reworded('stack', "only this stack's resources"),
+    ...STACKS_FLAGS,
     reworded('targets', 'only this URN, or this address or step of the playbook (repeatable)'),
     'steps',
     reworded('excludes', 'not this URN, address or step (repeatable)'),
@@ -334,6 +336,7 @@ export const METHOD_FLAGS = {
   ],
   orphans: [
     reworded('stack', "the stack (default: infra.yaml's, or the only one of the playbooks)"),
+    ...STACKS_FLAGS,
     'unmanaged',
     reworded('from', 'with --unmanaged: search this organisation, folder, project or Yandex folder instead'),
     ...WATCH_FLAGS,

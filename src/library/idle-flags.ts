@@ -1,6 +1,6 @@
 // A flag that a verb accepts but does not use is a warning, never an error: scripts pass one set of flags to several verbs.
 import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
-import { type FlagName, type Flags, flagWords } from './flags.ts';
+import { type FlagName, type Flags, flagWords, hasSeveralStacks } from './flags.ts';
 import type { System } from './system/system.ts';
 
 interface CommandLine {
@@ -31,7 +31,7 @@ const NO_PLAYBOOK: Condition = { words: 'without a playbook', holds: ({ operands
 /** A stack of infra.yaml brings its playbooks. */
 const NO_PLAYBOOK_OR_STACK: Condition = {
   ...NO_PLAYBOOK,
-  holds: (line) => NO_PLAYBOOK.holds(line) && line.flags.stack === null,
+  holds: (line) => NO_PLAYBOOK.holds(line) && line.flags.stack === null && !hasSeveralStacks(line.flags),
 };
 const FOR_A_CODE: Condition = { words: 'without a kind', holds: ({ operands }) => !operands[0]?.includes('.') };
 const FROM_FILE_ALONE: Condition = {

@@ -98,7 +98,17 @@ export class Declarations {
 
   /** Whether a step names the claim's resource, or may do so. */
   has(claim: Owned): boolean {
-    return this.#byKey.has(this.#ownership.keyOf(claim.urn)) || this.#byLog(claim).length > 0;
+    const declarers = this.#byKey.get(this.#ownership.keyOf(claim.urn)) ?? [];
+    return declarers.some(({ step }) => this.#answersFor(step, claim)) || this.#byLog(claim).length > 0;
+  }
+
+  /** Another selected stack's step keeps a claim only until that stack has one of its own. */
+  #answersFor({ selectedStack }: Step, claim: Owned): boolean {
+    if (selectedStack === undefined || selectedStack === claim.stack) return true;
+    return !this.#ownership
+      .ownedAs(claim.urn)
+      .flatMap(claimsOn)
+      .some(({ stack }) => stack === selectedStack);
   }
 
   /** The steps that name the resource under any of its URNs, or may do so. The certain ones come first. */

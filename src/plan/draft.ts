@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { closureOf, reversed } from '../core/graph.ts';
+import { once } from '../core/values/value.ts';
 import type { Authorities } from './authority/authority.ts';
 import type { PlanContext, Planning } from './context.ts';
 import { planResource } from './decide/plan-resource.ts';
@@ -10,12 +11,13 @@ import { settledOwnership } from './intents/settlement.ts';
 import { judgePlanned } from './policies.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import { isConverging, type Prepared } from './prepare/prepare.ts';
+import { type LeavingClaims, seenByStack } from './shared-steps.ts';
 import { showStep } from './show.ts';
 import type { StepRun } from './step-run.ts';
 
 /** A plan in the making. Each pass of planner.ts reads what the earlier passes have left here, and adds its part. */
 export class PlanDraft {
-  readonly context: PlanContext;
+  context: PlanContext;
   /** The playbook's own steps, with dependencies first. */
   own: readonly StepRun[] = [];
   /** All the steps that are planned so far: `own`, and then the deletes that the passes have added. */
@@ -24,6 +26,8 @@ export class PlanDraft {
   authorities: Authorities | null = null;
   /** The owned resources that no playbook declares any more. Null for `adopt` and `destroy`, which don't search here. */
   undeclared: Undeclared | null = null;
+  /** The undeclared claims that several selected stacks have on one resource. */
+  leavingClaims: LeavingClaims = new Map();
   /** The resources that this plan deletes, and the undeclared ones that it leaves in place. */
   leaving: readonly Leaving[] = [];
   /** The URNs of the grants that an authoritative step would remove, but that `--exclude` leaves out of the plan. */
@@ -50,20 +54,32 @@ export class PlanDraft {
 
   /** Plans the playbook's own steps, which must be ordered with dependencies first. */
   async planOwn(items: readonly PreparedStep[]): Promise<void> {
-    this.own = await this.#plan(this.context, items);
+    const { context } = this;
+    const contextOf = once((stack: string | undefined): PlanContext => {
+      if (stack === undefined || !isConverging(context.prepared)) return context;
+      const ownership = seenByStack(context.ownership, stack);
+      return ownership === context.ownership
+        ? context
+        : { ...context, ownership, ownershipAfter: settledOwnership(ownership) };
+    });
+    this.own = await this.#plan(({ step }) => contextOf(step.selectedStack), items);
   }
 
   /** Plans steps that are in no playbook, which must be ordered with dependencies first, and returns them. */
   async planAdded(items: readonly PreparedStep[]): Promise<readonly StepRun[]> {
     const { context, runs: before } = this;
     const declared = new Map([...context.prepared.declared, ...items.map((one) => [one.step.address, one] as const)]);
-    const runs = await this.#plan({ ...context, prepared: { ...context.prepared, declared } }, items);
+    const withAdded = { ...context, prepared: { ...context.prepared, declared } };
+    const runs = await this.#plan(() => withAdded, items);
     return runs.slice(before.length);
   }
 
-  async #plan(context: PlanContext, items: readonly PreparedStep[]): Promise<readonly StepRun[]> {
+  async #plan(
+    contextOf: (item: PreparedStep) => PlanContext,
+    items: readonly PreparedStep[],
+  ): Promise<readonly StepRun[]> {
     const planOne = async (item: PreparedStep) => {
-      const run = await planResource(context, item);
+      const run = await planResource(contextOf(item), item);
       if (!this.isProvisional(run)) await this.announce(run);
       return run;
     };

@@ -13,6 +13,7 @@ import {
 import {
   announceProvisionalSteps,
   blockNeededDeletes,
+  orderSharedSteps,
   planOwnSteps,
   refuseDoubleRenames,
   refuseDuplicates,
@@ -33,7 +34,8 @@ const PASSES: readonly Pass[] = [
   refuseIdleReplaceFlags,
   planOwnSteps,
   requireProviders,
-  // Some names are known only after the reads. All later passes rely on a resource having one step.
+  orderSharedSteps,
+  // Some names are known only after the reads. All later passes rely on a resource having one step in each stack.
   refuseDuplicates,
   refuseDoubleRenames,
   reviewAuthoritativeSteps,

@@ -228,7 +228,8 @@ function merge(ownership: Ownership, owned: readonly Subject[], declared: readon
 
 function select(request: DriftRequest, ownership: Ownership, subjects: readonly Subject[]): readonly Subject[] {
   const matches = (subject: Subject, word: string) =>
-    word === subject.declaredUrn || isNameOf(ownership, { ...subject.author, urn: subject.urn }, word, request);
+    word === subject.declaredUrn ||
+    isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
   refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)));
   return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
 }

@@ -40,7 +40,7 @@ export interface OrphansRequest extends ReportRequest {
 
 /** The report, and what a clean-up needs. */
 export interface FoundOrphans extends Omit<CleanUpRequest, 'catalogues' | 'includeFound' | 'endpointOf'> {
-  readonly report: OrphansReport;
+  readonly report: OrphansReport & { readonly stack: string };
 }
 
 /** The playbooks' resources, and the names under which the log may have them. */
@@ -79,7 +79,7 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
   const aliases = detectAliases(ownership).filter((group) => group.some((item) => item.stack === stack));
   const found = await request.grants?.([...forStack(model, stack).owned.values()], model);
   const notice = stackNotice(model, request.isStackGiven ? stack : null);
-  const report: OrphansReport = {
+  const report: FoundOrphans['report'] = {
     format_version: FORMAT_VERSION,
     command: 'orphans',
     target: request.target,

@@ -133,7 +133,8 @@ function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun
 }
 
 async function intendAnyDestroy(base: Planning): Promise<Planning> {
-  const { isFromLog, ephemeralStack } = base.prepared.playbook;
+  const { isFromLog, ephemeralStack, selectedStacks } = base.prepared.playbook;
+  if (selectedStacks !== undefined) return (await import('./destroy/several-stacks.ts')).intendDestroyOfStacks(base);
   if (!isFromLog || ephemeralStack === undefined) return intendDestroy(base);
   return (await import('./destroy/from-log.ts')).intendDestroyFromLog(base, ephemeralStack);
 }

@@ -8,7 +8,12 @@ import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 import { showPlanOrApply } from '../show-plan.ts';
 
 export const command: CommandSpec = {
-  operands: [['[playbook...]', 'the playbooks; without any, those of --stack, else the stored plan of the digest']],
+  operands: [
+    [
+      '[playbook...]',
+      'the playbooks; without any, those of --stack, --all or --stacks, else the stored plan of the digest',
+    ],
+  ],
   flags: [...METHOD_FLAGS.apply, ...PLAN_OUTPUT_FLAGS, 'out'],
   examples: ['infra apply --confirm <digest>', 'infra apply org.yaml --confirm <digest>', 'infra apply org.yaml'],
   run: calling('apply', asPlaybooks, show),

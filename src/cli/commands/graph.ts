@@ -8,11 +8,13 @@ import { formatsOf, TERMINAL_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
-  operands: [['<playbook...>', 'one playbook, or several for one graph']],
+  operands: [['[playbook...]', "one playbook, or several for one graph (default: the stack's in infra.yaml)"]],
   flags: [
     'sets',
     'workloads',
     'stack',
+    reworded('all', 'draw every lasting stack that infra.yaml names, and their needs'),
+    'stacks',
     'targets',
     'steps',
     'excludes',
@@ -29,6 +31,7 @@ export const command: CommandSpec = {
     'infra graph org.yaml | dot -Tsvg > org.svg',
     'infra graph org.yaml --target projects --format mermaid',
     'infra graph org/*.yaml --out graph.html',
+    'infra graph --all --format mermaid',
   ],
   run: calling('graph', asPlaybooks, show),
 };

@@ -44,6 +44,8 @@ export interface DriftReport {
   readonly command: 'drift';
   readonly target: string;
   readonly stack: string | null;
+  /** Present only under `--all` and `--stacks`, which leave `stack` null. */
+  readonly stacks?: readonly string[];
   readonly resources: readonly DriftEntry[];
   readonly undeclared: readonly UndeclaredEntry[];
   readonly summary: DriftSummary;
@@ -120,7 +122,9 @@ export interface OrphansReport {
    */
   readonly gaps?: readonly Gap[];
   readonly target: string;
-  readonly stack: string;
+  readonly stack: string | null;
+  /** Present only under `--all` and `--stacks`, which leave `stack` null. */
+  readonly stacks?: readonly string[];
   readonly orphans: readonly OrphanEntry[];
   readonly conflicts: readonly { readonly urn: string; readonly stacks: readonly string[] }[];
   /**
@@ -174,11 +178,20 @@ export interface GraphStep extends Pick<PlanStep, PrintedInGraph | DescribesReso
   readonly after: readonly string[];
 }
 
+export interface GraphStack {
+  readonly stack: string;
+  readonly needs: readonly string[];
+  /** The paths of its playbooks. */
+  readonly playbooks: readonly string[];
+}
+
 export interface GraphReport {
   /** The paths of the playbooks. */
   readonly playbooks: readonly string[];
   /** The steps, each after its dependencies. */
   readonly steps: readonly GraphStep[];
+  /** Present only under `--all` and `--stacks`. Needed stacks come first. */
+  readonly stacks?: readonly GraphStack[];
   readonly diagnostics: readonly Diagnostic[];
 }
 

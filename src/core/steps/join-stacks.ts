@@ -2,9 +2,8 @@ import { stackPrefix } from './address.ts';
 import { type Playbook, playbooksIn, type Step } from './step.ts';
 
 /** The playbooks of one stack, loaded with `<stack>:` before each address. */
-export interface StackPlaybook {
+interface StackPlaybook {
   readonly stack: string;
-  readonly needs: readonly string[];
   readonly playbook: Playbook;
 }
 
@@ -43,6 +42,6 @@ export function joinStacks(stacks: readonly [StackPlaybook, ...StackPlaybook[]])
     prune: parts.some(({ prune }) => prune),
     defaults: parts.flatMap(({ defaults }) => defaults),
     parts,
-    selectedStacks: new Map(stacks.map(({ stack, needs }) => [stack, needs])),
+    selectedStacks: new Set(stacks.map(({ stack }) => stack)),
   };
 }

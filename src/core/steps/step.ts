@@ -267,8 +267,8 @@ export interface Playbook {
   readonly parts?: readonly Playbook[];
   /** Under `--all` and `--stacks`: the stack that this part was loaded for. Parts of different stacks may share a name. */
   readonly selectedStack?: string;
-  /** Under `--all` and `--stacks`: the stacks of the parts, needed ones first, each with those that it needs itself. */
-  readonly selectedStacks?: ReadonlyMap<string, readonly string[]>;
+  /** Under `--all` and `--stacks`: the stacks of the parts, needed ones first. */
+  readonly selectedStacks?: ReadonlySet<string>;
   readonly deferred?: readonly DeferredStack[];
 }
 

@@ -1,15 +1,19 @@
-import { type DriftReport, driftGaps } from '../../core/documents/reports.ts';
+import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
-import { readSessions } from '../../ownership/readers.ts';
+import { readSessions, type Sessions } from '../../ownership/readers.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withUnallowedGrants } from '../../verbs/drift/authority.ts';
 import { withGrantViolations } from '../../verbs/drift/violations.ts';
 import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
+import { joinDrift } from '../../verbs/watching/join-reports.ts';
+import { refuseUnknown } from '../../verbs/watching/owned.ts';
 import { withGrants, withoutGrants } from '../../verbs/watching/unmanaged.ts';
+import { hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
+import { openEachStack } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import type { Call } from '../run/call.ts';
 import { authorityAt } from '../run/log-target.ts';
@@ -18,6 +22,7 @@ import { otherPlaybooksPort } from '../run/playbook-run.ts';
 import { openPolicies } from '../run/policies.ts';
 import { requireSomeLog, withLogs } from '../wiring/logs.ts';
 import { withReaders } from '../wiring/providers.ts';
+import { authorityOf } from '../workspace/authority.ts';
 import { withEphemeralStacks } from '../workspace/configuration.ts';
 import { openWorkspace } from '../workspace/workspace.ts';
 
@@ -27,45 +32,55 @@ interface DriftResult {
 }
 
 export async function drift(given: Call): Promise<DriftResult> {
+  const isOfStacks = hasSeveralStacks(given.flags);
   // Without --stack, drift checks every stack of the log.
-  const call = given.flags.stack === null ? given : await inStack(given);
+  const call = given.flags.stack === null && !isOfStacks ? given : await inStack(given);
   const { host, flags, listener } = call;
   const catalogues = await call.catalogues.loadAll();
-  const loaded = call.playbooks.length === 0 ? null : await openPlaybook(call);
+  const { loaded, each } = isOfStacks ? await openEachStack(call) : await openOne(call);
   const workspace = loaded ?? (await openWorkspace(call));
-  const { stack } = flags;
-  const { authOf, target, state, overtaken } = await withLogs(call, workspace, async ({ log, parts }) => {
+  const { target, state, checks } = await withLogs(call, workspace, async ({ log, parts }) => {
     const authority = await authorityAt(call, workspace, loaded, log);
-    return { ...authority, overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }) };
+    const checks = [...each].map(async ([stack, own]) => ({
+      ...otherPlaybooksPort(call, own),
+      stack,
+      playbook: own?.playbook ?? null,
+      options: own?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
+      authOf: (own === null || own === loaded ? authority : authorityOf(call, workspace, [own])).authOf,
+      overtaken: stack === null ? [] : await overtakenClaims(parts, { ...authority, stack }),
+    }));
+    return { ...authority, checks: await Promise.all(checks) };
   });
+  const named = [...each.keys()].filter((stack) => stack !== null);
   const steps = [...(loaded?.playbook.steps ?? []), { stack: loaded?.options.stack ?? null }];
   const stacks =
-    stack === null ? [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack)) : [stack];
+    named.length > 0 ? named : [...state.model.owned.values(), ...steps].map((one) => stackName(one.stack));
   const opened = await openPolicies(call, workspace.config, [...new Set(stacks)]);
-  const found = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) =>
-    checkDrift(call, {
-      ...otherPlaybooksPort(call, loaded),
+  const selection = { targets: flags.targets, excludes: flags.excludes };
+  const knownWords = new Set<string>();
+  const sessions = readSessions();
+  const [first, ...others] = await withReaders(call, workspace, loaded === null ? [] : [loaded], (readers) => {
+    const shared = {
+      ...selection,
+      ...(isOfStacks && { stacks, knownWords }),
       state: withEphemeralStacks(state, workspace.config),
       catalogues,
       readers,
       target,
-      stack,
-      overtaken,
-      targets: flags.targets,
-      excludes: flags.excludes,
-      playbook: loaded?.playbook ?? null,
-      options: loaded?.options ?? { ...DEFAULT_OPTIONS, emulator: flags.emulator },
-      authOf,
       policies: opened.policies,
       strict: flags.strict,
       ignores: workspace.config.ignore,
       now: host.now(),
-      onResult: (resource) => {
+      onResult: (resource: DriftEntry) => {
         if (!flags.who) listener.stream({ type: 'drift_result', resource });
       },
-    }),
-  );
-  if (stack !== null && found.resources.length === 0) await requireSomeLog(workspace, stack);
+    };
+    return Promise.all(checks.map((own) => checkDrift(call, { ...shared, ...own }, sessions)));
+  });
+  if (first === undefined) throw new TypeError('drift has checked no stack');
+  if (isOfStacks) refuseUnknown(selection, (word) => knownWords.has(word));
+  const found = isOfStacks ? joinDrift(stacks.toSorted(), first, others) : first;
+  if (named.length > 0 && found.resources.length === 0) await requireSomeLog(workspace, named.join(', '));
   const notices = [...(loaded ?? workspace.config).notices, ...opened.notices];
   const report = { ...found, diagnostics: [...notices, ...completeHints({ ...call, loaded }, found.diagnostics)] };
   for (const resource of flags.who ? report.resources : []) listener.stream({ type: 'drift_result', resource });
@@ -76,8 +91,12 @@ export async function drift(given: Call): Promise<DriftResult> {
   return { report, owned: ownedResources(catalogues, state.model) };
 }
 
-async function checkDrift({ flags }: Call, request: DriftRequest): Promise<DriftReport> {
-  const sessions = readSessions();
+async function openOne(call: Call) {
+  const loaded = call.playbooks.length === 0 ? null : await openPlaybook(call);
+  return { loaded, each: new Map([[call.flags.stack, loaded]]) };
+}
+
+async function checkDrift({ flags }: Call, request: DriftRequest, sessions: Sessions): Promise<DriftReport> {
   const compared = await withUnallowedGrants(request, await findDrift(request, sessions), sessions);
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
   const report = flags.grants ? await withGrants(request, compared, leaveOut) : withoutGrants(request, compared);

@@ -1,10 +1,30 @@
-import type { GraphReport } from '../../core/documents/reports.ts';
+import { failure } from '../../core/diagnostics.ts';
+import type { GraphReport, GraphStack } from '../../core/documents/reports.ts';
 import { graphOfPlaybook } from '../../verbs/graph.ts';
-import { openPlaybook } from '../playbooks/open.ts';
+import { hasSeveralStacks } from '../flags.ts';
+import { openSelected } from '../playbooks/several-stacks.ts';
+import { inStack } from '../playbooks/stacks.ts';
 import type { Call } from '../run/call.ts';
+import { settingsOfStack } from '../workspace/configuration.ts';
+import type { LoadedPlaybook } from '../workspace/workspace.ts';
 
-export async function graph(call: Call): Promise<GraphReport> {
-  const { playbook, options, notices, source } = await openPlaybook(call);
+export async function graph(given: Call): Promise<GraphReport> {
+  const hasStacks = hasSeveralStacks(given.flags) || given.flags.stack !== null;
+  if (given.playbooks.length === 0 && !hasStacks)
+    throw failure('USAGE', 'infra graph needs a playbook.', 'name its file, or give --stack or --all');
+  const call = given.playbooks.length === 0 || hasSeveralStacks(given.flags) ? await inStack(given) : given;
+  const loaded = await openSelected(call);
+  const { playbook, options, notices, source } = loaded;
   const { steps, diagnostics } = graphOfPlaybook(call.catalogues, playbook, options);
-  return { playbooks: source.files.map(({ path }) => path), steps, diagnostics: [...notices, ...diagnostics] };
+  return {
+    playbooks: [...new Set(source.files.map(({ path }) => path))],
+    steps,
+    ...(options.stacks && { stacks: options.stacks.map((stack) => graphStack(loaded, stack)) }),
+    diagnostics: [...notices, ...diagnostics],
+  };
+}
+
+function graphStack({ config, fullSource }: LoadedPlaybook, stack: string): GraphStack {
+  const needs = [...new Set(settingsOfStack(config, stack)?.needs.values())];
+  return { stack, needs, playbooks: fullSource.files.flatMap((file) => (file.stack === stack ? file.path : [])) };
 }

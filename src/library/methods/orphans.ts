@@ -6,18 +6,22 @@ import { jsonEquals } from '../../core/values/value.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { type FoundOrphans, findOrphans, type OrphansRequest } from '../../verbs/orphans.ts';
 import { withOrphanAuthors } from '../../verbs/watching/authors.ts';
+import { joinOrphans } from '../../verbs/watching/join-reports.ts';
+import { refuseUnknown } from '../../verbs/watching/owned.ts';
 import { findGrants, findUnmanaged, type UnmanagedRequest } from '../../verbs/watching/unmanaged.ts';
 import type { WrittenRemoval } from '../../views/model/verbs/orphans.ts';
+import { type Flags, hasSeveralStacks } from '../flags.ts';
 import { completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { mayNeedOtherPlaybook, requireComplete } from '../playbooks/other-playbooks.ts';
+import { openEachStack } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { type Call, keepingResult, streamCounts } from '../run/call.ts';
 import { ownedAtOtherTargets } from '../run/log-target.ts';
 import { type OwnedResources, ownedResources } from '../run/owned-resources.ts';
 import { refuseExisting } from '../system/new-files.ts';
 import { withLogs } from '../wiring/logs.ts';
-import { withReaders } from '../wiring/providers.ts';
+import { type Readers, withReaders } from '../wiring/providers.ts';
 import { authorityOf } from '../workspace/authority.ts';
 import { configuredPaths, readConfiguration, withEphemeralStacks } from '../workspace/configuration.ts';
 import { type LoadedPlaybook, openWorkspace } from '../workspace/workspace.ts';
@@ -37,41 +41,49 @@ export function orphans(call: Call): Promise<OrphansResult> {
 async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansResult): Promise<OrphansResult> {
   const { flags } = call;
   const catalogues = await call.catalogues.loadAll();
-  const playbooks = await openEach(call);
+  const { playbooks, byStack } = await openByStack(call);
   const loaded = sharedWorkspace(playbooks);
   const authority = authorityOf(call, loaded, playbooks);
   const run = { ...call, loaded };
-  const stack = flags.stack ?? onlyStackOf(playbooks);
   const file = flags.planDestroy;
   if (file !== null) await refuseExisting(call.host.cwd, file, '--plan-destroy');
   const leaveOut = flags.leaveOut.length === 0 ? null : flags.leaveOut;
+  const { stacks } = loaded.options;
+  const selection = { targets: flags.targets, excludes: flags.excludes };
+  const knownWords = new Set<string>();
   return withLogs(call, loaded, async ({ log }) => {
     const state = withEphemeralStacks(await log.read(authority.target), loaded.config);
-    const found = await withReaders(call, loaded, playbooks, (readers) =>
-      checkOrphans(call, {
+    const check = async (readers: Readers, [stack, own]: [string, readonly LoadedPlaybook[]], index: number) => {
+      const access = { ...authority, state, catalogues, readers };
+      const request: OrphansRequest & UnmanagedRequest = {
+        ...access,
+        ...selection,
+        ...(stacks && { stacks, knownWords }),
         ignores: loaded.config.ignore,
         now: call.host.now(),
         from: flags.from === null ? null : scopeNamed(flags.from),
-        ...authority,
-        state,
-        catalogues,
-        readers,
         stack,
-        playbooks: playbooks.map(({ playbook }) => playbook),
-        targets: flags.targets,
-        excludes: flags.excludes,
+        playbooks: own.map(({ playbook }) => playbook),
         forCleanUp: file !== null,
         isStackGiven: flags.stack !== null,
         options: { ...DEFAULT_OPTIONS, emulator: flags.emulator, stack: loaded.options.stack },
-        grants: flags.grants
-          ? (mine, all) => findGrants({ ...authority, state, catalogues, readers }, stack, { mine, all, leaveOut })
-          : null,
-      }),
+        grants: flags.grants ? (mine, all) => findGrants(access, stack, { mine, all, leaveOut }) : null,
+      };
+      // One search for unmanaged resources covers all the stacks.
+      const found = await checkOrphans({ ...flags, unmanaged: flags.unmanaged && index === 0 }, request);
+      const elsewhere = await ownedAtOtherTargets(log, state, { stack, target: authority.target });
+      return { ...found, report: { ...found.report, diagnostics: [...found.report.diagnostics, ...elsewhere] } };
+    };
+    const [found, ...others] = await withReaders(call, loaded, playbooks, (readers) =>
+      Promise.all([...byStack].map((one, index) => check(readers, one, index))),
     );
-    const problems = [...found.report.diagnostics, ...(await ownedAtOtherTargets(log, state, found.report))];
-    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, problems)];
+    if (found === undefined) throw new TypeError('orphans has checked no stack');
+    if (stacks) refuseUnknown(selection, (word) => knownWords.has(word));
+    const rest = others.map(({ report }) => report);
+    const joined = stacks ? joinOrphans(stacks.toSorted(), found.report, rest) : found.report;
+    const diagnostics = [...playbooks.flatMap(({ notices }) => notices), ...completeHints(run, joined.diagnostics)];
     const removal = file === null ? null : await writeRemoval(run, { ...found, file, authority });
-    const report = { ...found.report, diagnostics };
+    const report = { ...joined, diagnostics };
     streamReport(call, report);
     return keep({ report, removal, owned: ownedResources(catalogues, state.model) });
   }).catch((error: unknown) => {
@@ -79,15 +91,23 @@ async function listOrphans(call: Call, keep: (result: OrphansResult) => OrphansR
   });
 }
 
-async function checkOrphans({ flags }: Call, request: OrphansRequest & UnmanagedRequest): Promise<FoundOrphans> {
+/** All the playbooks, and those of each stack to check. */
+async function openByStack(call: Call) {
+  if (hasSeveralStacks(call.flags)) {
+    const { loaded, each } = await openEachStack(call);
+    return { playbooks: [loaded], byStack: new Map([...each].map(([stack, own]) => [stack, [own]])) };
+  }
+  const playbooks = await openEach(call);
+  return { playbooks, byStack: new Map([[call.flags.stack ?? onlyStackOf(playbooks), playbooks]]) };
+}
+
+async function checkOrphans(flags: Flags, request: OrphansRequest & UnmanagedRequest): Promise<FoundOrphans> {
   const found = await findOrphans(request);
   const search = flags.unmanaged ? await findUnmanaged(request) : null;
   const diagnostics = [...found.report.diagnostics, ...(search?.diagnostics ?? [])];
   const report = { ...found.report, unmanaged: search?.unmanaged, diagnostics };
-  return {
-    ...found,
-    report: flags.who ? await withOrphanAuthors(request, report, search?.inquiries ?? new Map()) : report,
-  };
+  const authored = flags.who && (await withOrphanAuthors(request, report, search?.inquiries ?? new Map()));
+  return { ...found, report: { ...report, ...authored, stack: report.stack } };
 }
 
 /** No scope of Google's looks like the id of a Yandex folder. */

@@ -31,10 +31,21 @@ import { refuseOtherStacks } from './stacks.ts';
 /** The stacks of `--all` or `--stacks`, else the call's playbooks. Throws DiagnosticError. */
 export async function openSelected(call: Call): Promise<LoadedPlaybook> {
   if (!hasSeveralStacks(call.flags)) return openPlaybook(call);
+  return (await loaderOf(call)).load(null);
+}
+
+/** For a report, which checks each stack by itself: the stacks as one, and each with only its own playbooks. */
+export async function openEachStack(call: Call) {
+  const loader = await loaderOf(call);
+  const loaded = await loader.load(null);
+  return { loaded, each: loader.each() };
+}
+
+async function loaderOf(call: Call): Promise<StackLoader> {
   const selected = await selectStacks(call);
   const stacks = [...selected.sources.keys()];
   const options = { ...optionsOf(call.flags, selected.config), stack: null, stacks, all: call.flags.all };
-  return new StackLoader(call, selected, options).load(null);
+  return new StackLoader(call, selected, options);
 }
 
 /** The stacks of a stored plan. Throws DiagnosticError. */
@@ -81,7 +92,7 @@ class StackLoader {
     for (let wave = this.#nextWave(); wave.length > 0; wave = this.#nextWave()) {
       const needed = new Set(wave.flatMap((stack) => this.#selectedNeeds(stack)));
       const unplanned = [...needed].filter((stack) => !this.#planned.has(stack) && this.#hasUnknownOutput(stack));
-      if (unplanned.length > 0 && this.#call.command !== 'graph') {
+      if (unplanned.length > 0) {
         if (run === null) return { ...this.#joined(), withOtherStacks: (opened) => this.#goOn(opened) };
         await this.#planOutputs(run, unplanned);
       }
@@ -89,6 +100,21 @@ class StackLoader {
       if (run !== null) await this.#deferUnplannable(run, wave);
     }
     return this.#joined();
+  }
+
+  each(): ReadonlyMap<string, LoadedPlaybook> {
+    const { stacks } = this.#options;
+    const alone = (stack: string, loaded: LoadedPlaybook): LoadedPlaybook => ({
+      ...loaded,
+      playbook: joinStacks([{ stack, playbook: loaded.playbook }]),
+      options: { ...loaded.options, stacks },
+    });
+    return new Map(
+      [...this.#selected.sources.keys()].flatMap((stack) => {
+        const loaded = this.#loaded.get(stack);
+        return loaded === undefined ? [] : [[stack, alone(stack, loaded)] as const];
+      }),
+    );
   }
 
   #goOn(run: StacksRun): Promise<LoadedPlaybook> {
@@ -106,15 +132,11 @@ class StackLoader {
     return open.filter((stack) => this.#selectedNeeds(stack).every((one) => this.#loaded.has(one)));
   }
 
-  #needsOf(stack: string): readonly string[] {
-    return [...new Set(settingsOfStack(this.#selected.config, stack)?.needs.values())];
-  }
-
-  /** A destroy plans no output, so each of its stacks reads the published values, as it would alone. */
+  /** Only `plan` and `apply` compute outputs. Under any other verb, each stack reads the log, as it would alone. */
   #selectedNeeds(stack: string): readonly string[] {
-    return this.#call.command === 'destroy'
-      ? []
-      : this.#needsOf(stack).filter((one) => this.#selected.sources.has(one));
+    const { config, sources } = this.#selected;
+    if (this.#call.command !== 'plan' && this.#call.command !== 'apply') return [];
+    return [...new Set(settingsOfStack(config, stack)?.needs.values())].filter((one) => sources.has(one));
   }
 
   #outputsOf(stack: string): readonly Output[] {
@@ -203,7 +225,7 @@ class StackLoader {
     const { config, sources } = this.#selected;
     const all = [...sources.keys()].flatMap((stack) => {
       const loaded = this.#loaded.get(stack);
-      return loaded === undefined ? [] : { ...loaded, stack, needs: this.#needsOf(stack) };
+      return loaded === undefined ? [] : { ...loaded, stack };
     });
     const [first, ...others] = all;
     if (first === undefined) throw failure('DIGEST_STALE', 'The stored plan has no stack.', 'plan again');

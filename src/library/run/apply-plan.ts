@@ -5,8 +5,9 @@ import { sha256Hex } from '../../core/values/value.ts';
 import type { ApplyRequest, PlanResult } from '../../plan/ports.ts';
 import { applyPlaybook } from '../../verbs/apply.ts';
 import { MethodFailure } from '../caller.ts';
+import { hasSeveralStacks } from '../flags.ts';
 import { applyCommandFor, completeCommands, completeHints, completeReport } from '../hints/next-command.ts';
-import { openPlaybook } from '../playbooks/open.ts';
+import { openSelected } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
 import { keepPlan, keepSharedPlan, reviewedPlan } from '../playbooks/stored-plan.ts';
 import { readConfiguration } from '../workspace/configuration.ts';
@@ -54,13 +55,14 @@ async function coveringFiles({ host }: Call, loaded: LoadedPlaybook): Promise<Lo
 
 /** An ephemeral stack is destroyed from the log, unless playbooks are given: its branch may be gone. */
 async function open(given: Call) {
-  const config = given.command === 'destroy' && given.playbooks.length === 0 ? await readConfiguration(given) : null;
+  const isOfOneStack = given.playbooks.length === 0 && !hasSeveralStacks(given.flags);
+  const config = given.command === 'destroy' && isOfOneStack ? await readConfiguration(given) : null;
   if (config?.selected?.isEphemeral) {
     const call = { ...given, flags: { ...given.flags, stack: config.selected.name } };
     return { call, loaded: await (await import('../playbooks/stack-from-log.ts')).openStackFromLog(call, config) };
   }
   const call = await inStack(given);
-  return { call, loaded: await openPlaybook(call) };
+  return { call, loaded: await openSelected(call) };
 }
 
 interface Confirmed {

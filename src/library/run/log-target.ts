@@ -1,5 +1,4 @@
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
-import type { OrphansReport } from '../../core/documents/reports.ts';
 import { forStack } from '../../core/log/fold.ts';
 import type { EventLog, LogState } from '../../eventlog/event-log.ts';
 import { count } from '../../views/text.ts';
@@ -67,7 +66,7 @@ function noteOtherTargets({ listener }: Call, { targets }: LogState, target: str
 export async function ownedAtOtherTargets(
   log: EventLog,
   state: LogState,
-  { stack, target }: OrphansReport,
+  { stack, target }: { readonly stack: string; readonly target: string },
 ): Promise<readonly Diagnostic[]> {
   if (forStack(state.model, stack).owned.size > 0) return [];
   const warnings: Diagnostic[] = [];

@@ -36,7 +36,10 @@ function withoutUnnamed(prepared: Prepared): Prepared {
   return { ...prepared, steps, order, skipped: [...prepared.skipped, ...skipped] };
 }
 
-/** The stacks outside the run that need the publisher and own resources, or are creating some. Sorted. */
+/**
+ * The stacks that need the publisher and own resources, or are creating some. Sorted. A stack of the run counts only if
+ * the destroy spares resources of it.
+ */
 export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly string[] {
   const { prepared, ownership, openIntents, runningIntents = [] } = planning;
   const creating = [...openIntents.values(), ...runningIntents].filter(({ intent }) => intent.operation !== 'delete');
@@ -45,7 +48,25 @@ export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly
     ...creating.map(({ intent }) => intent.stack),
   ]);
   const own = stacksOfPlaybooks([prepared.playbook], prepared.options);
-  return [...owners].filter((stack) => !own.has(stack) && isNeededBy(stack)).sort(compareText);
+  const stays = (stack: string) => !own.has(stack) || isSpared(stack, planning);
+  return [...owners].filter((stack) => isNeededBy(stack) && stays(stack)).sort(compareText);
+}
+
+/**
+ * Whether a destroy leaves the stack a resource that is protected, blocked or has no step. One that the stack only
+ * found, or that can't be deleted, would stay for good, and so holds no other stack.
+ */
+function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
+  const steps = new Map([...prepared.steps.values()].map((one) => [ownership.keyOf(one.declaration.urn ?? ''), one]));
+  const claims = [...ownership.model.owned.values()].flatMap(claimsOn).filter((claim) => claim.stack === stack);
+  return claims.some(({ urn }) => {
+    const item = steps.get(ownership.keyOf(urn));
+    return (
+      item === undefined ||
+      item.verdict?.kind === 'blocked' ||
+      (item.held?.reason === 'retained' && item.held.isProtected === true)
+    );
+  });
 }
 
 /** Blocks the steps of a destroy in each stack that another stack still builds on. */
@@ -53,7 +74,7 @@ function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   const steps = new Map(prepared.steps);
   const diagnostics = [...prepared.diagnostics];
   for (const publisher of prepared.playbook.publishers ?? []) {
-    const why = whyNeeded(publisher.stack, usersOf(publisher, planning));
+    const why = whyNeeded(publisher.stack, usersOf(publisher, { ...planning, prepared }));
     if (why === null) continue;
     const going = [...steps.values()].filter(
       ({ stack, held, verdict }) =>

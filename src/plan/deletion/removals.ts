@@ -110,7 +110,11 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
   const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
   const isAlsoOthers = (owned: Owned) =>
     rivalsOf(ownership, owned).length === 0 && ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
-  const isDoubtful = ({ owned }: Removal) => keys.has(ownership.keyOf(owned.urn)) || isAlsoOthers(owned);
+  // The stack only gives up its claim on a resource that another selected stack declares and claims.
+  const isLeftToOther = (owned: Owned) =>
+    rivalsOf(ownership, owned).some(({ stack }) => context.prepared.playbook.selectedStacks?.has(stack));
+  const isDoubtful = ({ owned }: Removal) =>
+    (keys.has(ownership.keyOf(owned.urn)) && !isLeftToOther(owned)) || isAlsoOthers(owned);
   return { ownership, doubtful: pruned.filter(isDoubtful) };
 }
 

@@ -4,12 +4,15 @@ import { type Diagnostic, diagnostic, shortList, throwErrors } from '../../core/
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
+import type { Ownership } from '../../ownership/identity.ts';
 import { revise } from '../decide/decide.ts';
 import { checkReplaceFlags } from '../decide/replacement.ts';
 import { neededDeletes, remainingUsers } from '../deletion/former-users.ts';
 import type { PlanDraft } from '../draft.ts';
 import { duplicateUrns, futureGrantUrn } from '../prepare/checks.ts';
 import { isConverging } from '../prepare/prepare.ts';
+import { mayShare, shareWith } from '../shared-steps.ts';
+import type { StepRun } from '../step-run.ts';
 
 export function refuseIdleReplaceFlags({ context }: PlanDraft): void {
   checkReplaceFlags(context.prepared);
@@ -29,13 +32,28 @@ export async function planOwnSteps(draft: PlanDraft): Promise<void> {
  * `prepare` checks this too, but some names are resolved only by the log or the cloud.
  */
 export function refuseDuplicates({ own, context: { ownership } }: PlanDraft): void {
-  const managed = own.map(({ item, urn, desired }) => ({
-    step: item.step,
-    held: item.held,
-    urn: urn && ownership.canonicalUrn(urn),
-    futureUrn: urn === null ? futureGrantUrn(item, desired) : null,
-  }));
+  const managed = own.filter(({ item }) => item.sharesWith === undefined).map((run) => asManaged(run, ownership));
   throwErrors(duplicateUrns(managed.sort((a, b) => a.step.index - b.step.index)));
+}
+
+function asManaged({ item, urn, desired }: StepRun, ownership: Ownership) {
+  const futureUrn = urn === null ? futureGrantUrn(item, desired) : null;
+  return { step: item.step, held: item.held, urn: urn && ownership.canonicalUrn(urn), futureUrn };
+}
+
+/** Lets the steps of several stacks for one resource run one after the other, if they may share it. */
+export function orderSharedSteps({ own, context: { ownership, prepared, ports } }: PlanDraft): void {
+  if (prepared.playbook.selectedStacks === undefined) return;
+  const sharing = new Map<string, readonly StepRun[]>();
+  for (const run of own.filter(({ item }) => item.held === null)) {
+    const { urn, futureUrn } = asManaged(run, ownership);
+    const name = urn ?? futureUrn;
+    if (name === null) continue;
+    const earlier = sharing.get(name) ?? [];
+    if (!earlier.every((other) => mayShare(run, other, ports.isExclusive === true))) continue;
+    for (const last of earlier.slice(-1)) shareWith(run, last);
+    sharing.set(name, [...earlier, run]);
+  }
 }
 
 /**

@@ -6,14 +6,21 @@ import { askAboutRenames } from '../deletion/renames.ts';
 import { findUndeclared, isPruning } from '../deletion/undeclared.ts';
 import type { PlanDraft } from '../draft.ts';
 import { isConverging } from '../prepare/prepare.ts';
+import { leaveTogether, releasingAll, undeclaredShares } from '../shared-steps.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** Finds the owned resources that the playbook no longer declares. For `adopt` and `destroy` it searches nothing. */
 export async function findUndeclaredResources(draft: PlanDraft): Promise<void> {
-  const { ports, prepared, ownership } = draft.context;
+  const { ports, prepared } = draft.context;
   if (!isConverging(prepared)) return;
   const { playbook, declared, options } = prepared;
   const query = { playbooks: [playbook], declared, resolved: resolvedResources(draft.own), options };
+  const { ownership, leaving } = leaveTogether(
+    draft.context.ownership,
+    undeclaredShares(draft.context, query.resolved),
+  );
+  draft.context = { ...draft.context, ownership };
+  draft.leavingClaims = leaving;
   draft.undeclared = await findUndeclared(ports, ownership, query);
   // The review of authoritative steps warns of a playbook that does not load too. Keep only one of the warnings.
   const { diagnostics } = draft.undeclared;
@@ -68,7 +75,7 @@ export async function planPrunes(draft: PlanDraft): Promise<void> {
   const left = { ...undeclared, all: undeclared.all.filter(lacksStepIn(going)), selected };
   const { steps, diagnostics } = await pruneSteps(context, left, [...own, ...going]);
   draft.diagnostics.push(...diagnostics);
-  await draft.planAdded(steps);
+  await draft.planAdded(steps.map((item) => releasingAll(item, context.ownership, draft.leavingClaims)));
 }
 
 function resourcesToPrune({ context, undeclared }: PlanDraft): readonly Owned[] {

@@ -45,6 +45,8 @@ export interface PreparedStep extends LinkedStep {
    * and contents.
    */
   readonly awaits?: readonly string[];
+  /** The address in `after` of another selected stack's step for the same resource. */
+  readonly sharesWith?: string;
   readonly verdict: IntendedVerdict | null;
   /**
    * For a delete: the owned resources that a read has shown to be gone, so that they are not listed as contents that

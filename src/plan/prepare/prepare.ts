@@ -1,5 +1,5 @@
 import { byPlace, type Diagnostic, DiagnosticError, hasErrors, isError, throwErrors } from '../../core/diagnostics.ts';
-import { topologicalOrder } from '../../core/graph.ts';
+import { groupBy, topologicalOrder } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { Skip } from '../../core/steps/hold.ts';
 import { namedUrls } from '../../core/steps/services.ts';
@@ -79,9 +79,7 @@ export function prepare(
     ...request,
     playbook,
     target: destinationOf(steps.size === 0 ? declared : steps, playbook, options),
-    stacks: [
-      ...new Set(playbook.selectedStacks?.keys() ?? [...steps.values()].flatMap(({ stack }) => stack ?? [])),
-    ].sort(),
+    stacks: [...new Set(playbook.selectedStacks ?? [...steps.values()].flatMap(({ stack }) => stack ?? []))].sort(),
     steps,
     declared,
     order: ordering.order.filter((address) => steps.has(address)),
@@ -147,7 +145,10 @@ function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): re
   // Steps for keys without a logical id are left out: only the log tells such keys apart, so the planner checks them
   // later.
   const sound = [...items.values()].filter((item) => !broken.has(item.step.address) && !lacksLogicalId(item));
-  return duplicateUrns(sound.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn })));
+  // Whether two stacks may share a resource depends on its values, so the planner checks that too.
+  return [...groupBy(sound, ({ step }) => step.selectedStack).values()].flatMap((own) =>
+    duplicateUrns(own.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn }))),
+  );
 }
 
 /**

@@ -3,6 +3,7 @@
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, isError } from '../../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../../core/documents/plan.ts';
+import { groupBy } from '../../core/graph.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import { reasonPhrase } from '../../core/steps/hold.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
@@ -15,7 +16,7 @@ import { readOwned } from '../../ownership/live-guards.ts';
 import { keptNeedsAmong } from '../../ownership/needs.ts';
 import { isTargeted } from '../../ownership/selection.ts';
 import type { Planning } from '../../plan/context.ts';
-import { stacksOfPlaybooks } from '../../plan/declarations.ts';
+import { mayBeOf, stacksOfPlaybooks } from '../../plan/declarations.ts';
 import { removalsOf } from '../../plan/deletion/removals.ts';
 import { findUndeclared, recordedBy, type Undeclared } from '../../plan/deletion/undeclared.ts';
 import { WAIT_FOR_RUN } from '../../plan/intents/messages.ts';
@@ -80,8 +81,11 @@ export async function findLeftovers(planning: Planning, ensured: Teardowns): Pro
 /** The selection has every step that depends on a target. So the steps that it leaves out keep nothing. */
 function isSelectedBy({ skipped }: Prepared): (owned: Owned) => boolean {
   const unselected = skipped.filter(({ why }) => why.reason === 'unselected');
-  const addresses = new Set<string | null>(unselected.map(({ step }) => localAddress(step)));
-  return ({ step }) => !addresses.has(step);
+  const byAddress = groupBy(
+    unselected.map(({ step }) => step),
+    (step): string | null => localAddress(step),
+  );
+  return ({ step, stack }) => !byAddress.get(step)?.some((one) => mayBeOf(one, stack));
 }
 
 async function prunedResources(planning: Planning, undeclared: Undeclared) {

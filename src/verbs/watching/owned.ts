@@ -17,6 +17,8 @@ export interface ReportRequest extends CloudAccess, Selection {
   readonly state: LogState;
   readonly target: string;
   readonly options: VerbOptions;
+  /** In a report on several stacks: collects the selecting words that any stack knows. The caller refuses the rest. */
+  readonly knownWords?: Set<string> | undefined;
 }
 
 /** An owned resource as `log owned` and `orphans` show it. */
@@ -49,7 +51,14 @@ export function logGaps({ model, targets, diagnostics }: LogState): readonly Gap
 }
 
 /** A mistyped `--target` would otherwise give an empty report, which reads as "all is well". */
-export function refuseUnknown({ targets, excludes }: Selection, isKnown: (word: string) => boolean): void {
+export function refuseUnknown(
+  { targets, excludes, knownWords }: Selection & Pick<ReportRequest, 'knownWords'>,
+  isKnown: (word: string) => boolean,
+): void {
+  if (knownWords !== undefined) {
+    for (const word of [...targets, ...excludes].filter(isKnown)) knownWords.add(word);
+    return;
+  }
   const hint = advice`${infra('log owned')} lists what is owned`;
   const unknown = (word: string) =>
     diagnostic('UNKNOWN_STEP', `no resource has the URN, address or step name ${JSON.stringify(word)}.`, { hint });

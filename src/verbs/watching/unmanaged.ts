@@ -74,20 +74,26 @@ function searchesOf(request: UnmanagedRequest): readonly Search[] {
     const own = Object.keys(from.settings).length === 0 ? settings : { ...settings, ...from.settings };
     return [{ provider, place: { scope }, reader: readers.open({ provider, ...authority, settings: own }) }];
   }
-  return byReader(request, stack, [...forStack(state.model, stack).owned.values()]).map(
-    ({ provider, owned, reader }) => ({ provider, place: { around: owned }, reader }),
-  );
+  const resources = (request.stacks ?? [stack]).flatMap((one) => [...forStack(state.model, one).owned.values()]);
+  return byReader(request, null, resources).map(({ provider, owned, reader }) => ({
+    provider,
+    place: { around: owned },
+    reader,
+  }));
 }
 
-/** The resources, grouped by the provider that reads them. */
-function byReader(request: CloudRequest, stack: string, resources: readonly Owned[]) {
+/** The resources, grouped by the provider that reads them: with the auth of `stack`, or else of each one's own. */
+function byReader(request: CloudRequest, stack: string | null, resources: readonly Owned[]) {
   const { state, catalogues, readers } = request;
   const ownership = new Ownership(catalogues, state.model);
   const placed = resources.flatMap((owned) => {
     const declaration = ownership.declarationOf(owned);
     return declaration === null
       ? []
-      : { owned, asked: providerRequest(catalogues, declaration, request.authOf(stack, owned.provider)) };
+      : {
+          owned,
+          asked: providerRequest(catalogues, declaration, request.authOf(stack ?? owned.stack, owned.provider)),
+        };
   });
   return [...groupBy(placed, ({ asked }) => JSON.stringify(asked)).values()].flatMap((group) =>
     group.slice(0, 1).map(({ asked }) => ({

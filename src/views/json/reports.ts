@@ -40,6 +40,7 @@ export function driftDocument(report: DriftReport): object {
     ...(report.violations && { violations: report.violations }),
     ...notChecked(driftGaps(report)),
     ...leftOutKeys(report.leftOut ?? []),
+    ...(report.stacks && { stacks: report.stacks }),
   };
 }
 
@@ -96,7 +97,11 @@ export function orphansDocument(report: OrphansReport): object {
   const { unmanaged } = report;
   const searched = unmanaged && { unmanaged: unmanaged.resources.map(unmanagedDocument), ...searchedKeys(unmanaged) };
   const keys = { target, stack, orphans, conflicts, aliases, grants, ...searched };
-  return { ...envelope('orphans', keys, diagnostics), ...notChecked(orphansGaps(report)) };
+  return {
+    ...envelope('orphans', keys, diagnostics),
+    ...notChecked(orphansGaps(report)),
+    ...(report.stacks && { stacks: report.stacks }),
+  };
 }
 
 function orphanDocument(entry: OrphanEntry): object {
@@ -186,12 +191,16 @@ export function doctorDocument(report: DoctorReport): object {
   return envelope('doctor', { checks }, report.diagnostics);
 }
 
-export function graphDocument({ playbooks, steps, diagnostics }: GraphReport): object {
+export function graphDocument({ playbooks, steps, stacks, diagnostics }: GraphReport): object {
   const documents = steps.map(({ address, step, action, provider, urn, stack, depends_on, after, source }) => {
     const { file, line, column } = source;
     return { address, step, action, provider, urn, stack, depends_on, after, source: { file, line, column } };
   });
-  return envelope('graph', { playbooks: playbooks.map((path) => ({ path })), steps: documents }, diagnostics);
+  return envelope(
+    'graph',
+    { playbooks: playbooks.map((path) => ({ path })), steps: documents, ...(stacks && { stacks }) },
+    diagnostics,
+  );
 }
 
 export function outputDocument({ outputs, diagnostics }: Outputs): object {

@@ -1,11 +1,23 @@
-// The parts of a plan's or an apply's view that only `--all` and `--stacks` have.
+// The parts of a view that only `--all` and `--stacks` have.
 import type { Plan, PlanStep } from '../../core/documents/plan.ts';
+import type { DriftReport } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { type EntrySection, entry, type Line, list } from './view.ts';
 
 type OfStacks<Step> = Pick<Plan, 'stacks' | 'deferred' | 'undeclared' | 'output_changes'> & {
   readonly steps: readonly Step[];
 };
+
+export function stackLine(stack: string, counts: string): string {
+  return `  ${escapeText(stack)}: ${counts}`;
+}
+
+/** The stacks that a report is about, for its title. Null if it is about all stacks of the log. */
+export function stacksOf({ stack, stacks = stack === null ? [] : [stack] }: Pick<DriftReport, 'stack' | 'stacks'>) {
+  return stacks.length === 0
+    ? null
+    : { noun: stacks.length === 1 ? 'stack' : 'stacks', names: escapeText(stacks.join(', ')) };
+}
 
 /** A line for each stack. `countsOf` words the part of the report that is the stack's own. */
 export function stackLines<Step extends PlanStep>(
@@ -20,9 +32,9 @@ export function stackLines<Step extends PlanStep>(
       undeclared: undeclared.filter(isOwn),
       output_changes: output_changes.filter(isOwn),
     };
-    return `  ${escapeText(name)}: ${countsOf(own)}`;
+    return stackLine(name, countsOf(own));
   };
-  return [...stacks.map(lineOf), ...deferred.map(({ stack }) => `  ${escapeText(stack)}: deferred`)];
+  return [...stacks.map(lineOf), ...deferred.map(({ stack }) => stackLine(stack, 'deferred'))];
 }
 
 export function deferredSection({ deferred = [] }: Pick<Plan, 'deferred'>): EntrySection {

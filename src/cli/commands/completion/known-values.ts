@@ -3,10 +3,16 @@
 import { readdir } from 'node:fs/promises';
 import { CODES, DiagnosticError } from '../../../core/diagnostics.ts';
 import { UNSCOPED } from '../../../core/log/facts.ts';
+import { hasSeveralStacks } from '../../../library/flags.ts';
 import { googleNames, ProviderCatalogues } from '../../../library/wiring/catalogues.ts';
-import { readConfiguration, stackNames } from '../../../library/workspace/configuration.ts';
+import {
+  configuredPaths,
+  readConfiguration,
+  selectStack,
+  stackNames,
+} from '../../../library/workspace/configuration.ts';
 import { workspaceOf } from '../../../library/workspace/workspace.ts';
-import { isPattern } from '../../../playbook/config/stacks.ts';
+import { isPattern, orderOfStacks } from '../../../playbook/config/stacks.ts';
 import { expandGlobs } from '../../../playbook/files/globs.ts';
 import { parseFile, readPlaybookFiles, readTextFile } from '../../../playbook/files/playbook-files.ts';
 import { loadPlaybooks } from '../../../playbook/load.ts';
@@ -26,6 +32,7 @@ type Source = (request: Request) => Promise<readonly string[]>;
 const SOURCES: Readonly<Record<string, Source>> = {
   '<address>': steps,
   '<stack>': stacks,
+  '<a,b>': stackLists,
   '<digest>': digests,
   '<service>': async () => (await googleNames()).services(),
   '<kind>': async ({ typed }) => (await googleNames()).listableKinds(typed),
@@ -87,9 +94,36 @@ async function renderedSteps(request: Request) {
 
 /** A step's name stands for all its instances, so their addresses follow only once the name is typed. */
 async function steps(request: Request): Promise<readonly string[]> {
+  if (hasSeveralStacks(request.flags)) return stepsOfStacks(request);
   if (/[[/]/.test(request.typed)) return (await renderedSteps(request)).map(({ address }) => address);
   const workflows = (await playbookFiles(request)).flatMap((file) => child(parseFile(file).tree, 'workflow') ?? []);
   return workflows.flatMap(childrenOf).map(([, step]) => String(scalarOf(child(step, 'step')) ?? ''));
+}
+
+async function lastingStacks(request: Request): Promise<readonly string[]> {
+  const { project } = (await workspaceFor(request)).config;
+  return project === null ? [] : orderOfStacks(project.stacks);
+}
+
+/** The stacks that are typed already, followed by each of the others. */
+async function stackLists(request: Request): Promise<readonly string[]> {
+  const before = request.typed.split(',').slice(0, -1);
+  return (await lastingStacks(request)).flatMap((stack) =>
+    before.includes(stack) ? [] : [...before, stack].join(','),
+  );
+}
+
+/** Under `--all` and `--stacks`, an address starts with its stack. */
+async function stepsOfStacks(request: Request): Promise<readonly string[]> {
+  const { host, flags } = request;
+  const { config } = await workspaceFor(request);
+  const selected = (await lastingStacks(request)).filter((stack) => flags.all || flags.stacks.includes(stack));
+  const ofStack = async (stack: string) => {
+    const operands = await configuredPaths(host.cwd, selectStack(config, stack));
+    const own = await orNone(steps({ ...request, operands, flags: { ...flags, all: false, stacks: [] } }));
+    return own.map((address) => `${stack}:${address}`);
+  };
+  return (await Promise.all(selected.map(ofStack))).flat();
 }
 
 async function outputs(request: Request): Promise<readonly string[]> {

@@ -83,6 +83,7 @@ const requests = listOf({
 /** The JSON of the verbs without a plan, by `command`. */
 const REPORTS: Record<string, Shape> = {
   drift: {
+    stacks: z.optional(texts),
     target: text,
     stack: maybeText,
     resources: z.array(drifted),
@@ -97,6 +98,7 @@ const REPORTS: Record<string, Shape> = {
     not_checked: z.optional(notChecked),
     target: text,
     stack: maybeText,
+    stacks: z.optional(texts),
     orphans: z.array(orphan),
     conflicts: listOf({ urn: text, stacks: texts }),
     aliases: listOf({ resource_id: text, urns: texts }),
@@ -123,6 +125,7 @@ const REPORTS: Record<string, Shape> = {
   },
   graph: {
     playbooks: listOf({ path: text }),
+    stacks: z.optional(listOf({ stack: text, needs: texts, playbooks: texts })),
     steps: listOf({
       address: text,
       step: text,

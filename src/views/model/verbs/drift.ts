@@ -1,5 +1,5 @@
 import { ranked } from '../../../core/changes/dangers.ts';
-import type { Verdict } from '../../../core/documents/plan.ts';
+import { countEach, VERDICTS, type Verdict } from '../../../core/documents/plan.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { escapeText, nonZero } from '../../text.ts';
@@ -9,6 +9,7 @@ import { driftDangerLines } from '../dangers.ts';
 import { diffTexts, spellingCount, spellingTexts, unmanagedTexts } from '../diff.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
 import { urnResource } from '../resources.ts';
+import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
 import { undeclaredSection } from '../undeclared.ts';
 import { leftOutSections } from '../unmanaged.ts';
@@ -37,11 +38,11 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
   const [dangerous, ...lists] = GROUPS.filter(([group]) => verbose || group !== 'in_sync').map(([group, title, ink]) =>
     list(title, ink, groups.get(group)?.map((item) => resourceEntry(item, report, { verbose, now })) ?? []),
   );
-  const stack = report.stack === null ? null : escapeText(report.stack);
+  const stacks = stacksOf(report);
   const verdict = verdictOf(report);
   return view({
-    title: `Drift${stack === null ? '' : ` of stack ${stack}`} on ${targetWords(report.target)}`,
-    headline: stack === null ? [verdict] : [`${verdict} in stack `, { code: stack }],
+    title: `Drift${stacks === null ? '' : ` of ${stacks.noun} ${stacks.names}`} on ${targetWords(report.target)}`,
+    headline: stacks === null ? [verdict] : [`${verdict} in ${stacks.noun} `, { code: stacks.names }],
     dangers: ranked([...driftDangerLines(report.resources, now), ...publicGrantLines(report.grants ?? [], now)]),
     sections: [
       ...(dangerous ? [dangerous] : []),
@@ -56,11 +57,21 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
     diagnostics: report.diagnostics,
     summary: verdictLine(summaryOf(report), driftGaps(report)),
     closing: [
+      ...(report.stacks ?? []).map((stack) => stackLine(stack, driftCounts(ofStack(report, stack)) || 'owns nothing')),
       ...leftOutCounts(report, verbose),
       ...spellingCount(report.resources),
       ...violationLines(report.violations ?? [], report.resources.length, detail),
     ],
   });
+}
+
+function ofStack(report: DriftReport, name: string): DriftReport {
+  const isOwn = ({ stack }: { readonly stack: string }) => stack === name;
+  const resources = report.resources.filter(isOwn);
+  const verdicts = resources.map(({ ignored, drift }) => (ignored === null ? drift : 'ignored'));
+  const summary = { ...report.summary, ...countEach([...VERDICTS, 'ignored'], verdicts) };
+  const [grants, violations] = [report.grants?.filter(isOwn), report.violations?.filter(isOwn)];
+  return { ...report, resources, summary, grants, violations, undeclared: report.undeclared.filter(isOwn) };
 }
 
 function leftOutCounts({ leftOut = [] }: DriftReport, verbose: boolean): readonly string[] {

@@ -4,6 +4,7 @@ import { verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
 import { grantsSection, publicGrantLines } from '../grants.ts';
 import { urnResource } from '../resources.ts';
+import { stackLine, stacksOf } from '../stacks.ts';
 import { leftOutLines, managedText, unmanagedSections } from '../unmanaged.ts';
 import { type Entry, entry, type Line, list, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -22,16 +23,20 @@ export function orphansView(
   { verbose = false, now = 0 } = {},
 ): View {
   const { orphans, conflicts, aliases, grants, unmanaged, diagnostics } = report;
-  const stack = escapeText(report.stack);
+  const { noun, names } = stacksOf(report) ?? { noun: 'stack', names: '' };
+  const orphansOf = (name: string) => count(orphans.filter(({ stack }) => stack === name).length, 'orphan');
   return view({
-    title: `Orphans of stack ${stack} on ${targetWords(report.target)}`,
-    headline: [headlineOf(report), ' in stack ', { code: stack }],
+    title: `Orphans of ${noun} ${names} on ${targetWords(report.target)}`,
+    headline: [headlineOf(report), ` in ${noun} `, { code: names }],
     dangers: publicGrantLines(grants, now),
     sections: [
       list(
         'Owned, and declared by no playbook',
         'bold',
-        orphans.map((orphan) => orphanEntry(orphan, now)),
+        orphans.map((orphan) => ({
+          ...orphanEntry(orphan, now),
+          text: report.stacks ? `(stack ${escapeText(orphan.stack)})` : '',
+        })),
       ),
       { ...list('Claimed by several stacks', 'bold', conflicts.map(conflictEntry)), separator: ': ' },
       list('One resource under several names', 'bold', aliases.map(aliasEntry)),
@@ -42,6 +47,7 @@ export function orphansView(
     diagnostics,
     summary: verdictLine(summaryLine(report), orphansGaps(report)),
     closing: [
+      ...(report.stacks ?? []).map((stack) => stackLine(stack, orphansOf(stack))),
       ...(unmanaged === undefined ? [] : leftOutLines(unmanaged.leftOut, verbose)),
       ...(removal === null ? [] : removalLines(removal)),
     ],

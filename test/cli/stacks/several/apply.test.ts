@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest';
 import { ended } from '../../../support/ci/pull.ts';
-import { changes, FOLDER, factsOf, ORGANISATION, OUTPUTS, openOrganisation, PROJECT, topic } from './support.ts';
+import {
+  changes,
+  FOLDER,
+  factsOf,
+  ORGANISATION,
+  OUTPUTS,
+  openOrganisation,
+  PROJECT,
+  refuse,
+  topic,
+} from './support.ts';
 
 const FOLDER_ID = "{{ needs.org.outputs.folder | replace('folders/', '') }}";
 
@@ -83,13 +93,7 @@ test("a stack's own mistake is an error, and defers nothing", async () => {
 test('a failure stops only its dependants, and the same digest does the rest', async () => {
   const stacks = await openOrganisation();
   const { digest } = await stacks.json('plan --all');
-  const refuse = (path: string) =>
-    stacks.cloud.emulator.addFault({
-      method: 'POST',
-      path,
-      action: { kind: 'respond', status: 400, body: { error: { code: 400, message: 'no' } } },
-    });
-  refuse('/v3/folders');
+  refuse(stacks, 'POST', '/v3/folders');
   expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
     'org:folder': 'failed',
     'dev:events': 'changed',
@@ -98,7 +102,7 @@ test('a failure stops only its dependants, and the same digest does the rest', a
     'prod:project': 'blocked',
   });
   stacks.cloud.emulator.clearFaults();
-  refuse('/v3/projects');
+  refuse(stacks, 'POST', '/v3/projects');
   expect(changes(await stacks.json(`apply --confirm ${digest}`))).toMatchObject({
     'org:folder': 'changed',
     'dev:project': 'failed',

@@ -60,3 +60,8 @@ export function factsOf({ cloud }: Stacks) {
     .map(({ execution_id: _id, digest: _digest, creation_mark: _mark, resource_id: _resource, ...fact }) => fact)
     .sort((a, b) => `${a.stack} ${a.urn}`.localeCompare(`${b.stack} ${b.urn}`));
 }
+
+export function refuse({ cloud }: Stacks, method: string, path: string): void {
+  const body = { error: { code: 400, message: 'The test refuses this.' } };
+  cloud.emulator.addFault({ method, path, action: { kind: 'respond', status: 400, body } });
+}

@@ -1,0 +1,13 @@
+import { planWork } from '../plan/decide/decide.ts';
+import { seenByStack } from '../plan/shared-steps.ts';
+import type { StepRun } from '../plan/step-run.ts';
+import type { Execution } from './execution.ts';
+
+/** Shows a step the claim that another stack of this run has just recorded on its resource, so that its fact keeps it. */
+export function learnSharedClaim({ steps, prepared }: Execution, run: StepRun): void {
+  const earlier = steps.get(run.item.sharesWith ?? '');
+  if (earlier === undefined) return;
+  const fact = earlier.end?.fact;
+  run.ownership = seenByStack(earlier.ownership.withFacts(fact == null ? [] : [fact]), run.stack);
+  if (run.change === 'none' && run.record !== null) planWork(run, prepared.options);
+}

@@ -1,0 +1,75 @@
+// `drift` and `orphans` check each stack of `--all` and `--stacks` by itself, and then join the reports.
+import type { Gap } from '../../core/documents/gaps.ts';
+import type { LeftOut } from '../../core/documents/inventory.ts';
+import type { DriftReport, DriftSummary, OrphansReport } from '../../core/documents/reports.ts';
+import { groupBy } from '../../core/graph.ts';
+import { mapMembers } from '../../core/values/value.ts';
+
+export function joinDrift(stacks: readonly string[], first: DriftReport, others: readonly DriftReport[]): DriftReport {
+  const all = [first, ...others];
+  const total = (_: number, key: string) =>
+    all.reduce((sum, { summary }) => sum + summary[key as keyof DriftSummary], 0);
+  return {
+    ...first,
+    stack: null,
+    stacks,
+    resources: all.flatMap(({ resources }) => resources),
+    undeclared: all.flatMap(({ undeclared }) => undeclared),
+    summary: mapMembers(first.summary, total) as DriftSummary,
+    gaps: joinGaps(all),
+    leftOut: joinLeftOut(all.flatMap(({ leftOut = [] }) => leftOut)),
+    violations: first.violations && all.flatMap(({ violations = [] }) => violations),
+    grants: all.some(({ grants }) => grants)
+      ? distinct(
+          all.flatMap(({ grants = [] }) => grants),
+          ({ urn }) => urn,
+        )
+      : undefined,
+    diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
+  };
+}
+
+/** Only `first` has searched for unmanaged resources, on behalf of all stacks. */
+export function joinOrphans(
+  stacks: readonly string[],
+  first: OrphansReport,
+  others: readonly OrphansReport[],
+): OrphansReport {
+  const all = [first, ...others];
+  return {
+    ...first,
+    stack: null,
+    stacks,
+    orphans: all.flatMap(({ orphans }) => orphans),
+    conflicts: distinct(all.flatMap(({ conflicts }) => conflicts)),
+    aliases: distinct(all.flatMap(({ aliases }) => aliases)),
+    grants: distinct(
+      all.flatMap(({ grants }) => grants),
+      ({ urn }) => urn,
+    ),
+    gaps: joinGaps(all),
+    diagnostics: distinct(all.flatMap(({ diagnostics }) => diagnostics)),
+  };
+}
+
+/** The stacks share the log, so its gaps count once. */
+function joinGaps(reports: readonly { readonly gaps?: readonly Gap[] }[]): readonly Gap[] {
+  const all = reports.flatMap(({ gaps = [] }) => gaps);
+  return [...groupBy(all, ({ reason }) => reason)].map(([reason, gaps]) => {
+    const names = [...new Set(gaps.flatMap((gap) => gap.names ?? []))];
+    const isOfLog = reason === 'no_log' || reason === 'unread_log';
+    const count = isOfLog ? 1 : gaps.reduce((sum, gap) => sum + gap.count, 0);
+    return { reason, count, ...(names.length > 0 && { names }) };
+  });
+}
+
+function joinLeftOut(all: readonly LeftOut[]): readonly LeftOut[] {
+  return [...groupBy(all, ({ why }) => why)].map(([why, groups]) => ({
+    why,
+    what: groups.flatMap(({ what }) => what),
+  }));
+}
+
+function distinct<T>(items: readonly T[], keyOf: (item: T) => string = (item) => JSON.stringify(item)): readonly T[] {
+  return [...new Map(items.map((item) => [keyOf(item), item])).values()];
+}

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { ended } from '../../../support/ci/pull.ts';
+import { openOrganisation, PROJECT, topic } from './support.ts';
+
+const short = ({ stack, urn }: { stack: string; urn: string }) => `${stack} ${urn.replace(/.*[/:]/, '')}`;
+
+test('drift checks each selected stack against its own playbooks', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  expect(await stacks.run('drift --all')).toMatchObject(ended(0, 'dev: 2 in sync org: 1 in sync prod: 2 in sync'));
+  await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-prod/topics/events');
+  expect(await stacks.json('drift --all')).toMatchObject({
+    stack: null,
+    stacks: ['dev', 'org', 'prod'],
+    summary: { in_sync: 4, missing: 1 },
+  });
+  expect(await stacks.run('drift --all')).toMatchObject(ended(2, 'prod: 1 in sync, 1 missing'));
+  expect(await stacks.run('drift --stacks org,dev')).toMatchObject({ code: 0 });
+  expect((await stacks.json('drift --all --target dev:events')).resources.map(short)).toEqual(['dev events']);
+  expect(await stacks.run('drift --all --target events')).toMatchObject(ended(3, 'UNKNOWN_STEP'));
+});
+
+test('orphans lists those of each stack', async () => {
+  const stacks = await openOrganisation([PROJECT, topic('events'), topic('old')]);
+  await stacks.confirm('apply --all');
+  expect(await stacks.run('orphans --all')).toMatchObject(ended(0, 'No orphans'));
+  stacks.write([PROJECT, topic('events')]);
+  expect((await stacks.json('orphans --all')).orphans.map(short)).toEqual(['dev old', 'prod old']);
+  expect(await stacks.run('orphans --all --unmanaged')).toMatchObject(
+    ended(2, 'dev: 1 orphan org: 0 orphans prod: 1 orphan'),
+  );
+  expect(await stacks.run('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
+});
+
+test('graph draws the stacks and their needs, before any is applied', async () => {
+  const stacks = await openOrganisation();
+  expect(await stacks.run('graph --all')).toMatchObject(ended(0, 'n_org -> n_dev; n_org -> n_prod;'));
+  expect(await stacks.run('graph --all --format mermaid')).toMatchObject(ended(0, 'n_org --> n_dev'));
+  expect((await stacks.json('graph --all')).stacks).toContainEqual({
+    stack: 'dev',
+    needs: ['org'],
+    playbooks: ['app.yaml'],
+  });
+  expect(stacks.cloud.requests).toEqual([]);
+});
+
+test.each(['drift', 'orphans', 'destroy', 'graph'])('%s --all refuses the flags of one stack', async (verb) => {
+  const stacks = await openOrganisation();
+  for (const flag of ['--stack dev', '--set a=1', '--workload envs/dev.yaml'])
+    expect(await stacks.run(`${verb} --all ${flag}`)).toMatchObject(ended(3, "can't be used with --all"));
+});
