@@ -7,6 +7,8 @@ export interface ShownPlan {
   readonly markdown: string;
   /** Null if the plan failed or was not live. */
   readonly digest: string | null;
+  /** The stacks that the digest does not cover. */
+  readonly deferred?: readonly string[];
 }
 
 /** Reviewers see this line. It is the last one, so no text of a playbook can stand in for it. */
@@ -31,12 +33,16 @@ async function findComment(forge: Forge, pullRequest: number, name: string): Pro
 }
 
 /** Returns a sentence that says what it did. */
-export async function publishPlan(forge: Forge, name: string, { markdown, digest }: ShownPlan): Promise<string> {
+export async function publishPlan(forge: Forge, name: string, plan: ShownPlan): Promise<string> {
+  const { markdown, digest, deferred = [] } = plan;
   if (forge.pullRequest === null) return 'This job has no pull request to comment on.';
   const { number, head } = forge.pullRequest;
   if ((await forge.openHead(number)) !== head)
     return `Pull request ${number} is closed or has a newer commit, so its comment stays as it is.`;
-  const body = [markerOf(name), markdown.trim(), footerOf(head, digest)].join('\n\n');
+  const later = `**Merging does not apply \`${deferred.join('`, `')}\`.** That takes another pull request after this apply.`;
+  const body = [markerOf(name), markdown.trim(), ...(deferred.length > 0 ? [later] : []), footerOf(head, digest)].join(
+    '\n\n',
+  );
   const comment = await findComment(forge, number, name);
   if (comment === undefined) await forge.addComment(number, body);
   else await forge.editComment(number, comment.id, body);

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { failure } from '../../core/diagnostics.ts';
+import { sha256Hex } from '../../core/values/value.ts';
 import type { ExitCode } from '../../library/exit-codes.ts';
-import { reworded } from '../../library/flags.ts';
+import { type Flags, flagWords, hasSeveralStacks, reworded } from '../../library/flags.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import type { Host } from '../host/host.ts';
 import type { JobRunner } from './ci/job.ts';
@@ -18,12 +19,15 @@ export const command: CommandSpec = {
   ],
   flags: [
     reworded('stack', 'a stack of infra.yaml, which also names the comment and the issue'),
+    reworded('all', 'every lasting stack of infra.yaml, with one comment and one digest'),
+    reworded('stacks', 'these stacks of infra.yaml, with one comment and one digest'),
     'name',
     reworded('confirm', 'apply: this digest, instead of the one on the merged pull request'),
     reworded('color', 'no colour'),
   ],
   examples: [
     'infra ci plan --stack prod -- --prune',
+    'infra ci plan --stacks org,prod -- --prune',
     'infra ci apply --name prod -- prod.yaml --prune',
     'infra ci preview',
   ],
@@ -32,17 +36,25 @@ export const command: CommandSpec = {
 
 async function ci(invocation: Invocation): Promise<ExitCode> {
   const { host, flags } = invocation;
-  const { stack } = flags;
   const [verb = '', ...given] = invocation.operands;
-  const words = stack === null ? given : [...given, '--stack', stack];
-  const name = flags.name ?? stack ?? 'default';
+  const words = [...given, ...flagWords(flags, 'stack', 'all', 'stacks')];
+  const name = flags.name ?? defaultName(flags);
   if (!/^\w[\w./-]{0,99}$/.test(name))
     throw failure('USAGE', '--name takes letters, digits, dots, slashes and hyphens.');
   if (words.some((word) => /^--confirm(=|$)/.test(word)))
     throw failure('USAGE', '--confirm after -- would replace the reviewed digest.', 'put it before --');
   if (flags.confirm !== null && verb !== 'apply')
     throw failure('USAGE', `--confirm is for infra ci apply, not for ${verb}.`);
+  if (hasSeveralStacks(flags) && (verb === 'preview' || verb === 'destroy'))
+    throw failure('USAGE', `infra ci ${verb} is for the one stack of a pull request.`, 'leave --all and --stacks out');
   return runJob({ host, flags, name, words, runner: runnerOf(invocation) }, verb);
+}
+
+/** The plan job and the apply job must get the same name, in whatever order they list their stacks. */
+function defaultName({ stack, all, stacks }: Flags): string {
+  if (stacks.length === 0) return stack ?? (all ? 'all' : 'default');
+  const name = stacks.toSorted().join('/');
+  return name.length <= 100 ? name : `${name.slice(0, 80)}/${sha256Hex(name).slice(0, 12)}`;
 }
 
 function runnerOf({ host, runOther }: Invocation): JobRunner {

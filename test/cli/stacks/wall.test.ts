@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { enable, google, grant, type Step, yamlText } from '../../support/e2e/playbooks.ts';
+import { enable, google, grant, project, type Step, yamlText } from '../../support/e2e/playbooks.ts';
 import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { FOLDER, openYcCloudInside } from '../../support/e2e/yandex.ts';
 
@@ -104,4 +104,54 @@ it('holds on Yandex Cloud', async () => {
   expect(codesOf(stepAt((await cloud.plan()).plan, 'www').diagnostics)).toEqual(['NOT_OURS']);
   const { plan } = await cloud.plan('--take-over', 'alpha');
   expectExit(await cloud.apply(plan.digest, '--take-over', 'alpha'), 0);
+});
+
+it("lets --all build and destroy a team's project inside another stack's perimeter", async () => {
+  const cloud = await openProject();
+  const kind = 'accesscontextmanager.accessPolicies.servicePerimeters';
+  const defaults = { protect: false, poll: { interval_ms: 1 } };
+  const writeOrg = (service: string) => {
+    const status = { resources: [], restrictedServices: [`${service}.googleapis.com`] };
+    const steps = [
+      google('policy', 'accesscontextmanager.accessPolicies.ensure', { parent: ORG, title: 'default' }),
+      google('wall', `${kind}.ensure`, { policy: '{{ steps.policy.resource.name }}', name: 'p', title: 'P', status }),
+    ];
+    cloud.write({ steps, defaults }, 'org.yaml');
+    cloud.writeText('org.yaml', `${cloud.readText('org.yaml')}outputs: { wall: "{{ steps.wall.resource.name }}" }\n`);
+  };
+  const perimeter = '{{ needs.org.outputs.wall }}';
+  const writeTeam = (...ids: string[]) => {
+    const steps = ids.flatMap((id) => [
+      project(id, { project_id: `acme-${id}`, parent: ORG }),
+      google(`${id}_inside`, `${kind}.resources.ensure`, { perimeter, resource: `acme-${id}` }),
+    ]);
+    const rule = {
+      perimeter,
+      title: 'in',
+      ingressFrom: { identityType: 'ANY_IDENTITY' },
+      ingressTo: { resources: ['*'] },
+    };
+    cloud.write({ steps: [...steps, google('rule', `${kind}.ingressPolicies.ensure`, rule)], defaults }, 'team.yaml');
+  };
+  const stacks = 'stacks: { org: { playbooks: [org.yaml] }, team: { playbooks: [team.yaml], needs: [org] } }\n';
+  cloud.writeText('infra.yaml', EXCLUSIVE + stacks);
+  const confirm = async (verb: 'plan' | 'destroy') => {
+    const plan = JSON.parse((await cloud.run([verb, '--all', '--format', 'json'])).stdout);
+    expect(plan).toMatchObject({ summary: { blocked: 0 }, deferred: [] });
+    expect(plan).not.toHaveProperty('other_stacks');
+    expectExit(await cloud.run([verb === 'plan' ? 'apply' : verb, '--all', '--confirm', plan.digest]), 0);
+  };
+  for (const [service, ...ids] of [
+    ['storage', 'web'],
+    ['bigquery', 'web', 'shop'],
+  ]) {
+    writeOrg(service ?? '');
+    writeTeam(...ids);
+    await confirm('plan');
+    for (const line of ['plan --all', 'plan --stack org', 'plan --stack team'])
+      expectExit(await cloud.run([...line.split(' '), '--detailed-exitcode']), 0);
+    expectExit(await cloud.run(['drift', '--all']), 0);
+  }
+  await confirm('destroy');
+  expect(JSON.stringify(cloud.state.resources)).not.toContain('accessPolicies');
 });

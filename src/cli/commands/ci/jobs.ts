@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { advice, finished } from '../../../core/advice.ts';
 import { failure } from '../../../core/diagnostics.ts';
-import { listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { trackDrift } from '../../../forge/drift-issue.ts';
 import type { Clock } from '../../../forge/forge.ts';
 import { openGithub } from '../../../forge/github.ts';
@@ -64,7 +64,7 @@ async function plan(job: Job): Promise<ExitCode> {
   // The job's machine is discarded. Without a saved plan, the command in the comment names the playbooks.
   const result = await runVerb(job, 'plan', ['--no-save', ...job.words]);
   const { code, markdown, digest } = result;
-  const shown = { markdown, digest: isComplete(code) ? digest : null };
+  const shown = { markdown, digest: isComplete(code) ? digest : null, deferred: deferredIn(result.json) };
   job.runner.say(await publishPlan(job.forge, job.name, shown));
   if (isComplete(code) && digest === null && !job.words.includes('--offline'))
     throw failure('AUTH_REQUIRED', "The plan is not live, so it can't be applied.", "check the job's sign-in");
@@ -82,7 +82,15 @@ function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
 
 async function apply(job: Job): Promise<ExitCode> {
   const digest = job.flags.confirm ?? (await reviewedDigest(job.forge, job.name, clockOf(job)));
-  return (await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words])).code;
+  const { code, json } = await runVerb(job, 'apply', ['--confirm', digest, '--actor', job.forge.actor, ...job.words]);
+  const deferred = deferredIn(json);
+  if (deferred.length > 0)
+    job.runner.say(`Deferred, and not applied: ${deferred.join(', ')}. Open another pull request to review that plan.`);
+  return code;
+}
+
+function deferredIn(json: JsonObject): readonly string[] {
+  return listAt(json, 'deferred').map((entry) => textAt(objectOf(entry), 'stack'));
 }
 
 /** Drift and unrecorded grants go into the issue. The job fails only if the check did, and then the issue stays as it is. */

@@ -23,9 +23,12 @@ export async function requireStacksInMatrix(job: ConfigurationRequest): Promise<
       const [, key] = /\b(stack)"?:/i.exec(matrix) ?? [];
       const words = new Set(matrix.match(/[\w.-]+/g));
       const missing = stacks.filter((stack) => !words.has(stack));
-      if (key === undefined || missing.length === 0) return [];
+      if (key === undefined || words.has('--all') || missing.length === 0) return [];
       const detail = `This matrix lacks ${shortList(missing)} of infra.yaml's stacks, so its job leaves that out.`;
-      const hint = `Add the line - { ${key}: "${missing[0]}" }. For a stack that you apply by hand, add it as a comment.`;
+      const [, select] = /\b(select)"?:/i.exec(matrix) ?? [];
+      const line = `the line - { ${key}: "${missing[0]}"${select ? `, ${select}: "--stack ${missing[0]}"` : ''} }`;
+      const joined = select ? ', or add it to the --stacks of the stacks that it needs' : '';
+      const hint = `Add ${line}${joined}. For a stack that you apply by hand, add it as a comment.`;
       const source = { file, line: text.slice(0, index).split('\n').length, column: 1 };
       return [diagnostic('CONFIG_INVALID', detail, { hint, source })];
     }),

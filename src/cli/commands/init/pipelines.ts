@@ -29,7 +29,7 @@ const NEXT_CONDITION = '\n        - ';
 export function githubPipeline(
   { branch, issuer }: Answers,
   bootstrap: string,
-  stacks: readonly string[],
+  jobs: readonly string[],
   hasPreviews: boolean,
 ): Pipeline {
   return {
@@ -60,7 +60,7 @@ export function githubPipeline(
       ),
     },
     settings: [
-      `Protect the branch ${branch}, and require ${stacks.map((stack) => `the check "plan (${stack})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
+      `Protect the branch ${branch}, and require ${jobs.map((job) => `the check "plan (${job})"`).join(' and ')}. The nightly job runs only if it is the default branch.`,
       'Create the environment infra-apply with required reviewers. In a private repository they need GitHub Enterprise; without them, the merge is the approval.',
       `For a private repository on GitHub Free, delete the condition on assertion.environment from ${bootstrap}. Everyone who can push can then apply.`,
     ],

@@ -8,7 +8,7 @@ import { shellQuote } from '../../../views/shell.ts';
 import type { Answers } from './answers.ts';
 import { USUAL_BOOTSTRAP } from './bootstrap-name.ts';
 import { GITLAB_FILE, githubPipeline, gitlabPipeline } from './pipelines.ts';
-import { lastingStacks, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
+import { lastingStacks, matrixLines, matrixValues, previewStack, stackLine, yamlText } from './stacks.ts';
 
 export interface Scaffold {
   /** The text of each file, by its path. */
@@ -84,10 +84,12 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
       ? lastingStacks(answers).map(({ key }) => key)
       : pipelineStacks(existing.stacks, bootstrap);
   const stacks = named.length === 0 ? [answers.stack] : named;
+  const matrix = matrixLines(stacks, existing.stacks ?? new Map());
+  const jobs = matrix.map(({ name }) => name);
   if (named.length === 0) playbooks.forEach(requirePlainPath);
   const { file, files, trust, settings, variable } =
     answers.ci === 'github'
-      ? githubPipeline(answers, bootstrapFile, stacks, hasPreviews)
+      ? githubPipeline(answers, bootstrapFile, jobs, hasPreviews)
       : gitlabPipeline(answers, bootstrapFile, await hasOtherGitlabJobs(cwd));
   const bucket = `${answers.project}-infra-${answers.repositoryId}`;
   const previews = await previewPart(request, trust);
@@ -100,7 +102,7 @@ async function withPipeline(request: Request, playbooks: readonly string[]): Pro
     values: {
       ...trust,
       ...previews.values,
-      ...matrixValues(stacks, named.length === 0 ? playbooks : null),
+      ...matrixValues(matrix, named.length === 0 ? playbooks : null),
       bootstrap,
       bucket,
       pipelineFile: file,
