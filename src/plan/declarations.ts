@@ -4,8 +4,9 @@ import { diagnosticsOf, isError, throwErrors } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../core/log/fold.ts';
 import { isWithin } from '../core/steps/address.ts';
+import type { Declaration } from '../core/steps/resource.ts';
 import { isPartOf, localAddress, type Playbook, playbooksIn, type Step } from '../core/steps/step.ts';
-import { isJsonObject, isKnown, jsonEquals } from '../core/values/value.ts';
+import { isJsonObject, isKnown, isUnknown, type Json, jsonEquals, type Value } from '../core/values/value.ts';
 import { isRenamable, type Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { withLoggedKeys } from '../ownership/keys.ts';
 import { type LinkedStep, StepResources } from '../ownership/step-resources.ts';
@@ -224,11 +225,19 @@ function mayDeclare(item: LinkedStep, { resourceType, lastDesired, step }: Owned
   // it matches the resource that it applied last.
   if (item.awaitedReads !== undefined && step === localAddress(item.step)) return true;
   const { desired, fields } = declaration;
-  const differing = Object.entries(desired).filter(
-    ([field, value]) => isKnown(value) && !jsonEquals(value, lastDesired[field]),
+  const differing = Object.entries(desired).filter(([field, value]) =>
+    isKnown(value) ? !jsonEquals(value, lastDesired[field]) : endsOtherwise(declaration, value, lastDesired[field]),
   );
   if (isRenamable(declaration)) return differing.every(([field]) => fields[field] === 'movable');
   // If all inputs are known and there is still no URN, one field is a path of display names where the log has an id. So
   // one identity field may differ.
   return differing.filter(([field]) => fields[field] === 'identity').length <= (isKnown(desired) ? 1 : 0);
+}
+
+/** Whether a value that only lacks a lookup, such as `<a folder's path>/sinks/audit`, can't be the recorded one. */
+function endsOtherwise({ lookups = [] }: Declaration, value: Value, recorded: Json | undefined): boolean {
+  if (!isUnknown(value) || !value.refs.every(({ address }) => lookups.includes(address))) return false;
+  const parts = value.parts ?? [];
+  const end = parts.slice(parts.findLastIndex((part) => typeof part !== 'string') + 1).join('');
+  return typeof recorded === 'string' && !recorded.endsWith(end);
 }

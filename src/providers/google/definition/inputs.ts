@@ -110,6 +110,10 @@ export function displayPath(reference: string): readonly string[] | null {
   return reference.startsWith(BY_DISPLAY_NAME) ? reference.slice(BY_DISPLAY_NAME.length).split('/') : null;
 }
 
+export function pathOf(names: readonly string[]): string {
+  return BY_DISPLAY_NAME + names.join('/');
+}
+
 export function parentFormat(name: string): FormatProblem | null {
   if (/^(?:(?:organizations|folders)\/[0-9]+|folders\/by-display-name(?:\/[^/]+)+)$/.test(name)) return null;
   const detail = `"${name}" is not a parent; expected organizations/<number> or folders/<number>.`;

@@ -16,19 +16,16 @@ export function identitiesOf(drafts: readonly Draft[], places: FolderResolver): 
   const identityOf = (draft: Draft): Identity => {
     const { folder } = places.resolve(draft);
     const suffix = `/${folderName(draft)}`;
-    if (folder === undefined || !isFolder(draft) || !isOwn(draft, folder)) {
-      const urn = draft.resource?.urn(withIds(draft, places).desired) ?? null;
-      const path = isFolder(draft) ? displayPath(textAt(draft.desired, placeKey(draft))) : null;
-      return path === null || draft.step.hasOlderReferences
-        ? { urn }
-        : { urn, aliasSuffix: `/${path.join('/')}${suffix}` };
-    }
+    const isNested = folder !== undefined && isFolder(draft) && isOwn(draft, folder);
+    if (!isNested) return { urn: draft.resource?.urn(withIds(draft, places).desired) ?? null, ...aliasOf(draft) };
     const outer = identities.get(folder);
     // Folders that contain each other get none.
     if (outer === undefined) return { urn: null };
     return {
       urn: outer.urn === null ? null : outer.urn + suffix,
       ...(outer.urn === null && { urnInside: { address: folder.address, suffix } }),
+      // Releases matched a path with a step only if it took no lookup.
+      ...(draft.step.lookedUp !== undefined && aliasOf(draft)),
       ...(outer.aliasSuffix !== undefined && { aliasSuffix: outer.aliasSuffix + suffix }),
     };
   };
@@ -37,11 +34,16 @@ export function identitiesOf(drafts: readonly Draft[], places: FolderResolver): 
   return identities;
 }
 
+function aliasOf(draft: Draft): Pick<Identity, 'aliasSuffix'> {
+  const path = isFolder(draft) && !draft.step.hasOlderReferences && displayPath(textAt(draft.desired, placeKey(draft)));
+  return path ? { aliasSuffix: ['', ...path, folderName(draft)].join('/') } : {};
+}
+
 /** The step's values with an id for each path that was looked up, and the paths that are left. */
 export function withIds(draft: Draft, places: FolderResolver) {
   const { step, options } = draft;
-  const linked = places.resolve(draft).desired ?? draft.desired;
-  const lookups = draft.spec.generic === undefined ? [] : [...pathsIn(linked)];
+  const { desired: linked = draft.desired, lookups: unmatched = [] } = places.resolve(draft);
+  const lookups = [...unmatched, ...(draft.spec.generic === undefined ? [] : pathsIn(linked))];
   const withId = (values: ValueObject, key: string): ValueObject => {
     const place = textAt(values, key);
     const id = step.lookedUp?.get(place);

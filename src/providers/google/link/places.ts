@@ -14,7 +14,7 @@ import {
 import { type InputPath, type LinkProblem, notStatic, problem } from '../../kit/inputs.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 import { pathsIn, withFolders } from '../definition/folder-paths.ts';
-import { displayPath } from '../definition/inputs.ts';
+import { displayPath, pathOf } from '../definition/inputs.ts';
 
 /** A step whose input was read, before it has its place and order. */
 export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'options' | 'fields'> {
@@ -29,11 +29,20 @@ export interface Draft extends LinkedStep, Pick<Declaration, 'address' | 'option
 interface FolderResolution {
   /** The step that ensures or deletes the folder. */
   readonly folder?: Draft;
-  /** The steps that ensure the folders whose paths are in the other fields of a generic kind. */
+  /** The paths that only the cloud can match with a folder's step. */
+  readonly lookups?: readonly string[];
+  /** The steps of further folders that the step may name, as a generic kind does in any field. */
   readonly used?: readonly Draft[];
   /** Set if a path of display names became a reference to a step. */
   readonly desired?: ValueObject;
   readonly problem?: LinkProblem;
+}
+
+interface Match {
+  readonly folders: readonly Draft[];
+  readonly lookups: readonly string[];
+  /** The path means a live folder, which may or may not be that of the step in `folders`. */
+  readonly isLive: boolean;
 }
 
 /** Ends the recursion where folders contain each other. */
@@ -57,7 +66,7 @@ export class FolderResolver {
     if (!this.#places.has(draft)) {
       this.#places.set(draft, RESOLVING);
       if (to === null) this.#places.set(draft, this.#inFields(draft));
-      else this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft, to));
+      else this.#places.set(draft, isUnknown(to) ? this.#byResult(draft, to) : this.#byPath(draft));
     }
     return this.#places.get(draft) ?? {};
   }
@@ -104,16 +113,18 @@ export class FolderResolver {
     return isInUrn ? { problem: notStatic(placeKey(draft), [placeKey(draft)]) } : {};
   }
 
-  #byPath(draft: Draft, names: readonly string[]): FolderResolution {
+  #byPath(draft: Draft): FolderResolution {
     const [key, tree] = [placeKey(draft), declaredTree(draft)];
-    if (tree === null) return { problem: noTree([key], textAt(draft.desired, key)) };
-    const matches = this.#matching(draft, names, tree);
-    const [folder] = matches;
-    if (folder === undefined) return {};
-    if (matches.length > 1) return { problem: ambiguous([key], textAt(draft.desired, key), matches) };
+    const path = textAt(draft.desired, key);
+    if (tree === null) return { problem: noTree([key], path) };
+    const { folders, lookups, isLive } = this.#matching(draft, path, tree);
+    const [folder] = folders;
+    if (folder === undefined) return { lookups };
+    if (folders.length > 1) return { problem: ambiguous([key], path, folders) };
     if (folder.spec.kind === 'delete') return { folder };
+    if (isLive) return { used: folders };
     const id = unknownOf([{ address: folder.address, path: 'resource.name' }]);
-    return { folder, desired: { ...draft.desired, [key]: id } };
+    return { folder, lookups, desired: { ...draft.desired, [key]: id } };
   }
 
   #inFields(draft: Draft): FolderResolution {
@@ -121,34 +132,59 @@ export class FolderResolver {
     if (paths.length === 0) return {};
     const tree = declaredTree(draft);
     const used: Draft[] = [];
+    const lookups: string[] = [];
     const references = new Map<string, Reference>();
     for (const path of paths) {
       const hint = "Pin one with guard.require_org, or write the folder's id.";
       if (tree === null) return { problem: { ...noTree(placeOfPath(draft, path), path), hint, isFormat: false } };
-      const matches = this.#matching(draft, displayPath(path) ?? [], tree);
-      if (matches.length > 1) return { problem: ambiguous(placeOfPath(draft, path), path, matches) };
-      const folder = matches.find(isEnsure);
+      const match = this.#matching(draft, path, tree);
+      if (match.folders.length > 1) return { problem: ambiguous(placeOfPath(draft, path), path, match.folders) };
+      lookups.push(...match.lookups);
+      const folder = match.folders.find(isEnsure);
       if (folder === undefined) continue;
       used.push(folder);
       references.set(path, { address: folder.address, path: 'resource.name' });
     }
-    return { used, desired: withFolders(draft.desired, references) };
+    return { used, lookups, desired: withFolders(draft.desired, references) };
   }
 
   /**
-   * The folder steps whose path ends in these names. A step of the same playbook wins, so that other playbooks in the
-   * plan can't change what the path means. Next, a match from the top of the organisation wins.
+   * The folder steps whose paths end in this one. A step of the same playbook wins, and then a match from the top of the
+   * organisation. Any other step must not change what the path means if the playbook is planned alone, so it counts
+   * only if no live folder has the path.
    */
-  #matching(draft: Draft, names: readonly string[], tree: string): readonly Draft[] {
-    const all = (this.#byName.get(names.at(-1) ?? '') ?? []).filter((folder) => {
-      if (folder === draft || (this.treeOf(folder) ?? tree) !== tree) return false;
-      const path = [...(displayPath(this.#rootOf(folder)) ?? []), ...this.chainTo(folder).map(folderName)];
-      return names.every((name, index) => path.at(index - names.length) === name);
+  #matching(draft: Draft, path: string, tree: string): Match {
+    const names = displayPath(path) ?? [];
+    const { lookedUp, hasOlderReferences } = draft.step;
+    const lookups: string[] = [];
+    const fits = (this.#byName.get(names.at(-1) ?? '') ?? []).flatMap((folder) => {
+      if (folder === draft || (this.treeOf(folder) ?? tree) !== tree) return [];
+      const [root, chain] = [this.#rootOf(folder), this.chainTo(folder)];
+      const own = [...(displayPath(root) ?? []), ...chain.map(folderName)];
+      const above = names.slice(0, -own.length);
+      if (!names.slice(above.length).every((name, index, rest) => own.at(index - rest.length) === name)) return [];
+      if (above.length === 0)
+        return { folder, isWhole: own.length === names.length && !/^(?:folders\/\d+)?$/.test(root) };
+      // The playbook gives the outermost folder's parent by its id, so only the cloud knows the start of the path.
+      if (hasOlderReferences || !/^folders\/\d+$/.test(root)) return [];
+      const id = lookedUp?.get(pathOf(above));
+      if (id === undefined) lookups.push(pathOf(above));
+      return id === root ? { folder, isWhole: true } : [];
     });
-    const own = all.filter((folder) => isOwn(draft, folder));
-    const candidates = own.length > 0 ? own : all;
+    const own = fits.filter(({ folder }) => isOwn(draft, folder));
+    const certain = own.length > 0 ? own : fits.filter(({ isWhole }) => isWhole);
+    if (certain.length > 0 || fits.length === 0) return { folders: this.#best(certain, names), lookups, isLive: false };
+    const folders = this.#best(fits, names);
+    const isLive = lookedUp?.has(path) === true;
+    return { folders: folders.length > 1 ? [] : folders, lookups: isLive ? lookups : [...lookups, path], isLive };
+  }
+
+  #best(fits: readonly { readonly folder: Draft }[], names: readonly string[]): readonly Draft[] {
     // A folder may have both an ensure and a delete step, one of them held. The ensure counts.
-    const byParent = groupBy(candidates, (folder) => JSON.stringify(folder.desired[placeKey(folder)]));
+    const byParent = groupBy(
+      fits.map(({ folder }) => folder),
+      (folder) => JSON.stringify(folder.desired[placeKey(folder)]),
+    );
     const distinct = [...byParent.values()].flatMap((same) => same.find(isEnsure) ?? same.slice(0, 1));
     const atTop = distinct.filter(
       (folder) => this.#rootOf(folder).startsWith('organizations/') && this.chainTo(folder).length === names.length,

@@ -118,6 +118,54 @@ describe('a path in a field of a generic kind', () => {
   });
 });
 
+describe('a path that a step of the plan may match', () => {
+  it("finds a new folder whose step gives its parent's id", async () => {
+    const cloud = await withProd();
+    write(cloud, 'org', [
+      folder('apps', { parent: `${PROD}/web`, display_name: 'apps' }),
+      folder('web', { parent: 'folders/10', display_name: 'web' }),
+    ]);
+    await carryOut(cloud, 'apply', 'org.yaml');
+    expect(cloud.folderNamed('apps').parent).toBe(cloud.folderNamed('web').name);
+    await expectSettled(cloud, 'org.yaml');
+    await carryOut(cloud, 'destroy', 'org.yaml');
+    expect(await owned(cloud, 'org')).toEqual([]);
+  });
+
+  it('means the live folder at the top, although another playbook has a deeper one of that name', async () => {
+    const cloud = await withProd();
+    write(cloud, 'envs', [
+      folder('team', { parent: ORG, display_name: 'team' }),
+      folder('deep', { parent: '{{ steps.team.resource.name }}', display_name: 'prod' }),
+    ]);
+    write(cloud, 'teams', [folder('shop', { parent: PROD, display_name: 'shop' })]);
+    await carryOut(cloud, 'apply', 'envs.yaml', 'teams.yaml');
+    expect(cloud.folderNamed('shop').parent).toBe('folders/10');
+  });
+});
+
+it("prunes a resource although another playbook's path may name one of its kind", async () => {
+  const cloud = await withProd();
+  const limit = (name: string) =>
+    google('limit', 'orgpolicy.policies.ensure', {
+      parent: PROD,
+      constraint: name,
+      spec: { rules: [{ enforce: true }] },
+    });
+  const define = (name: string, steps: readonly Step[]) =>
+    cloud.write({ name, defaults: { ...DEFAULTS, stack: 'org' }, steps }, `${name}.yaml`);
+  cloud.writeText('infra.yaml', 'playbooks: [a.yaml, b.yaml]\n');
+  const key = google('key', 'cloudresourcemanager.tagKeys.ensure', { parent: ORG, shortName: 'stage' });
+  define('a', [key, limit('compute.requireOsLogin')]);
+  define('b', [limit('compute.skipDefaultNetworkCreation')]);
+  await carryOut(cloud, 'apply', 'a.yaml', 'b.yaml');
+  define('a', [key]);
+  await carryOut(cloud, 'apply', 'a.yaml', '--prune');
+  expect((await owned(cloud, 'org')).filter((urn) => urn.includes('policies'))).toEqual([
+    'google:orgpolicy:policies:folders/10/policies/compute.skipDefaultNetworkCreation',
+  ]);
+});
+
 describe("a folder below another playbook's folder", () => {
   const TEAMS = [
     folder('team', { parent: 'folders/by-display-name/dev', display_name: 'shop' }),
