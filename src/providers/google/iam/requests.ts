@@ -11,7 +11,7 @@ import { type PolicyMethods, policyMethods } from './methods.ts';
 const POLICY_VERSION = 3;
 
 const CONTAINER_HOST =
-  /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$)/;
+  /^\/\/cloud(?:resourcemanager|billing)\.googleapis\.com\/(?=(?:organizations|folders|projects|billingAccounts)\/[^/]+$|folders\/by-display-name\/)/;
 
 /** The one spelling of a resource that URNs have. Takes full names, self links and `gs://` URLs. */
 export function policyResource(written: string): string {
