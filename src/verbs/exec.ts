@@ -17,7 +17,7 @@ import { causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from 
 import type { Outcome } from '../core/documents/plan.ts';
 import { altersFold, stackName } from '../core/log/fold.ts';
 import type { Step } from '../core/steps/step.ts';
-import { display, isKnown, type Value, type ValueObject } from '../core/values/value.ts';
+import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
@@ -211,7 +211,9 @@ function bindResults(exec: Exec, run: StepRun): void {
   const { item } = run;
   const { step, declaration } = item;
   const desired = run.desiredWith((address) => exec.results.get(address));
-  const unknown = Object.entries(desired).find(([, value]) => !isKnown(value));
+  // The step's own plan looks up a folder's path.
+  const isResult = ({ address }: Reference) => !declaration.lookups?.includes(address);
+  const unknown = Object.entries(desired).find(([, value]) => referencesIn(value).some(isResult));
   if (unknown !== undefined && !isPreview(item) && item.reconcile !== 'report') {
     const detail = `${unknown[0]} is ${JSON.stringify(display(unknown[1]))}: the step that gives it ran dry or only reported, so its result is not known.`;
     const hint = 'Let that step make it (reconcile: enforce, dry_run: false), or leave this one dry.';

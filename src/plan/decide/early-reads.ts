@@ -14,7 +14,7 @@ import type { PreparedStep } from '../prepare/link.ts';
 import { type Prepared, prepare, withKeysOf } from '../prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../prepare/references.ts';
 import { lateIdentities } from './late-results.ts';
-import { accessOfSteps, LiveSteps } from './live-steps.ts';
+import { accessOfSteps, LiveSteps, prepareAll } from './live-steps.ts';
 
 type Access = Omit<CloudAccess, 'catalogues'> & { readonly catalogues: Catalogues };
 
@@ -43,7 +43,7 @@ export async function withEarlyReads(
   playbook: Playbook,
   sessionOf = readSessions(),
 ): Promise<Playbook> {
-  const prepared = prepare(access, playbook, { ...access.options, targets: [], excludes: [] }, 'plan');
+  const prepared = prepareAll(access, playbook);
   return (await resolve({ access, ownership: async () => ownership, sessionOf }, prepared)).playbook;
 }
 

@@ -267,13 +267,24 @@ export interface DeclaredResource {
 
 type PlaybookAccess = CloudAccess & Selection & { readonly catalogues: Catalogues; readonly options: VerbOptions };
 
+const PREPARED = new WeakMap<Playbook, { readonly options: VerbOptions; readonly prepared: Prepared }>();
+
+/** Prepares all the steps of a playbook, ignoring `--target` and `--exclude`. A verb may ask several times. */
+export function prepareAll(access: Pick<PlaybookAccess, 'catalogues' | 'options'>, playbook: Playbook): Prepared {
+  const { options } = access;
+  const known = PREPARED.get(playbook);
+  if (known?.options === options) return known.prepared;
+  const prepared = prepare(access, playbook, { ...options, targets: [], excludes: [] }, 'plan');
+  PREPARED.set(playbook, { options, prepared });
+  return prepared;
+}
+
 /**
  * Prepares all the steps of a playbook, ignoring `--target` and `--exclude`, and returns them with a reader for their
  * live resources.
  */
 export function openLiveSteps(access: PlaybookAccess, ownership: Ownership, playbook: Playbook, sessionOf: Sessions) {
-  const options = { ...access.options, targets: [], excludes: [] };
-  const prepared = withKeysOf(ownership, prepare(access, playbook, options, 'plan'));
+  const prepared = withKeysOf(ownership, prepareAll(access, playbook));
   const ensures = [...prepared.steps.values()].filter(({ spec }) => spec.kind === 'ensure');
   const peers = access.targets.length === 0 ? ensures.map(({ declaration }) => declaration) : [];
   return { prepared, ensures, live: new LiveSteps({ access, prepared, ownership, sessionOf, peers }) };

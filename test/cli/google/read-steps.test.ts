@@ -66,6 +66,18 @@ it('knows the values of a read that the update of its resource leaves alone', as
   expectExit(await cloud.apply(plan.digest), 0);
 });
 
+it('grants a role on a folder from a list to a member from a read that waits', async () => {
+  const cloud = await openCloudInside();
+  cloud.write({ name: 'org', steps: [folder('prod', { parent: ORG, display_name: 'prod' })] });
+  await cloud.converge();
+  const member = 'serviceAccount:{{ steps.read.resource.projectNumber }}@cloudservices.gserviceaccount.com';
+  const top = google('top', 'cloudresourcemanager.folders.list', { parent: ORG });
+  const user = grant('agent', { folder: '{{ steps.top.resource.folders[0].name }}', role: 'roles/viewer', member });
+  cloud.write({ steps: [top, PROJECT, user, shop()] });
+  expectExit(await cloud.converge(), 0);
+  expect(cloud.membersOf(cloud.folderNamed('prod').name, 'roles/viewer')).toHaveLength(1);
+});
+
 it('names a resource by a list to which the plan adds, and destroys that resource', async () => {
   const cloud = await openCloudInside();
   const prod = folder('prod', { parent: ORG, display_name: 'prod' });

@@ -42,8 +42,8 @@ function aliasOf(draft: Draft): Pick<Identity, 'aliasSuffix'> {
 /** The step's values with an id for each path that was looked up, and the paths that are left. */
 export function withIds(draft: Draft, places: FolderResolver) {
   const { step, options } = draft;
-  const { desired: linked = draft.desired, lookups: unmatched = [] } = places.resolve(draft);
-  const lookups = [...unmatched, ...(draft.spec.generic === undefined ? [] : pathsIn(linked))];
+  const { desired: linked = draft.desired, lookups: unmatched = [], used } = places.resolve(draft);
+  const lookups = [...unmatched, ...(used === undefined ? [] : pathsIn(linked))];
   const withId = (values: ValueObject, key: string): ValueObject => {
     const place = textAt(values, key);
     const id = step.lookedUp?.get(place);

@@ -110,7 +110,10 @@ export class FolderResolver {
     if (folder?.spec.kind === 'ensure') return { folder };
     // A place that is part of the URN has to be known before anything runs.
     const isInUrn = draft.spec.kind !== 'read' && draft.resource?.urn(draft.desired) === null;
-    return isInUrn ? { problem: notStatic(placeKey(draft), [placeKey(draft)]) } : {};
+    if (!isInUrn) return {};
+    // Only the reads in this input must answer first. Releases took those of a grant's member too.
+    const key = 'folder' in draft.step.input && !draft.step.hasOlderReferences ? 'folder' : placeKey(draft);
+    return { problem: notStatic(key, [key]) };
   }
 
   #byPath(draft: Draft): FolderResolution {

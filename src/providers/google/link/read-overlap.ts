@@ -2,7 +2,7 @@
 import type { Overlap, PlannedUpdate } from '../../../core/steps/catalogue.ts';
 import type { ActionSpec } from '../../../core/steps/resource.ts';
 import { display, type ValueObject } from '../../../core/values/value.ts';
-import { actionNamed } from '../actions.ts';
+import { actionNamed, RULE_BOOK } from '../actions.ts';
 import type { LinkedStep } from '../definition/define-resource.ts';
 
 type Subject = LinkedStep & { readonly spec: ActionSpec };
@@ -13,11 +13,16 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
     resource: actionNamed(action.name)?.resource ?? null,
     desired,
   });
-  const overlap = overlapOf(subjectOf(read), subjectOf(update));
+  const types = [read, update].map(({ declaration }) => declaration.action.resourceType);
+  // A resource and those inside it are updated separately, unless one is an element of the other's list.
+  const isApart = read.declaration.action.generic !== undefined && types[0] !== types[1] && !types.some(isPart);
+  const overlap = isApart ? 'none' : overlapOf(subjectOf(read), subjectOf(update));
   // A move changes the list of the former parent, and all that the contents inherit.
   const reachesFurther = update.isMove || (update.isStated && update.declaration.action.generic !== undefined);
   return overlap === 'none' && reachesFurther ? 'some' : overlap;
 }
+
+const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.part !== undefined;
 
 /** A value that is not known yet may turn out to be any. */
 export function overlapOf(read: Subject, write: Subject): Overlap {

@@ -83,6 +83,13 @@ describe('a path in a field of a generic kind', () => {
     expect(await owned(cloud, 'org')).toEqual([]);
   });
 
+  it('is looked up by exec too', async () => {
+    const cloud = await withProd();
+    cloud.write({ defaults: { ...DEFAULTS, dry_run: false }, steps: users(PROD).slice(3, 4) });
+    expectExit(await cloud.exec(), 0);
+    expectExit(await cloud.plan('--detailed-exitcode'), 0);
+  });
+
   it('blocks the step if no folder has it', async () => {
     const cloud = await withProd();
     cloud.write({ defaults: DEFAULTS, steps: users('folders/by-display-name/porde') });

@@ -139,13 +139,21 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   return { name: joined(parts), ...values };
 }
 
+/** The start of a link, or of a whole name, that a short input has put into the middle of a name. */
+const INNER_NAME = /(?<=\w\/)(?:(?:https?:)?\/\/|projects\/).*/;
+
 /** A link or a full resource name in `name`, or in a `parent` that is part of the path, means its relative name. */
 function withoutLinks(kind: ApiKind, written: ValueObject): ValueObject {
   const key = 'name' in written ? 'name' : 'parent';
-  const link = written[key];
-  if (typeof link !== 'string' || !/^(?:https?:)?\/\//.test(link)) return written;
-  const isInPath = key === 'name' || kind.collections().every(({ parentPattern }) => parentPattern.includes('*'));
-  return isInPath ? { ...written, [key]: relativeName(link) } : written;
+  const text = written[key];
+  if (typeof text !== 'string') return written;
+  if (/^(?:https?:)?\/\//.test(text)) {
+    const isInPath = key === 'name' || kind.collections().every(({ parentPattern }) => parentPattern.includes('*'));
+    return isInPath ? { ...written, [key]: relativeName(text) } : written;
+  }
+  const inner = key === 'name' ? INNER_NAME.exec(text)?.[0] : undefined;
+  if (inner === undefined || kind.byName(text) !== undefined) return written;
+  return kind.byName(relativeName(inner)) === undefined ? written : { ...written, name: relativeName(inner) };
 }
 
 /** Null if the value can't be part of a name. */
