@@ -3,6 +3,7 @@ import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { phrase, phraseText } from '../core/steps/phrases.ts';
+import { addressInStack } from '../core/steps/step.ts';
 import type { Dependant } from '../ownership/deletion.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { Reason } from '../ownership/retention.ts';
@@ -21,7 +22,10 @@ import { type Execution, finish } from './execution.ts';
 export async function rollBack(execution: Execution): Promise<readonly Diagnostic[]> {
   if (!execution.prepared.options.rollback) return [];
   const incomplete: Diagnostic[] = [];
-  for (const stack of execution.stoppedStacks.keys()) {
+  // A stack is undone before those that it needs.
+  const selected = [...(execution.prepared.playbook.selectedStacks ?? [])];
+  const stopped = [...execution.stoppedStacks.keys()].sort((a, b) => selected.indexOf(b) - selected.indexOf(a));
+  for (const stack of stopped) {
     const created = [...execution.steps.values()]
       .filter((run) => run.stack === stack && run.provider?.recovery !== undefined)
       .filter(({ change, end }) => change === 'create' && end?.outcome === 'changed')
@@ -58,13 +62,27 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
         target,
         timeoutMs: item.step.timeoutMs,
       };
-    return [{ run, end, address, fact: end.fact, nonce: intent.nonce, needs: needsOf(address), access }];
+    return [
+      {
+        run,
+        end,
+        address,
+        loggedAddress: addressInStack(item.step),
+        fact: end.fact,
+        nonce: intent.nonce,
+        needs: needsOf(address),
+        access,
+      },
+    ];
   });
   const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));
   const uncertain = unsettled.map(({ address }) => ({ address, needs: needsOf(address) }));
+  const isOfOtherStack = ({ item }: StepRun) => item.step.selectedStack !== created[0]?.item.step.selectedStack;
+  const built = runs.filter((run) => run.kind === 'ensure' && isOfOtherStack(run) && run.endedAs('changed'));
+  const staying = built.map(({ address }) => ({ address, needs: needsOf(address) }));
   const ownership = created[0]?.ownership.withFacts(runs.flatMap(({ end }) => end?.fact ?? []));
   if (ownership === undefined) return;
-  for await (const [{ run, end }, undone] of undoCreates(execution, { ownership, creates, uncertain })) {
+  for await (const [{ run, end }, undone] of undoCreates(execution, { ownership, creates, uncertain, staying })) {
     if ('fact' in undone) finish(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
     else {
       const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
@@ -86,6 +104,8 @@ function incompleteRollback({ abort, steps }: Execution, stack: string, kept: re
 /** A successful create that a rollback may undo. It belongs to this run or to an interrupted run. */
 export interface Create {
   readonly address: string;
+  /** The address for the log, if that is another one. */
+  readonly loggedAddress?: string;
   readonly fact: ProviderFact;
   readonly nonce: string;
   /** The URNs of the resources that it needs, directly or indirectly. */
@@ -103,6 +123,8 @@ interface Rollback<T extends Create> {
   readonly creates: readonly T[];
   /** The creates and updates whose outcome is unknown. Their resources may exist, so the rollback keeps their needs. */
   readonly uncertain: readonly Pick<Create, 'address' | 'needs'>[];
+  /** The writes of the run's other stacks. The rollback keeps their needs too. */
+  readonly staying?: readonly Pick<Create, 'address' | 'needs'>[];
 }
 
 export type Undone =
@@ -120,7 +142,7 @@ type Recorder = Pick<Execution, 'ports' | 'journal'>;
  * resources. It also keeps every resource that a kept resource, or a write with an uncertain outcome, depends on.
  */
 export async function* undoCreates<T extends Create>(recorder: Recorder, rollback: Rollback<T>) {
-  const { ownership, creates, uncertain } = rollback;
+  const { ownership, creates, uncertain, staying = [] } = rollback;
   const keysOf = (urns: readonly string[]) => urns.map((urn) => ownership.keyOf(urn));
   const candidates = creates.flatMap(({ address, fact, needs }) => {
     const owned = ownership.entryOf(fact.urn);
@@ -132,6 +154,7 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
       needs: keysOf(needs),
     }),
   );
+  for (const { address, needs } of staying) users.push({ name: phrase('user_stays', address), needs: keysOf(needs) });
   const judge = () => planDeletions({ way: 'rollback', ownership, candidates, staying: { users } });
   let { outcomes } = await judge();
   for (const create of creates) {
@@ -168,7 +191,8 @@ async function undoCreate({ ports, journal }: Recorder, create: Create): Promise
   }
   const fact = journal.stamp({ ...created, verb: 'delete', outcome: 'planned' });
   const nonce = ports.randomHex(16);
-  const intents = await journal.intend([{ address, operation: 'delete', nonce, fact }]).catch(causeOf);
+  const intent = { address: create.loggedAddress ?? address, operation: 'delete', nonce, fact } as const;
+  const intents = await journal.intend([intent]).catch(causeOf);
   if ('code' in intents) return { kind: 'failed', why: intents };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });

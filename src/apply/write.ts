@@ -1,6 +1,6 @@
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { withinStack } from '../core/steps/address.ts';
+import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
@@ -243,7 +243,7 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
   const logged = await journal.intend(
     fresh.map((run) => ({
       run,
-      address: withinStack(run.address, run.item.step.selectedStack) ?? run.address,
+      address: addressInStack(run.item.step),
       operation: run.write,
       nonce,
       fact: journal.stamp(intendedFact(run)),

@@ -2,7 +2,7 @@ import type { SourcePosition } from '../diagnostics.ts';
 import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
 import type { JsonObject, Value, ValueObject } from '../values/value.ts';
-import type { Address } from './address.ts';
+import { type Address, withinStack } from './address.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
 
@@ -331,6 +331,11 @@ export function isOfSamePlaybook(step: Step, other: Step): boolean {
 /** The step's address without its `prefix`. Facts and derived resource names use this local address. */
 export function localAddress({ address, prefix = '' }: Step): string {
   return address.slice(prefix.length);
+}
+
+/** The step's address in a run of its stack alone, which is the one that an intent has. */
+export function addressInStack({ address, selectedStack }: Step): string {
+  return withinStack(address, selectedStack) ?? address;
 }
 
 /** The default fields of a `Step`: the values that it has when the playbook sets none of the optional keys. */
