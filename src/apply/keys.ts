@@ -1,8 +1,10 @@
 // Making a key, such as a service account key, takes three writes, each with its own intent: create the key, store its
 // secret in secret versions, and delete the step's older keys. So at any moment the log knows each key, and whether the
 // key's secret is stored. The older keys are deleted last in the run, and only if their users have the new key.
+
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { addressInStack } from '../core/steps/step.ts';
 import { notUpdated, oldKeysStay } from '../plan/decide/key-users.ts';
 import { withFreshBaseline } from '../plan/facts/baselines.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
@@ -233,7 +235,13 @@ async function deleteKeys(
   factAfter: (result: WriteResult) => ProviderFact | null,
 ): Promise<{ readonly result: WriteResult; readonly fact: ProviderFact | null }> {
   const { journal, nonce, hooks } = execution;
-  const intent = { address: run.address, operation: 'update', nonce, fact: intended, alsoDeletes: deletes } as const;
+  const intent = {
+    address: addressInStack(run.item.step),
+    operation: 'update',
+    nonce,
+    fact: intended,
+    alsoDeletes: deletes,
+  } as const;
   const intents = await journal.intend([intent]).catch(causeOf);
   if ('code' in intents) return { result: { kind: 'failed', why: intents }, fact: null };
   const operation = { ...writer.operationOf(execution, run), afterIssue: { id: made.resource_id ?? '', deletes } };

@@ -3,8 +3,19 @@
 
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import { mapLeaves, memberAt } from '../core/paths.ts';
+import { isSecretOutput } from '../core/steps/needs.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
-import { isKnown, isUnknown, type Json, referencesIn, referenceText, type Value } from '../core/values/value.ts';
+import {
+  display,
+  isKnown,
+  isUnknown,
+  type Json,
+  type JsonObject,
+  memberOf,
+  referencesIn,
+  referenceText,
+  type Value,
+} from '../core/values/value.ts';
 import { startPlanning } from './context.ts';
 import { prepareWithReads } from './decide/early-reads.ts';
 import { PlanDraft } from './draft.ts';
@@ -20,19 +31,18 @@ async function planAhead(given: EnginePorts, request: PlanRequest, targets: read
   const prepared = await prepareWithReads(ports, { ...request, options });
   const planning = await startPlanning(ports, prepared, await ports.log.read(prepared.target));
   const draft = new PlanDraft({ ...planning, sessionOf: request.sessionOf ?? planning.sessionOf });
-  await draft.planOwn(prepared.order.flatMap((address) => prepared.steps.get(address) ?? []));
-  return draft.own;
+  const order = targets.length === 0 ? [] : prepared.order;
+  await draft.planOwn(order.flatMap((address) => prepared.steps.get(address) ?? []));
+  return draft;
 }
 
-/** The results that these outputs refer to, as far as the plan knows them. Throws DiagnosticError. */
-export async function resultsFor(
-  ports: EnginePorts,
-  request: PlanRequest,
-  outputs: readonly Output[],
-): Promise<Results> {
+/** The results that these outputs refer to, as far as the plan knows them, and the log's rows on stacks. */
+export async function resultsFor(ports: EnginePorts, request: PlanRequest, outputs: readonly Output[]) {
   const addresses = outputs.flatMap(({ value }) => referencesIn(value).map(({ address }) => address));
-  const runs = new Map((await planAhead(ports, request, addresses)).map((run) => [run.address, run]));
-  return (address) => runs.get(address)?.result;
+  const { own, context } = await planAhead(ports, request, addresses);
+  const runs = new Map(own.map((run) => [run.address, run]));
+  const results: Results = (address) => runs.get(address)?.result;
+  return { results, stackRows: context.stackRows };
 }
 
 /**
@@ -47,7 +57,15 @@ export function withResults(output: Output, results: Results, reviewed?: Json): 
     return errors.length === 0 && isKnown(value) ? value : leaf;
   }) as Value;
   const after = [...(output.after ?? []), ...referencesIn(output.value).map(({ address }) => address)];
-  return { ...output, value, after: [...new Set(after)] };
+  const isSecret = isSecretOutput(output.name, display(value));
+  return { ...output, value, after: [...new Set(after)], ...(isSecret && { isSecret }) };
+}
+
+/** An output that needs a skipped step keeps the value that the log has, so its readers get that. */
+export function withPublished(output: Output, published: JsonObject = {}): Output {
+  const value = memberOf(published, output.name);
+  const { needsSkipped, ...rest } = output;
+  return needsSkipped && value !== undefined ? { ...rest, value } : output;
 }
 
 /** Whether the error says that a value must be known before the apply. */
@@ -80,12 +98,12 @@ export async function unplannable(
   const addresses = new Set<string | null>(steps.map(({ address }) => address));
   const isDecisive = (found: Diagnostic) => needsKnownValue(found) && addresses.has(found.address);
   try {
-    const runs = await planAhead(
+    const { own } = await planAhead(
       ports,
       request,
       steps.map(({ address }) => address),
     );
-    return runs.flatMap((run) => [...run.diagnostics, ...lateName(run)]).filter(isDecisive);
+    return own.flatMap((run) => [...run.diagnostics, ...lateName(run)]).filter(isDecisive);
   } catch (error) {
     const decisive = diagnosticsOf(error).filter(isDecisive);
     if (decisive.length === 0) throw error;

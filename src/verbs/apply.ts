@@ -149,8 +149,8 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     summary: summarizeOutcomes(applied),
     execution_id: journal.executionId,
   };
-  const { summary, output_changes, gaps } = report;
-  ports.emit({ type: 'summary', summary, execution_id: journal.executionId, output_changes, gaps });
+  const { summary, output_changes, deferred, gaps } = report;
+  ports.emit({ type: 'summary', summary, execution_id: journal.executionId, output_changes, deferred, gaps });
   return { kind: 'applied', report } as const;
 }
 

@@ -137,6 +137,8 @@ function containersOf({ item }: Teardown, all: Teardowns): readonly Container[] 
     const outer = all.get(name);
     const entry = outer?.owned ?? outer?.tombstone;
     if (outer === undefined || entry?.stack !== stackName(outer.item.stack)) return [];
+    // A selected stack deletes its own resources, before the stack that has their container.
+    if (outer.item.step.selectedStack !== item.step.selectedStack) return [];
     const resourceId = outer.owned?.resourceId ?? outer.tombstone?.resource_id ?? null;
     const { provider, resourceType } = outer.item.spec;
     return { name, urn: entry.urn, provider, resourceType, resourceId };

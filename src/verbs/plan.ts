@@ -115,8 +115,9 @@ async function unansweredIn(
   return await unansweredClaims(ports, ownership, { playbooks: [playbook], declared, resolved, options });
 }
 
-export function emitSummary(ports: EnginePorts, { summary, digest, undeclared, output_changes, gaps }: Plan): void {
-  ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, gaps });
+export function emitSummary(ports: EnginePorts, plan: Plan): void {
+  const { summary, digest, undeclared, output_changes, deferred, gaps } = plan;
+  ports.emit({ type: 'plan_summary', summary, digest, undeclared, output_changes, deferred, gaps });
 }
 
 function gapsOfPlan({ prepared, logGap }: Planning, { steps, excluded }: PlanRun): readonly Gap[] {

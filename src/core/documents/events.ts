@@ -2,6 +2,7 @@ import type { Diagnostic } from '../diagnostics.ts';
 import type { ProviderFact } from '../log/facts.ts';
 import type { Violation } from '../policies/findings.ts';
 import type { Words } from '../steps/resource.ts';
+import type { DeferredStack } from '../steps/step.ts';
 import type { JsonObject } from '../values/value.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut, ProviderResource } from './inventory.ts';
@@ -19,6 +20,7 @@ export type EngineEvent =
       readonly digest: string | null;
       readonly undeclared: readonly UndeclaredEntry[];
       readonly output_changes?: readonly OutputChange[] | undefined;
+      readonly deferred?: readonly DeferredStack[] | undefined;
       readonly gaps?: readonly Gap[] | undefined;
     }
   | { readonly type: 'lock_acquired'; readonly stacks: readonly string[] }
@@ -47,6 +49,7 @@ export type EngineEvent =
       readonly summary: Readonly<Record<Outcome, number>>;
       readonly execution_id: number;
       readonly output_changes?: readonly OutputChange[] | undefined;
+      readonly deferred?: readonly DeferredStack[] | undefined;
       readonly gaps?: readonly Gap[] | undefined;
     };
 

@@ -222,7 +222,7 @@ export interface Plan {
    */
   readonly kept?: readonly LeftOut[];
   /** The selected stacks that the plan leaves out. Present only under `--all` and `--stacks`. */
-  readonly deferred?: readonly DeferredStack[];
+  readonly deferred?: readonly DeferredStack[] | undefined;
   /** Under `--replay`: the recording that answered the plan's reads in place of the cloud. */
   readonly replay?: { readonly file: string; readonly recorded_at: string; readonly target: string } | undefined;
   /** The diagnostics about the whole run. A step's diagnostics are in that step. */

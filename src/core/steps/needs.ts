@@ -29,8 +29,10 @@ export type NeededStacks = ReadonlyMap<string, NeededStack>;
 
 /** A stack of the same plan: its outputs are taken as its playbook renders them, and not from the log. */
 export function neededFromPlan(outputs: readonly Output[]): NeededStack {
-  const needed = ({ value, after = [], isSecret }: Output): NeededOutput =>
-    isSecret ? { kind: 'secret' } : { kind: 'value', value, after };
+  const needed = ({ value, after = [], isSecret, needsSkipped }: Output): NeededOutput => {
+    if (needsSkipped) return { kind: 'unpublished' };
+    return isSecret ? { kind: 'secret' } : { kind: 'value', value, after };
+  };
   return { outputs: new Map(outputs.map((output) => [output.name, needed(output)])) };
 }
 

@@ -17,6 +17,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { ApplyReport, Plan, PlanStep, PlanVerb } from '../../core/documents/plan.ts';
 import { UNSCOPED } from '../../core/log/facts.ts';
+import { isUrn, withinStack } from '../../core/steps/address.ts';
 import { CONFIG_NAME } from '../../playbook/config/project.ts';
 import { hasTexts, type PlanSource } from '../../playbook/files/playbook-files.ts';
 import { SHELL_PIPE } from '../../playbook/files/read-bytes.ts';
@@ -45,16 +46,27 @@ export function completeCommands(run: HintContext, hint: Hint): string {
   return hintText(completeAdvice(run, hint));
 }
 
-function withRunFlags(run: HintContext, hint: Hint): Hint {
+/** `address` is that of the step which the hint is about. */
+function withRunFlags(run: HintContext, hint: Hint, address: string | null = null): Hint {
   if (typeof hint === 'string') return hint;
   return hint.flatMap((part) =>
-    typeof part !== 'string' && 'verb' in part ? finished(commandText(completeCommand(run, part), shellQuote)) : part,
+    typeof part !== 'string' && 'verb' in part
+      ? finished(commandText(completeCommand(run, forOneStack(run, part, address)), shellQuote))
+      : part,
   );
+}
+
+/** `adopt` takes one stack at a time, and that stack's own addresses. */
+function forOneStack({ flags }: HintContext, command: Command, address: string | null): Command {
+  if (command.verb !== 'adopt' || !hasSeveralStacks(flags)) return command;
+  const stack = address === null || isUrn(address) ? undefined : address.split(':')[0];
+  const own = command.words.map((word) => (typeof word === 'string' ? (withinStack(word, stack) ?? word) : word));
+  return { ...command, words: [...own, '--stack', stack ?? { placeholder: '<stack>' }] };
 }
 
 function completeCommand(run: HintContext, { verb, words: given }: Command): Command {
   if (verb === 'recover') return { verb, words: recoverWords(run, given) };
-  const stack = given.includes('--stack') ? [] : stackWords(run.flags, verb);
+  const stack = given.includes('--stack') ? [] : flagWords(run.flags, 'stack', ...STACKS_FLAGS);
   const playbook = run.loaded && [...typedWords(run.loaded), ...stack];
   const isPlaybook = (word: Word) => typeof word !== 'string' && word.placeholder === PLAYBOOK.placeholder;
   const words = given.flatMap<Word>((word) => (isPlaybook(word) ? (playbook ?? word) : word));
@@ -68,12 +80,6 @@ function completeCommand(run: HintContext, { verb, words: given }: Command): Com
 }
 
 const STACK_WORDS: readonly Word[] = ['--stack', '--stacks', '--all'];
-
-/** The flags that select the run's stacks. `adopt` and the like take one stack at a time. */
-function stackWords(flags: Flags, verb: string): readonly string[] {
-  if (!hasSeveralStacks(flags)) return flagWords(flags, 'stack');
-  return ['plan', 'apply', 'destroy', 'drift', 'orphans'].includes(verb) ? flagWords(flags, ...STACKS_FLAGS) : [];
-}
 
 /** `recover` stays in one stack: the run's, unless the words start with `--stack <stack>`. */
 function recoverWords(run: HintContext, given: readonly Word[]): readonly Word[] {
@@ -115,14 +121,14 @@ function authWords(run: HintContext, stack: string | null): readonly string[] {
   return isOthers || !isReadable ? [] : sourceWords({ ...(loaded.typedSource ?? loaded.source), files });
 }
 
-type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail'>>;
+type Problem = Hinted & Partial<Pick<Diagnostic, 'code' | 'severity' | 'detail' | 'address'>>;
 
 /** The result's commands are finished, so completing it again on its way out changes nothing. */
 function completeHint<T extends Problem>(run: HintContext, item: T): T {
   const { emulator } = run.flags;
   if (item.advice === undefined && !emulator) return item;
   const safe = emulator ? emulatorHint(hintOf(item), item) : hintOf(item);
-  const { hint, advice } = hinted(safe && withRunFlags(run, safe));
+  const { hint, advice } = hinted(safe && withRunFlags(run, safe, item.address));
   // A detail may repeat the hint.
   const detail = item.hint && hint ? item.detail?.replace(item.hint, () => hint) : item.detail;
   return {
@@ -159,7 +165,7 @@ export function contextWords(given: HintContext, verb: string, hasOperand = true
   const { flags } = run;
   // A command that has its operand is not given the run's playbook too.
   const unnamed = hasOperand ? null : (run.loaded ?? null);
-  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) return planningWords(flags, verb, unnamed);
+  if (['plan', 'apply', 'adopt', 'destroy'].includes(verb)) return planningWords(flags, unnamed);
   if (verb === 'log copy') return flagWords(flags, 'impersonate');
   if (verb === 'unlock') return flagWords(flags, 'emulator', 'eventlog', 'config', 'impersonate');
   if (['why', 'log show', 'log verify'].includes(verb)) return logWords(flags);
@@ -177,9 +183,9 @@ function withConfigNamed(run: HintContext): HintContext {
   return { ...run, flags: { ...run.flags, config } };
 }
 
-function planningWords(flags: Flags, verb: string, playbook: LoadedPlaybook | null): readonly string[] {
+function planningWords(flags: Flags, playbook: LoadedPlaybook | null): readonly string[] {
   const allowEndpoints = [...new Set([...flags.allowEndpoints, ...originsOf([flags.endpoint])])];
-  const operands = playbook === null ? [] : [...typedWords(playbook), ...stackWords(flags, verb)];
+  const operands = playbook === null ? [] : [...typedWords(playbook), ...flagWords(flags, 'stack', ...STACKS_FLAGS)];
   return [...operands, ...callerWords({ ...flags, allowEndpoints })];
 }
 
@@ -195,7 +201,10 @@ function cloudWords(run: HintContext, verb: string, playbook: LoadedPlaybook | n
 }
 
 function operandWords(flags: Flags, loaded: LoadedPlaybook): readonly string[] {
-  return [...typedWords(loaded), ...(loaded.config.selected ? flagWords(flags, 'stack') : [])];
+  return [
+    ...typedWords(loaded),
+    ...(loaded.config.selected ? flagWords(flags, 'stack') : flagWords(flags, ...STACKS_FLAGS)),
+  ];
 }
 
 function logWords(flags: Flags): readonly string[] {

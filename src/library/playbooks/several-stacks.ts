@@ -3,6 +3,7 @@
 import { type Diagnostic, DiagnosticError, diagnosticsOf, failure, shortList } from '../../core/diagnostics.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
+import { publishedBy } from '../../core/log/stack-rows.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { joinStacks } from '../../core/steps/join-stacks.ts';
 import { neededFromPlan } from '../../core/steps/needs.ts';
@@ -15,6 +16,7 @@ import {
   needsKnownValue,
   resultsFor,
   unplannable,
+  withPublished,
   withResults,
 } from '../../plan/stack-outputs.ts';
 import { type PlanSource, withoutTexts } from '../../playbook/files/playbook-files.ts';
@@ -144,17 +146,21 @@ class StackLoader {
   }
 
   #hasUnknownOutput(stack: string): boolean {
-    return this.#outputsOf(stack).some(({ value, isSecret }) => !isSecret && !isKnown(value));
+    return this.#outputsOf(stack).some(
+      ({ value, isSecret, needsSkipped }) => !isSecret && (needsSkipped || !isKnown(value)),
+    );
   }
 
   async #planOutputs({ ports, requestFor, reviewed }: StacksRun, stacks: readonly string[]): Promise<void> {
     const all = stacks.flatMap((stack) => this.#outputsOf(stack));
-    const results = await resultsFor(ports, await requestFor(this.#joined()), all);
+    const { results, stackRows } = await resultsFor(ports, await requestFor(this.#joined()), all);
     for (const stack of stacks) {
       const asReviewed = ({ name }: Output) => reviewed?.outputs?.[stackPrefix(stack) + name];
       this.#planned.set(
         stack,
-        this.#outputsOf(stack).map((output) => withResults(output, results, asReviewed(output))),
+        this.#outputsOf(stack)
+          .map((output) => withPublished(output, publishedBy(stackRows, stack)?.outputs))
+          .map((output) => withResults(output, results, asReviewed(output))),
       );
     }
   }

@@ -2,18 +2,21 @@
 import { isIP } from 'node:net';
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
 import { eachLeaf } from '../../core/paths.ts';
 import { isUnreadAddress } from '../../core/steps/needs.ts';
 import { phrase } from '../../core/steps/phrases.ts';
 import type { Publisher } from '../../core/steps/step.ts';
-import { type Json, memberOf } from '../../core/values/value.ts';
+import { displayObject, type Json, memberOf } from '../../core/values/value.ts';
 import type { Dependant } from '../../ownership/deletion.ts';
+import { isTargeted } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
+import type { StepRun } from '../step-run.ts';
 
 /** `prepared` has the delete steps of a destroy. Those of any other verb stay as they are. */
 export function destroyWithNeeds(prepared: Prepared, planning: Planning): Prepared {
@@ -81,7 +84,8 @@ function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
         stackName(stack) === publisher.stack && held === null && verdict?.kind !== 'unowned',
     );
     for (const item of going) steps.set(item.step.address, { ...item, verdict: { kind: 'blocked', why } });
-    if (going.length === 0) diagnostics.push(why);
+    const isLeftAlone = prepared.options.stacks !== undefined && isTargeted(prepared.options);
+    if (going.length === 0 && !isLeftAlone) diagnostics.push(why);
   }
   return { ...prepared, steps, diagnostics };
 }
@@ -95,26 +99,46 @@ function whyNeeded(stack: string, users: readonly string[]): Diagnostic | null {
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
 }
 
+/** A resource of another stack that uses a pruned resource through an output. */
+interface OutputUser extends Dependant {
+  /** The step of this plan that ends the use. The resource can be pruned once that step has succeeded. */
+  readonly endedBy: string | null;
+}
+
 /**
  * The resources of other stacks that use one of `pruned` through an output, in a field that the provider does not know
- * as a reference. For example, a service's variable has the name of a published topic.
+ * as a reference. For example, a service's variable has the name of a published topic. A deferred stack's steps are not
+ * known, so it may use any output that it was applied with.
  */
-export function usersOfOutputs({ ownership, stackRows }: Planning, pruned: readonly Owned[]): readonly Dependant[] {
+export function usersOfOutputs(
+  { ownership, stackRows, prepared }: Planning,
+  pruned: readonly Owned[],
+  planned: readonly StepRun[],
+): readonly OutputUser[] {
   const rows = stackRows.filter((row) => row.type === 'stack.needs');
   if (rows.length === 0) return [];
   const byKey = new Map(pruned.map((owned) => [ownership.keyOf(owned.urn), owned]));
   const staying = [...ownership.model.owned.values()].filter(({ urn }) => !byKey.has(ownership.keyOf(urn)));
   const byStack = groupBy(staying.flatMap(claimsOn), ({ stack }) => stack);
+  const writes = new Map(planned.filter(hasPendingWrite).map((run) => [`${run.stack} ${run.urn}`, run]));
+  const usersIn = (stack: string, urn: string, value: Json | undefined): readonly OutputUser[] => {
+    const source = byKey.get(ownership.keyOf(urn));
+    if (source === undefined) return [];
+    const needs = [ownership.keyOf(urn)];
+    if (byStack.has(stack) && prepared.playbook.deferred?.some((one) => one.stack === stack))
+      return [{ name: phrase('verbatim', `stack ${stack}, which is deferred`), needs, endedBy: null }];
+    const names = textsIn(value).filter((text) => isNameOf(source, text));
+    const mentions = (values: Json) => textsIn(values).some((text) => names.some((name) => hasWord(text, name)));
+    const users = byStack.get(stack)?.filter(({ lastDesired }) => mentions(lastDesired)) ?? [];
+    return users.map((user) => {
+      const write = writes.get(`${stack} ${user.urn}`);
+      const endedBy = write === undefined || mentions(displayObject(write.desired)) ? null : write.address;
+      return { name: phrase('user_stays', user.urn), needs, endedBy };
+    });
+  };
   return rows.flatMap(({ stack, outputs, resources }) =>
     Object.entries(resources).flatMap(([output, urns]) =>
-      urns.flatMap((urn) => {
-        const source = byKey.get(ownership.keyOf(urn));
-        const names = textsIn(memberOf(outputs, output)).filter((text) => source && isNameOf(source, text));
-        const mentions = ({ lastDesired }: Owned) =>
-          textsIn(lastDesired).some((text) => names.some((name) => hasWord(text, name)));
-        const user = names.length === 0 ? undefined : byStack.get(stack)?.find(mentions);
-        return user === undefined ? [] : { name: phrase('user_stays', user.urn), needs: [ownership.keyOf(urn)] };
-      }),
+      urns.flatMap((urn) => usersIn(stack, urn, memberOf(outputs, output))),
     ),
   );
 }

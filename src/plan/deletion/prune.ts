@@ -16,7 +16,7 @@ import { needsAmong } from '../../ownership/needs.ts';
 import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
-import { fullStepName, orderOf, type PreparedStep } from '../prepare/link.ts';
+import { awaiting, fullStepName, orderOf, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
@@ -78,7 +78,14 @@ export async function pruneSteps(context: Planning, undeclared: Undeclared, plan
   }
   const ordered = order(withStatedOrder(going, planned));
   const byAddress = new Map(ordered.map((item) => [item.step.address, item]));
-  const deletions = orderOf(ordered).flatMap((address) => byAddress.get(address) ?? []);
+  const formerUsers = usersOfOutputs(within, undeclared.selected, planned);
+  const afterFormerUsers = (item: PreparedStep) =>
+    formerUsers
+      .flatMap(({ needs, endedBy }) => (needs.includes(ownership.keyOf(item.step.address)) ? (endedBy ?? []) : []))
+      .reduce(awaiting, item);
+  const deletions = orderOf(ordered)
+    .flatMap((address) => byAddress.get(address) ?? [])
+    .map(afterFormerUsers);
   return { steps: [...withSuccessors(deletions, planned), ...staying], diagnostics };
 }
 
@@ -114,7 +121,7 @@ async function stayingBeside(
       ...(await outdatedNeeds(context, planned, selected, read)),
       ...byLiveValue,
       ...(await pinnedUsers(context, planned, selected)),
-      ...usersOfOutputs(context, selected),
+      ...usersOfOutputs(context, selected, planned).filter(({ endedBy }) => endedBy === null),
     ],
   };
 }

@@ -22,7 +22,7 @@ export function refuseIdleReplaceFlags({ context }: PlanDraft): void {
 export async function planOwnSteps(draft: PlanDraft): Promise<void> {
   const { ports, prepared } = draft.context;
   const items = prepared.order.flatMap((address) => prepared.steps.get(address) ?? []);
-  const playbook = shortList(playbooksIn(prepared.playbook).map(({ path }) => path));
+  const playbook = shortList([...new Set(playbooksIn(prepared.playbook).map(({ path }) => path))]);
   ports.emit({ type: 'plan_start', playbook, steps: items.length });
   await draft.planOwn(items);
 }

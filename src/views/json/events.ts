@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { Coverage, Difference, StreamEvent } from '../../core/documents/events.ts';
 import type { Outcome } from '../../core/documents/plan.ts';
 import { diagnosticDocument, differenceDocument } from './diagnostic.ts';
-import { appliedStepDocument, notChecked, outputChangeKeys, planSummary, stepDocument } from './plan.ts';
+import { appliedStepDocument, deferredKeys, notChecked, outputChangeKeys, planSummary, stepDocument } from './plan.ts';
 import { jsonLine } from './render.ts';
 import { grantDocument, leftOutKeys, searchedKeys, unmanagedDocument } from './reports.ts';
 
@@ -61,12 +61,13 @@ function payload(event: StreamEvent): object {
         undeclared: event.undeclared,
         ...gapKeys(event),
         ...outputChangeKeys(event),
+        ...deferredKeys(event),
       };
     case 'summary':
       return {
         summary: event.summary,
         ...('execution_id' in event
-          ? { execution_id: event.execution_id, ...outputChangeKeys(event) }
+          ? { execution_id: event.execution_id, ...outputChangeKeys(event), ...deferredKeys(event) }
           : { ...(event.searched && searchedKeys(event.searched)), ...(event.leftOut && leftOutKeys(event.leftOut)) }),
         ...gapKeys(event),
       };

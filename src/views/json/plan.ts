@@ -114,7 +114,7 @@ export function applyDocument(report: ApplyReport): object {
   };
 }
 
-function deferredKeys({ deferred }: Pick<Plan, 'deferred'>): object {
+export function deferredKeys({ deferred }: Pick<Plan, 'deferred'>): object {
   return deferred === undefined ? {} : { deferred: deferred.map(({ stack, reason }) => ({ stack, reason })) };
 }
 

@@ -16,7 +16,16 @@ import {
   text,
   texts,
 } from './parts.ts';
-import { appliedStep, differences, fact, outputChanges, plannedStep, planSummary, undeclared } from './plans.ts';
+import {
+  appliedStep,
+  deferred,
+  differences,
+  fact,
+  outputChanges,
+  plannedStep,
+  planSummary,
+  undeclared,
+} from './plans.ts';
 import { discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
 
 const STREAM: Record<StreamEvent['type'], Shape> = {
@@ -29,6 +38,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
     undeclared,
     not_checked: z.optional(notChecked),
     output_changes: outputChanges,
+    deferred,
   },
   lock_acquired: { stacks: texts },
   step_start: { address: text, action: text, change: text, urn: maybeText },
@@ -51,6 +61,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
     summary: z.optional(z.union([z.record(text, count), text])),
     execution_id: z.optional(executionId),
     output_changes: outputChanges,
+    deferred,
     not_checked: z.optional(notChecked),
     ...SEARCHED,
   },

@@ -194,6 +194,8 @@ const playbookEdit = z.object({
   written: z.boolean(),
 });
 
+export const deferred = z.optional(listOf({ stack: text, reason: text }));
+
 export const ENVELOPE = { format_version: z.literal(FORMAT_VERSION), command: text, diagnostics };
 const PLAN_KEYS = {
   ...ENVELOPE,
@@ -214,7 +216,7 @@ const PLAN_KEYS = {
   kept: z.optional(listOf({ reason: text, count, entries: texts })),
   replay: z.optional(z.object({ file: text, recorded_at: text })),
   write: z.optional(playbookEdit),
-  deferred: z.optional(listOf({ stack: text, reason: text })),
+  deferred,
 };
 
 export const failure = named('failure', { ...ENVELOPE, error: z.literal(true), differences });

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { openInstance } from '../../../../src/library/instance.ts';
 import { ended } from '../../../support/ci/pull.ts';
+import { fakeHost } from '../../../support/cli-host.ts';
 import {
   changes,
   FOLDER,
@@ -137,6 +139,20 @@ test('each stack has its own guard and policies', async () => {
   stacks.cloud.writeText('infra.yaml', ORGANISATION.replace('prod: {', 'prod: { guard: { require_org: "1" },'));
   const { diagnostics } = await stacks.json('plan --all');
   expect(diagnostics).toMatchObject([{ code: 'GUARD', address: 'prod:events' }]);
+  stacks.cloud.writeText('infra.yaml', ORGANISATION.replace('prod: {', 'prod: { policies: [labelled.yaml],'));
+  const policy = {
+    name: 'organizations/1/customConstraints/custom.labelled',
+    resourceTypes: ['pubsub.googleapis.com/Topic'],
+    methodTypes: ['CREATE'],
+    condition: 'has(resource.labels)',
+    actionType: 'ALLOW',
+  };
+  stacks.cloud.writeText('labelled.yaml', JSON.stringify(policy));
+  const { steps } = await stacks.json('plan --all');
+  const forbidden = steps.filter((step: { diagnostics: object[] }) =>
+    JSON.stringify(step.diagnostics).includes('POLICY_VIOLATED'),
+  );
+  expect(forbidden).toMatchObject([{ address: 'prod:events' }]);
 });
 
 test.each([
@@ -153,4 +169,93 @@ test.each([
   stacks.write([FOLDER], OUTPUTS, 'org.yaml');
   expect(await stacks.run(line)).toMatchObject(ended(3, words));
   expect(stacks.cloud.requests).toEqual([]);
+});
+
+const SOURCE = (name: string) => ({ ...topic('source'), input: { name: `projects/acme-dev/topics/${name}` } });
+const OF_SOURCE = {
+  outputs: { source: '{{ steps.source.resource.name }}', folder: '{{ steps.folder.resource.name }}' },
+};
+const OLD = 'google:pubsub:topics:projects/acme-dev/topics/old';
+
+test('a resource behind an output is pruned in the apply that moves its users away, once they have moved', async () => {
+  const labels = { source: "{{ needs.org.outputs.source | replace('projects/acme-dev/topics/', '') }}" };
+  const stacks = await openOrganisation([topic('events', 'events', { labels })]);
+  const outputs = {
+    outputs: { source: "{{ steps.source.resource.name | replace('projects/acme-dev/topics/', '') }}" },
+  };
+  stacks.write([SOURCE('old')], outputs, 'org.yaml');
+  await stacks.confirm('apply --all');
+  stacks.write([SOURCE('new')], outputs, 'org.yaml');
+  const { digest } = await stacks.json('plan --all --prune');
+  refuse(stacks, 'PATCH', '/v1/projects/acme-prod/topics/events');
+  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toMatchObject({
+    'prod:events': 'failed',
+    [OLD]: 'blocked',
+  });
+  stacks.cloud.emulator.clearFaults();
+  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+    'prod:events': 'changed',
+    [OLD]: 'deleted',
+  });
+});
+
+test('nothing that a deferred stack owns or uses is pruned', async () => {
+  const stacks = await openOrganisation([topic('events', `of-${FOLDER_ID}`)]);
+  stacks.write([FOLDER, SOURCE('old'), { ...SOURCE('unused'), step: 'unused' }], OF_SOURCE, 'org.yaml');
+  await stacks.confirm('apply --all', 2);
+  await stacks.confirm('apply --all');
+  stacks.write(
+    [{ ...FOLDER, input: { ...FOLDER.input, display_name: 'others' } }, SOURCE('new')],
+    OF_SOURCE,
+    'org.yaml',
+  );
+  const plan = await stacks.json('plan --all --prune');
+  expect(plan.deferred).toHaveLength(2);
+  const deletes = plan.steps.filter(
+    ({ change, held }: { change: string; held: unknown }) => change === 'delete' && !held,
+  );
+  expect(deletes).toMatchObject([{ urn: OLD.replace('old', 'unused') }]);
+});
+
+test('an output of a skipped step keeps its published value for the other stacks of the plan', async () => {
+  const stacks = await openOrganisation([topic('events', 'events', { labels: { of: FOLDER_ID } })]);
+  await stacks.confirm('apply --all');
+  const route = { step: 'start', next: [{ step: 'folder', when: '{{ false }}' }] };
+  stacks.write([route, FOLDER], OUTPUTS, 'org.yaml');
+  const plan = await stacks.json('plan --all');
+  expect(plan.steps, JSON.stringify(plan.diagnostics)).toBeDefined();
+  expect(changes(plan)).toEqual({});
+});
+
+test("the apply takes each stack's lease, and the events name the deferred stacks", async () => {
+  const stacks = await openOrganisation([topic('late', `of-${FOLDER_ID}`)]);
+  const eventsOf = async (type: string) => {
+    const { digest } = await stacks.json('plan --all');
+    const { stdout } = await stacks.cloud.run(['apply', '--confirm', digest, '--format', 'ndjson']);
+    return stdout
+      .trimEnd()
+      .split('\n')
+      .map((line) => JSON.parse(line))
+      .filter((event) => event.type === type);
+  };
+  expect(await eventsOf('summary')).toMatchObject([{ deferred: [{ stack: 'dev' }, { stack: 'prod' }] }]);
+  expect(await eventsOf('lock_acquired')).toMatchObject([{ stacks: ['dev', 'org', 'prod'] }]);
+});
+
+test('a stack that is not selected gives its published outputs', async () => {
+  const stacks = await openOrganisation();
+  expect(await stacks.run('plan --stacks dev,prod')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
+  await stacks.confirm('apply --stacks org');
+  await stacks.confirm('apply --stacks dev,prod');
+  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+});
+
+test('the library takes all and stacks as options', async () => {
+  const { cloud } = await openOrganisation();
+  const infra = await openInstance(fakeHost({ cwd: cloud.folder, env: cloud.env() }), {});
+  const { digest, deferred } = await infra.plan({ all: true });
+  expect(deferred).toEqual([]);
+  expect((await infra.apply({ all: true, confirm: digest ?? '' })).summary.changed).toBe(5);
+  expect((await infra.drift({ stacks: ['org', 'dev'] })).stacks).toEqual(['dev', 'org']);
+  await expect(infra.destroy({ stacks: [] })).rejects.toThrow('empty');
 });

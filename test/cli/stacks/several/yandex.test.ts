@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { openCloud } from '../../yandex/services/support.ts';
+import { changes } from './support.ts';
+
+const DEFAULTS = {
+  provider: 'yandex',
+  reconcile: 'enforce',
+  auth: { type: 'yc_profile' },
+  settings: { folder_id: FOLDER },
+  identity: { project: 'acme', owner: 'platform' },
+};
+
+const step = (name: string, kind: string, input: object, keys: object = {}) => ({
+  step: name,
+  action: `yandex.vpc.${kind}.ensure`,
+  input,
+  ...keys,
+});
+const subnet = (name: string, range: string, network: object) =>
+  step(name, 'subnet', { name: `${name}-{{ infra.stack }}`, zone_id: 'ru-central1-a', ipv4_cidr: range, ...network });
+
+async function openNetwork(more: readonly object[] = []): Promise<YcCloud> {
+  const cloud = await openCloud();
+  const write = (name: string, workflow: readonly object[], top: object = {}) =>
+    cloud.writeText(
+      `${name}.yaml`,
+      JSON.stringify({ apiVersion: 'infra/v1', metadata: { name }, defaults: DEFAULTS, workflow, ...top }),
+    );
+  cloud.writeText(
+    'infra.yaml',
+    'stacks:\n  net: { playbooks: [net.yaml] }\n  app: { playbooks: [app.yaml], needs: [net] }\n',
+  );
+  write('net', [step('network', 'network', { name: 'shared' }), ...more], {
+    outputs: { id: '{{ steps.network.resource.id }}' },
+  });
+  write('app', [
+    step('network', 'network', { name: 'own' }),
+    subnet('inner', '10.1.0.0/24', { network_dependency: 'network' }),
+    subnet('outer', '10.2.0.0/24', { network_id: '{{ needs.net.outputs.id }}' }),
+  ]);
+  return cloud;
+}
+
+async function confirm(cloud: YcCloud, verb: string) {
+  const json = async (...words: string[]) =>
+    JSON.parse((await cloud.run([...words, '--all', '--format', 'json'])).stdout);
+  return json(verb, '--confirm', (await json(verb === 'apply' ? 'plan' : verb)).digest);
+}
+
+test("a step's name means the step of its own stack, and no label has the prefix", async () => {
+  const cloud = await openNetwork();
+  const { steps } = await confirm(cloud, 'apply');
+  expect(steps.find(({ address }: { address: string }) => address === 'app:inner')).toMatchObject({
+    depends_on: ['app:network'],
+    provider_fact: { step: 'inner', desired: { labels: { 'infra-stack': 'app', 'infra-resource': 'inner' } } },
+  });
+  for (const stack of ['net', 'app']) expectExit(await cloud.run(['plan', '--stack', stack, '--detailed-exitcode']), 0);
+  expect(Object.values(changes(await confirm(cloud, 'destroy')))).toEqual(Array(4).fill('deleted'));
+});
+
+test("a stack's rollback keeps what another stack has built on", async () => {
+  const cloud = await openNetwork([step('gateway', 'gateway', { name: 'failing' }, { depends_on: ['network'] })]);
+  cloud.fake.addFaults({ match: 'vpc gateway create', action: { kind: 'fail', failure: 'unknown_flag' } });
+  expect(changes(await confirm(cloud, 'apply'))).toMatchObject({
+    'net:gateway': 'failed',
+    'net:network': 'changed',
+    'app:outer': 'changed',
+  });
+});
