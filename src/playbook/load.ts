@@ -19,7 +19,7 @@ import { Environment } from './render/environment.ts';
 import { Needs } from './render/needs.ts';
 import type { RenderContext } from './render/render.ts';
 import { Variables } from './render/variables.ts';
-import { checkOverrides, readWorkload } from './render/workload.ts';
+import { checkOverrides, type PlaybooksReading, readWorkload } from './render/workload.ts';
 import { StepTokens, type TokenOf } from './secrets/tokens.ts';
 import { buildDefaults, StepBuilder } from './steps/build.ts';
 import { decideFlow } from './steps/flow.ts';
@@ -56,6 +56,8 @@ export interface LoadSettings {
   readonly isUntrusted?: boolean;
   /** Reports the keys of `--set` and `--workload` that none of these playbooks takes. */
   readonly checksOverrides?: boolean;
+  /** The playbooks of all stacks that list a workload file. A key that one of them takes is no mistake. */
+  readonly playbooksReading?: PlaybooksReading;
   /** Renders `defaults` alone, so that no input is needed that only the steps read. */
   readonly isDefaultsOnly?: boolean;
 }
@@ -88,8 +90,10 @@ export async function loadPlaybooks(source: PlanSource, settings: LoadSettings):
   if (playbooks.length < files.length) return files.map(refusalOf);
   const [first] = playbooks;
   const all = playbooks.map(({ written }) => written);
-  if (first && settings.checksOverrides)
-    checkOverrides(first.variables.workload, all, settings.project?.defaults ?? null, first.file.findings);
+  if (first && settings.checksOverrides) {
+    const readers = { playbooks: all, defaults: settings.project?.defaults ?? null, others: settings.playbooksReading };
+    await checkOverrides(first.variables.workload, readers, first.file.findings);
+  }
   const compiler = new TemplateCompiler();
   try {
     return renderUntilSettled(playbooks, compiler, environment);

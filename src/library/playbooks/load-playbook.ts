@@ -9,6 +9,7 @@ import type { TokenOf } from '../../playbook/secrets/tokens.ts';
 import type { Call, VerbName } from '../run/call.ts';
 import type { LoadedPlaybook } from '../workspace/workspace.ts';
 import { publisherOf, readNeeds } from './needs.ts';
+import { playbooksReading } from './shared-workloads.ts';
 
 export type PlaybookInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & {
   /** The playbooks are not part of the run, so its `--set` and `--workload` need not suit them. */
@@ -68,6 +69,7 @@ async function loadWithNeeds(
     isDefaultsOnly,
     // `orphans` loads its playbooks one by one.
     checksOverrides: !isBystander && command !== 'orphans',
+    playbooksReading: (workloadFile) => playbooksReading(host.cwd, config, workloadFile),
   };
   if (mentions(source, 'yandex')) await catalogues.loadAll();
   let results = await loadPlaybooks(source, settings);

@@ -1,6 +1,6 @@
 import { isNamedLikeSecret } from '../../core/secrets/secret-places.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import type { PlanSource } from '../files/playbook-files.ts';
+import { type PlanSource, type PlaybookFile, parseFile } from '../files/playbook-files.ts';
 import { hasSecret } from '../modules/inputs.ts';
 import type { WrittenPlaybook } from '../syntax/workflow.ts';
 import type { Path } from '../template/paths.ts';
@@ -69,13 +69,28 @@ export function mentionsKey(root: TreeNode, key: string): boolean {
   return readsAnyKey || (/\W/.test(key) ? texts.some((text) => text.includes(key)) : words.has(key));
 }
 
-/** Reports the keys of `--set` and `--workload` that no playbook takes. `defaults` are those of infra.yaml. */
-export function checkOverrides(
+export type PlaybooksReading = (workloadFile: string) => Promise<readonly PlaybookFile[]>;
+
+interface WorkloadReaders {
+  readonly playbooks: readonly WrittenPlaybook[];
+  /** Those of infra.yaml. */
+  readonly defaults: MapNode | null;
+  /** Asked only about a key that the run itself does not take. */
+  readonly others: PlaybooksReading | undefined;
+}
+
+/** Reports the keys of `--set` and `--workload` that no playbook takes. */
+export async function checkOverrides(
   workload: TreeNode,
-  playbooks: readonly WrittenPlaybook[],
-  defaults: MapNode | null,
+  { playbooks, defaults, others }: WorkloadReaders,
   findings: Findings,
-): void {
+): Promise<void> {
+  const rootsByFile = new Map<string, readonly TreeNode[]>();
+  const isTakenByOthers = async (key: string, file: string) => {
+    const roots = rootsByFile.get(file) ?? (await others?.(file))?.flatMap((one) => parseFile(one).tree ?? []) ?? [];
+    rootsByFile.set(file, roots);
+    return roots.some((root) => child(child(root, 'inputs'), key) !== null || mentionsKey(root, key));
+  };
   const known = playbooks.flatMap(({ inputs, workload: own }) => [
     ...(inputs?.keys() ?? []),
     ...(own?.entries.keys() ?? []),
@@ -84,6 +99,7 @@ export function checkOverrides(
   const unchecked = playbooks.filter(({ inputs }) => inputs === null).map(({ root }) => root);
   for (const [key, entry] of workload.kind === 'map' ? workload.entries : []) {
     if (taken.has(key) || [...unchecked, defaults].some((tree) => tree && mentionsKey(tree, key))) continue;
+    if (await isTakenByOthers(key, entry.value.origin.file)) continue;
     const hint = didYouMean(key, known);
     if (unchecked.length > 0)
       findings.add('UNUSED_VARIABLE', `The playbook never mentions workload.${key}.`, entry, { hint });

@@ -152,3 +152,24 @@ test.each(['--stack prod', 'app.yaml --stack prod --set a=hunter2'])(
     expect(diagnostics).toMatchObject([{ code: 'CONFIRM_REQUIRED', hint }]);
   },
 );
+
+test.each([
+  ['UNUSED_VARIABLE', {}],
+  ['UNKNOWN_KEY', { inputs: { name: { type: 'string' } } }],
+])('a key of a shared workload file is %s only if no stack of that file takes it', async (code, declared) => {
+  const stacks = await openStacks();
+  const entry = (name: string, file: string) => `${name}: { playbooks: [${name}.yaml], workload: [${file}] }`;
+  const entries = [entry('app', 'shared.yaml'), entry('net', 'shared.yaml'), entry('far', 'envs/dev.yaml')];
+  stacks.cloud.writeText('infra.yaml', `stacks: { ${entries.join(', ')}, ${entry('empty', 'shared.yaml')} }\n`);
+  stacks.cloud.writeText('shared.yaml', 'name: a\nzone: b\nsize: c\nproject: d\n');
+  stacks.write([topic('{{ workload.name }}')], declared);
+  stacks.write([topic('{{ workload.zone }}')], { inputs: { size: { type: 'string' } } }, 'net.yaml');
+  stacks.write([bucket()], {}, 'far.yaml');
+  stacks.cloud.writeText('empty.yaml', '');
+  const reported = async (flags: string) => {
+    const { diagnostics } = await stacks.json(`plan --stack app${flags}`);
+    return diagnostics.map((one: { code: string; detail: string }) => [one.code, /(\w+)"?\.$/.exec(one.detail)?.[1]]);
+  };
+  expect(await reported('')).toEqual([[code, 'project']]);
+  expect(await reported(' --set zone=c')).toContainEqual([code, 'zone']);
+});
