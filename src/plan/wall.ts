@@ -26,8 +26,12 @@ export function claimsWithoutWrite(run: DecidedStep): boolean {
  * The claims of other stacks on the resources that the step's delete takes along. A claim does not count if its own
  * stack deletes the resource in this run, as under `destroy --all`.
  */
-export function claimsOnContents({ prepared, ownership }: PlanContext, run: StepRun): readonly Owned[] {
-  if (run.change !== 'delete' || run.held !== null) return [];
+export function claimsOnContents(context: PlanContext, run: StepRun): readonly Owned[] {
+  return run.change === 'delete' && run.held === null ? stayingClaimsInside(context, run) : [];
+}
+
+/** The same for a delete step that is not decided yet. */
+export function stayingClaimsInside({ prepared, ownership }: PlanContext, run: StepRun): readonly Owned[] {
   const theirs = contentsOf(run)
     .flatMap(claimsOn)
     .filter(({ stack }) => stack !== run.stack);

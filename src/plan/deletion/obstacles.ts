@@ -1,11 +1,12 @@
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
 import { closureOf, topologicalOrder } from '../../core/graph.ts';
-import { claimsOn, type Owned, type OwnershipModel } from '../../core/log/fold.ts';
+import type { Owned, OwnershipModel } from '../../core/log/fold.ts';
 import { displayObject } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
 import { graphOf, type PreparedStep } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
+import { stayingClaimsInside } from '../wall.ts';
 import { contentsOf } from './deletion-guards.ts';
 
 // Handles three ways in which one resource is in another's way: it occupies a unique name, it is content that blocks
@@ -110,7 +111,7 @@ function contentsWarnings(context: PlanContext, run: StepRun): readonly Diagnost
   if (urn === null) return [];
   const { ownership } = context;
   const contents = contentsOf(run);
-  const theirs = contents.flatMap(claimsOn).filter((owned) => owned.stack !== stack);
+  const theirs = stayingClaimsInside(context, run);
   const ours = contents.filter((owned) => owned.stack === stack && !hasStep(context, owned));
   const listed = (all: readonly Owned[]) => shortList(all.map((owned) => `${owned.urn} (stack ${owned.stack})`));
   const warnings: Diagnostic[] = [];
