@@ -49,10 +49,10 @@ async function inFolder(run) {
 }
 
 /** `carryOut` reviews, and confirms the digest if the review has one. */
-function stagesOf(infra, flags) {
+function stagesOf(infra, flags, selection = PLAYBOOK) {
   const record = {};
   const look = async (stage, verb, ...more) => {
-    record[stage] = await infra(verb, PLAYBOOK, ...flags, ...more);
+    record[stage] = await infra(verb, selection, ...flags, ...more);
   };
   const carryOut = async (stage, verb, ...more) => {
     await look(`review of ${stage}`, verb === 'apply' ? 'plan' : verb, ...more);
@@ -65,6 +65,7 @@ function stagesOf(infra, flags) {
 async function liveFixture(infra, folder, source) {
   const file = join(folder, PLAYBOOK);
   cpSync(source, source.endsWith('.yaml') ? file : folder, { recursive: true });
+  if (!existsSync(file)) return await liveStacks(infra, folder);
   const playbook = parseDocument(readFileSync(file, 'utf8'));
   const { record, look, carryOut } = stagesOf(infra, ['--emulator']);
   await carryOut('create', 'apply');
@@ -80,6 +81,23 @@ async function liveFixture(infra, folder, source) {
   // The playbook may be invalid without its last step.
   if (record.prune === undefined) writeFileSync(file, edited);
   await carryOut('destroy', 'destroy', '--include-found');
+  return record;
+}
+
+/** A fixture with several stacks. Its edit lifts protection, and its prune drops the data file's last line. */
+async function liveStacks(infra, folder) {
+  const rewrite = (name, change) => writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
+  const { record, look, carryOut } = stagesOf(infra, ['--emulator'], '--all');
+  rewrite('data/projects.yaml', (text) => `${text}  last: { team: last, budget: 1 }\n`);
+  await carryOut('create', 'apply');
+  if (record.create === undefined) return record;
+  await look('clean plan', 'plan');
+  rewrite('infra.yaml', (text) => String(edit(parseDocument(text))));
+  await carryOut('edit', 'apply');
+  await look('drift', 'drift');
+  rewrite('data/projects.yaml', (text) => text.replace(/.*\n$/, ''));
+  await carryOut('prune', 'apply', '--prune');
+  await carryOut('destroy', 'destroy');
   return record;
 }
 

@@ -3,16 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runInfra } from '../support/cli-host.ts';
-import { expectQuoted } from '../support/quoted-output.ts';
+import { expectQuoted, sideOf } from '../support/quoted-output.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const PAGE = readFileSync(new URL('../../docs/tutorial.md', import.meta.url), 'utf8');
-
-/** The text of a diff without the lines of one side. */
-function sideOf(diff: string, without: '+' | '-'): string {
-  const lines = diff.split('\n').filter((line) => !line.startsWith(without));
-  return lines.map((line) => line.slice(1)).join('\n');
-}
 
 test('the tutorial leads from an empty folder to a service, an edit, drift and destroy', async () => {
   const cwd = temporaryFolder();

@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ROOT } from '../support/cli-process.ts';
+import { playbooksOfFixture } from '../support/e2e/fixtures.ts';
 import { builtCli } from '../support/safety/built-cli.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -20,7 +21,7 @@ const playbook = (keys: string) =>
 
 const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks'))
   .filter((name) => name !== 'twelve-mistakes')
-  .map((name) => `fixtures/playbooks/${name}/playbook.yaml`);
+  .flatMap((name) => playbooksOfFixture(name).map((file) => `fixtures/playbooks/${name}/${file}`));
 const SHIPPED = readdirSync(join(ROOT, 'src/playbook/modules/shipped')).map(
   (name) => `src/playbook/modules/shipped/${name}`,
 );

@@ -11,3 +11,9 @@ export function expectQuoted(output: string, quote: string): void {
     from = at + line.length;
   }
 }
+
+/** The text of a page's diff without the lines of one side. */
+export function sideOf(diff: string, without: '+' | '-'): string {
+  const lines = diff.split('\n').filter((line) => !line.startsWith(without));
+  return lines.map((line) => line.slice(1)).join('\n');
+}

@@ -1,5 +1,3 @@
-import { cpSync } from 'node:fs';
-import { join } from 'node:path';
 import { parseDocument, visit } from 'yaml';
 import {
   type GoogleEmulator,
@@ -7,8 +5,8 @@ import {
   startGoogleEmulator,
 } from '../../src/emulator/google/server.ts';
 import { infraInside } from './cli-host.ts';
-import { ROOT } from './cli-process.ts';
 import { Cloud, SEED } from './e2e/cloud.ts';
+import { copyFixture, playbooksOfFixture } from './e2e/fixtures.ts';
 import { UNFOLDED } from './e2e/playbooks.ts';
 import { FakeClock } from './fake-clock.ts';
 import { closeAfterwards } from './opened.ts';
@@ -38,13 +36,17 @@ export class RealisticCloud extends Cloud {
     this.clock.close();
   }
 
-  /** Copies a folder of `fixtures/playbooks`, and points its playbook at this cloud. Nothing else of it changes. */
+  /** Copies a folder of `fixtures/playbooks`, and points its playbooks at this cloud. Nothing else of it changes. */
   useFixture(name: string): void {
-    cpSync(join(ROOT, 'fixtures/playbooks', name), this.folder, { recursive: true });
-    const playbook = parseDocument(this.readText('playbook.yaml'));
+    copyFixture(name, this.folder);
+    for (const file of playbooksOfFixture(name)) this.#pointHere(file);
+  }
+
+  #pointHere(file: string): void {
+    const playbook = parseDocument(this.readText(file));
     visit(playbook, { Pair: (_, { key }) => (String(key) === 'auth' ? visit.REMOVE : undefined) });
     if (!playbook.has('defaults')) playbook.set('defaults', playbook.createNode({}));
     for (const key of ['endpoint', 'auth']) playbook.setIn(['defaults', key], this.defaults[key]);
-    this.writeText('playbook.yaml', playbook.toString(UNFOLDED));
+    this.writeText(file, playbook.toString(UNFOLDED));
   }
 }

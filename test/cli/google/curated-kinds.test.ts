@@ -1,11 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { CURATED, findAction, GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from '../../support/e2e/cloud.ts';
 import type { PlanDocument } from '../../support/e2e/contract.ts';
+import { selectionOf } from '../../support/e2e/fixtures.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps } from '../../support/e2e/resources.ts';
+import { openRealisticCloud } from '../../support/realistic-cloud.ts';
+import { applyInOneRun } from '../realistic/support.ts';
 
 const nameOf = (kind: string) => kind.replaceAll('.', '_');
 const madeBy = (kind: string) => `{{ steps.${nameOf(kind)}.resource.name }}`;
@@ -59,7 +60,8 @@ async function expectImported(cloud: Cloud, ofApplied: PlanDocument) {
   const urns = new Set(steps.map(({ urn }) => urn));
   const applied = ofApplied.steps.map(({ urn }) => urn);
   // Google has no list of service identities, and no step makes the database of the Firestore example.
-  const unlisted = /serviceIdentities|firestore:/;
+  // The import writes a perimeter with its elements, and no private services connection.
+  const unlisted = /serviceIdentities|firestore:|servicePerimeters\.|services\.connections/;
   const ofAgent = /@gcp-sa-logging\./;
   const missing = applied.filter((urn) => !urns.has(urn)).map(String);
   expect(missing.filter((urn) => !unlisted.test(urn) && !ofAgent.test(urn))).toEqual([]);
@@ -112,30 +114,13 @@ test("Google's spellings are no change, and fixed fields block the plan", async 
   );
 });
 
-test('one apply creates a landing zone in an empty organisation, and one destroy removes it', async () => {
-  const cloud = await openCloudInside({ knobs: { strictResources: true } });
-  const file = new URL('../../../fixtures/playbooks/landing-zone/playbook.yaml', import.meta.url);
-  const { workflow, workload, defaults } = parse(readFileSync(file, 'utf8'));
-  cloud.write({ steps: workflow, workload, defaults: { ...defaults, ...cloud.defaults, protect: false } });
-  const applied = await cloud.converge('-q');
-  expectExit(applied, 0);
-  const made = (kind: string) =>
-    applied.report.steps.filter(({ action }) => new RegExp(`\\.${kind}\\.ensure`).test(action)).length;
-  const kinds = [
-    'serviceAccounts',
-    'roles',
-    'policies',
-    'tag(Key|Value)s',
-    'sinks',
-    'buckets',
-    'sharedVpcServiceProjects',
-  ];
-  expect(kinds.map(made)).toEqual([12, 9, 37, 8, 3, 3, 2]);
-  const planned = await cloud.plan('--detailed-exitcode');
-  expectExit(planned, 0);
-  await expectImported(cloud, planned.plan);
-  expectExit(await destroy(cloud), 0);
-  expect((await cloud.run(['log', 'owned', '--endpoint', cloud.emulator.url])).stdout).not.toContain('google:');
+test.each(['landing-zone', 'identities-and-tags'])('the import finds all that %s has made', async (name) => {
+  const cloud = await openRealisticCloud({ operationPolls: 0, knobs: { realistic: false, strictResources: true } });
+  cloud.useFixture(name);
+  await applyInOneRun(cloud, selectionOf(name));
+  const { plan } = await cloud.planOf(selectionOf(name));
+  cloud.writeText('infra.yaml', 'playbooks: [imported.yaml]\n');
+  await expectImported(cloud, plan);
 });
 
 test.each([

@@ -1,8 +1,8 @@
-import { cpSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { infraInside, runInfra } from '../../support/cli-host.ts';
 import { expectExit, linesOf, ORG } from '../../support/e2e/cloud.ts';
 import type { PlanDocument } from '../../support/e2e/contract.ts';
+import { copyFixture, selectionOf } from '../../support/e2e/fixtures.ts';
 import { folder } from '../../support/e2e/playbooks.ts';
 import { openYcCloudInside } from '../../support/e2e/yandex.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -66,16 +66,18 @@ describe('the answers', () => {
 });
 
 describe('the example playbooks on the emulator', () => {
-  it.each(['org-foundation', 'landing-zone', 'web-service'])('%s gets a yes for each write', async (name) => {
-    const cwd = temporaryFolder();
-    cpSync(new URL(`../../../fixtures/playbooks/${name}`, import.meta.url), cwd, { recursive: true });
-    const { stdout } = await infraInside(['plan', 'playbook.yaml', '--emulator', '--preflight', '--format', 'json'], {
-      cwd,
-    });
-    const { steps }: PlanDocument = JSON.parse(stdout);
-    const writes = steps.filter(({ change, held }) => change === 'create' && held === null);
-    expect(writes.length).toBeGreaterThan(5);
-    const others = writes.filter(({ preflight }) => preflight?.answer !== 'yes');
-    expect(others.map(({ address, diagnostics }) => [address, diagnostics.at(-1)?.detail])).toEqual([]);
-  });
+  it.each(['org-foundation', 'landing-zone', 'identities-and-tags', 'web-service'])(
+    '%s gets a yes for each write',
+    async (name) => {
+      const cwd = temporaryFolder();
+      copyFixture(name, cwd);
+      const argv = ['plan', selectionOf(name), '--emulator', '--preflight', '--format', 'json'];
+      const { stdout } = await infraInside(argv, { cwd });
+      const { steps }: PlanDocument = JSON.parse(stdout);
+      const writes = steps.filter(({ change, held }) => change === 'create' && held === null);
+      expect(writes.length).toBeGreaterThan(5);
+      const others = writes.filter(({ preflight }) => preflight?.answer !== 'yes');
+      expect(others.map(({ address, diagnostics }) => [address, diagnostics.at(-1)?.detail])).toEqual([]);
+    },
+  );
 });

@@ -6,7 +6,7 @@ import { ROOT } from '../../support/cli-process.ts';
 import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import { applyInOneRun, SLOW } from './support.ts';
 
-/** The first is wrong on purpose, modules.test.ts applies the second, and the others are not for Google. */
+/** The first is wrong on purpose, the second has a test file of its own, and the others are not for Google. */
 const LEFT_OUT = ['twelve-mistakes', 'landing-zone', 'yandex-gateway', 'yandex-service'];
 const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
 /** Its ten projects need a raised billing quota. All others fit a new account. */

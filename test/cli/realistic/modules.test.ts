@@ -80,11 +80,12 @@ it("applies the modules in one run, within a new account's quotas", SLOW, async 
 it('applies the landing zone in one run, and the modules in one run under its policies', SLOW, async () => {
   const cloud = await openRealisticCloud({ holdsPolls: true });
   cloud.useFixture('landing-zone');
-  await applyInOneRun(cloud);
+  await applyInOneRun(cloud, '--all');
   expect(cloud.writes).not.toEqual([]);
 
   // The landing zone has linked the five projects that a new account may have.
   await cloud.outOfBand('POST', '/_emulator/knobs', { billingProjectCap: 6 });
+  cloud.writeText('infra.yaml', 'exclusive: true\n');
   writeModules(cloud);
   await applyInOneRun(cloud, 'modules.yaml');
 

@@ -5,7 +5,7 @@ export const SLOW = { timeout: 240_000 };
 
 const BROKEN = /"(CONDITION_FAILED|FAILED|ERROR)"/;
 
-/** One plan and one apply make every change, nothing is left failed, and the next plan is clean. */
+/** One plan and one apply make every change, nothing is left failed, and the next plan is clean. `file` may be a flag. */
 export async function applyInOneRun(cloud: Cloud, file = 'playbook.yaml'): Promise<void> {
   const planned = await cloud.planOf(file);
   expectExit(planned, 0);

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { GENERIC_KINDS } from '../../../src/providers/google/actions.ts';
 import { ROOT } from '../../support/cli-process.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
+import { playbooksOfFixture, selectionOf } from '../../support/e2e/fixtures.ts';
 import { casesOf } from '../../support/soak.ts';
 import { type Edit, edited, type FixtureCloud, type Owned } from './any-field/edits.ts';
 import { isNamedInGuide, openGoogleFixture, ownExceptions } from './any-field/google.ts';
@@ -16,24 +17,25 @@ const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => 
 
 /** `edits` are in a seeded order. */
 type Subject = Owned & { readonly edits: readonly Edit[] };
+type Fixture = FixtureCloud & { readonly selection: string };
 type Entry = { readonly urn: string; readonly drift: string };
 
 test.each(FIXTURES)(
   '%s is quiet, also after an edit, and drift shows a change of any settable field',
   { timeout: 240_000 },
   async (name) => {
-    const fixture = await (name.startsWith('yandex-') ? openYandexFixture : openGoogleFixture)(name);
+    const opened = await (name.startsWith('yandex-') ? openYandexFixture : openGoogleFixture)(name);
+    const fixture = { ...opened, selection: selectionOf(name) };
     const { cloud } = fixture;
-    expectExit(await cloud.converge(), 0);
+    await converge(fixture);
     await expectQuiet(fixture);
 
-    cloud.writeText('playbook.yaml', withEditedSteps(cloud.readText('playbook.yaml')));
-    const applied = await cloud.converge();
-    expectExit(applied, 0);
+    for (const file of playbooksOfFixture(name)) cloud.writeText(file, withEditedSteps(cloud.readText(file)));
+    const applied = await converge(fixture);
     await expectQuiet(fixture);
     const { owned }: { owned: Owned[] } = await json(fixture, 'log owned');
     // A grant has no field that an update could change.
-    if (owned.some(({ resource_type: type }) => type !== 'binding')) expect(applied.stdout).toContain('"update"');
+    if (owned.some(({ resource_type: type }) => type !== 'binding')) expect(applied).toContain('"update"');
 
     expect(await unseenChanges(fixture, owned)).toEqual([]);
   },
@@ -49,18 +51,26 @@ async function json({ cloud }: FixtureCloud, line: string) {
   return JSON.parse((await cloud.run([...line.split(' '), '--format', 'json'])).stdout);
 }
 
-async function expectQuiet(fixture: FixtureCloud): Promise<void> {
-  const { resources, summary } = await json(fixture, 'drift playbook.yaml --strict');
+/** Returns the apply's JSON. */
+async function converge(fixture: Fixture): Promise<string> {
+  const { digest } = await json(fixture, `plan ${fixture.selection}`);
+  const applied = await fixture.cloud.run(['apply', fixture.selection, '--confirm', digest, '--format', 'json']);
+  expectExit(applied, 0);
+  return applied.stdout;
+}
+
+async function expectQuiet(fixture: Fixture): Promise<void> {
+  const { resources, summary } = await json(fixture, `drift ${fixture.selection} --strict`);
   expect(resources.filter(({ drift }: Entry) => drift !== 'in_sync')).toEqual([]);
   expect(summary).toMatchObject({ no_baseline: 0 });
 }
 
-async function verdictsOf(fixture: FixtureCloud): Promise<ReadonlyMap<string, string>> {
-  const { resources }: { resources: Entry[] } = await json(fixture, 'drift playbook.yaml --strict');
+async function verdictsOf(fixture: Fixture): Promise<ReadonlyMap<string, string>> {
+  const { resources }: { resources: Entry[] } = await json(fixture, `drift ${fixture.selection} --strict`);
   return new Map(resources.map(({ urn, drift }) => [urn, drift]));
 }
 
-async function unseenChanges(fixture: FixtureCloud, owned: readonly Owned[]): Promise<readonly string[]> {
+async function unseenChanges(fixture: Fixture, owned: readonly Owned[]): Promise<readonly string[]> {
   const state = fixture.state();
   const subjects = owned.map((one, at) => ({ ...one, edits: shuffled(fixture.editsOf(one, state), 26 + at) }));
   expect(

@@ -1,14 +1,31 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ROOT } from '../cli-process.ts';
 import type { Cloud } from './cloud.ts';
 
-export function fixturePath(situation: string): string {
-  return join(ROOT, 'fixtures/playbooks', situation, 'playbook.yaml');
+const FIXTURES = join(ROOT, 'fixtures/playbooks');
+
+export function fixturePath(situation: string, file = 'playbook.yaml'): string {
+  return join(FIXTURES, situation, file);
 }
 
-export function fixture(situation: string): string {
-  return readFileSync(fixturePath(situation), 'utf8');
+export function fixture(situation: string, file?: string): string {
+  return readFileSync(fixturePath(situation, file), 'utf8');
+}
+
+export function copyFixture(situation: string, folder: string): void {
+  cpSync(join(FIXTURES, situation), folder, { recursive: true });
+}
+
+/** Without its modules, which lie in a folder of their own. */
+export function playbooksOfFixture(situation: string): readonly string[] {
+  const isPlaybook = (file: string) => file.endsWith('.yaml') && /^workflow:/m.test(fixture(situation, file));
+  return readdirSync(join(FIXTURES, situation)).filter(isPlaybook);
+}
+
+/** The word of a command that selects the whole fixture. */
+export function selectionOf(situation: string): string {
+  return existsSync(fixturePath(situation)) ? 'playbook.yaml' : '--all';
 }
 
 /** Writes the foundation fixture with this cloud's endpoint and token. */

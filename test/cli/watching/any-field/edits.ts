@@ -19,7 +19,6 @@ export interface Owned {
 export interface FixtureCloud {
   readonly cloud: {
     run(argv: readonly string[]): Promise<Ended>;
-    converge(): Promise<Ended>;
     readText(file: string): string;
     writeText(file: string, text: string): void;
   };

@@ -25,6 +25,7 @@ import { type Edit, editsAt, type FixtureCloud, type Owned } from './edits.ts';
 
 const DEEPEST = 4;
 const GUIDE = readFileSync(join(ROOT, 'docs/guides/drift.md'), 'utf8');
+const PERIMETERS = 'accesscontextmanager.accessPolicies.servicePerimeters';
 const OTHER_FOLDER = 'folders/900';
 
 export async function openGoogleFixture(name: string): Promise<FixtureCloud> {
@@ -72,6 +73,16 @@ const WRITTEN_KINDS: Readonly<Record<string, Editor>> = {
     editsAt(computeProject(desired['project_id']), { xpnProjectStatus: 'UNSPECIFIED_XPN_PROJECT_STATUS' }),
   sharedVpcServiceProjects: ({ last_desired: desired }) =>
     editsAt(computeProject(desired['host_project']), { attached: [] }),
+  auditConfigs: ({ last_desired: desired }) =>
+    editsAt(['policies', textAt(desired, 'resource'), 'auditConfigs', '0'], {
+      auditLogConfigs: [{ logType: 'DATA_READ' }],
+    }),
+  [`${PERIMETERS}.resources`]: ({ last_desired: desired }) => editsAt(perimeterStatus(desired), { resources: [] }),
+  [`${PERIMETERS}.ingressPolicies`]: ({ last_desired: desired }) =>
+    editsAt([...perimeterStatus(desired), 'ingressPolicies', '0'], {
+      'ingressFrom.identities': ['user:other@acme.example'],
+      'ingressTo.resources': ['*'],
+    }),
   'secretmanager.secrets.versions': ({ resource_id: id }) =>
     editsAt(['resources', `//secretmanager/${id}`], { state: 'DISABLED' }),
   'servicenetworking.services.connections': ({ resource_id: id }) =>
@@ -79,6 +90,10 @@ const WRITTEN_KINDS: Readonly<Record<string, Editor>> = {
       reservedPeeringRanges: ['by-hand'],
     }),
 };
+
+function perimeterStatus(desired: JsonObject): readonly string[] {
+  return ['resources', `//accesscontextmanager/${textAt(desired, 'perimeter')}`, 'status'];
+}
 
 function computeProject(id: Json | undefined): readonly string[] {
   return ['resources', `//compute/projects/${id}`];

@@ -14,9 +14,9 @@ const EDITS: readonly (readonly [RegExp, JsonObject])[] = [
   [/^infra\/yandex-container$/, { memory_mib: 1024, env: { EDITED: 'yes' } }],
   [/^yandex\.storage\./, { ...LABELS, max_size_gib: 5 }],
   [/^yandex\.(?!dns\.record_set)/, { ...LABELS, ...DESCRIBED }],
-  [/\.(buckets|secrets|run\.services)\.ensure$/, LABELS],
+  [/\.(storage\.buckets|secrets|run\.services)\.ensure$/, LABELS],
   [
-    /\.(firewalls|backendServices|urlMaps|routers|managedZones|serviceAccounts|roles|sinks|workloadIdentityPools|providers|tagKeys|tagValues|customConstraints|notificationChannels)\.ensure$/,
+    /\.(buckets|servicePerimeters|accessLevels|firewalls|backendServices|urlMaps|routers|managedZones|serviceAccounts|roles|sinks|workloadIdentityPools|providers|tagKeys|tagValues|customConstraints|notificationChannels)\.ensure$/,
     DESCRIBED,
   ],
   [/\.subnetworks\.ensure$/, { logConfig: { enable: true } }],
