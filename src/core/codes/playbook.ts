@@ -83,7 +83,7 @@ export const PLAYBOOK = {
   ),
   NEEDS_UNKNOWN: warn(
     'The outputs of a needed stack are unknown',
-    '`--offline` and `--untrusted` skip a shared log, and with it the outputs that other stacks have published. `destroy`, `drift` and `graph` also go on without a value that was never published. A step is left out if such a value decides its loop, its condition or another setting that must be known beforehand.',
+    '`--offline` and `--untrusted` skip a shared log, and with it the outputs that other stacks have published. Such a plan, `destroy`, `drift` and `graph` also go on without a value that was never published. A step is left out if such a value decides its loop, its condition or another setting that must be known beforehand.',
   ),
   ATTRIBUTE_UNKNOWN: warn(
     'A filter reads an attribute that no item has',

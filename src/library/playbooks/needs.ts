@@ -6,6 +6,7 @@ import { claimsOn } from '../../core/log/fold.ts';
 import { appliedWith, publishedBy } from '../../core/log/stack-rows.ts';
 import type { NeededOutput, NeededStack, NeededStacks } from '../../core/steps/needs.ts';
 import { combinedOutputs, type Dependant, type Playbook, type Publisher } from '../../core/steps/step.ts';
+import type { JsonObject } from '../../core/values/value.ts';
 import type { LogState } from '../../eventlog/event-log.ts';
 import { storeLocation } from '../../eventlog/stores/location.ts';
 import { targetsOfStep } from '../../plan/prepare/prepare.ts';
@@ -19,10 +20,10 @@ import { type LoadedPlaybook, type Workspace, workspaceOf } from '../workspace/w
 
 type StackInputs = Pick<LoadedPlaybook, 'config' | 'source' | 'options'> & { readonly needed?: NeededStacks };
 
-/** These verbs are about what the stack has. They take the values of its last apply, whatever is published now. */
+/** These verbs are about what the stack has. They take the values of its last apply, and go on without any other. */
 const LOOKS_BACK: ReadonlySet<VerbName> = new Set<VerbName>(['destroy', 'drift', 'recover', 'forget', 'why']);
-/** These verbs send nothing that a value decides, so one that was never published is only unknown. */
-const GOES_WITHOUT: ReadonlySet<VerbName> = new Set<VerbName>([...LOOKS_BACK, 'graph', 'console']);
+/** To these verbs, as to an offline plan, a value that was never published is only unknown. */
+const ONLY_SHOWS: ReadonlySet<VerbName> = new Set<VerbName>(['graph', 'console']);
 
 const UNREAD: NeededOutput = { kind: 'unread' };
 
@@ -49,7 +50,8 @@ export async function readNeeds(
   if (wanted.length === 0) return { needed: given, dependant: { stack, needs, target: null, read: new Map() } };
 
   const declared = new Map<string, readonly string[] | null>();
-  for (const name of wanted) declared.set(name, await declaredOutputs(call, selectStack(config, name)));
+  for (const name of LOOKS_BACK.has(call.command) ? [] : wanted)
+    declared.set(name, await declaredOutputs(call, selectStack(config, name)));
   const withValues = (valuesOf: (name: string) => NeededStack): NeededStacks =>
     new Map([...given, ...wanted.map((name) => [name, valuesOf(name)] as const)]);
   const unread = withValues((name) => withLacking(new Map(), declared.get(name), UNREAD));
@@ -59,25 +61,28 @@ export async function readNeeds(
 
   const { state, target } = log;
   const needed = withValues((name) => {
-    const values = loggedValues(state, LOOKS_BACK.has(call.command) ? stack : null, name);
     if (settings.isEphemeral && isInOtherLog(workspace, state, name))
       return { outputs: new Map(), unlisted: { kind: 'elsewhere' } };
-    return withLacking(values, declared.get(name), GOES_WITHOUT.has(call.command) ? UNREAD : { kind: 'unpublished' });
+    if (LOOKS_BACK.has(call.command)) return { outputs: appliedValues(state, stack, name), unlisted: UNREAD };
+    const lacking: NeededOutput = options.offline || ONLY_SHOWS.has(call.command) ? UNREAD : { kind: 'unpublished' };
+    return withLacking(publishedValues(state, name), declared.get(name), lacking);
   });
   const read = new Map(wanted.map((name) => [name, publishedBy(state.stackRows, name)?.outputs ?? {}]));
   return { needed, dependant: { stack, needs, target, read } };
 }
 
-/** The published outputs of `needed`. Those that `appliedStack` was last applied with take their place. */
-function loggedValues({ stackRows }: LogState, appliedStack: string | null, needed: string): NeededStack['outputs'] {
+function asValues(outputs: JsonObject): NeededStack['outputs'] {
+  return new Map(Object.entries(outputs).map(([name, value]) => [name, { kind: 'value', value }]));
+}
+
+function publishedValues({ stackRows }: LogState, needed: string): NeededStack['outputs'] {
   const { outputs = {}, secrets = [] } = publishedBy(stackRows, needed) ?? {};
-  const applied = appliedStack === null ? undefined : appliedWith(stackRows, appliedStack, needed);
-  return new Map<string, NeededOutput>([
-    ...secrets.map((name) => [name, { kind: 'secret' }] as const),
-    ...Object.entries({ ...outputs, ...applied?.outputs }).map(
-      ([name, value]) => [name, { kind: 'value', value }] as const,
-    ),
-  ]);
+  return new Map([...secrets.map((name) => [name, { kind: 'secret' }] as const), ...asValues(outputs)]);
+}
+
+/** The playbook may have been edited since, so the published values fill in. */
+function appliedValues({ stackRows }: LogState, stack: string, needed: string): NeededStack['outputs'] {
+  return asValues({ ...publishedBy(stackRows, needed)?.outputs, ...appliedWith(stackRows, stack, needed)?.outputs });
 }
 
 /** `lacking` stands for each declared output without a value. If the declared ones are not known, for any name. */

@@ -45,8 +45,9 @@ test.each([
   expect(stacks.cloud.writes).toContain('DELETE /v1/projects/acme-dev/subscriptions/app-blue');
 });
 
-test('drift and destroy work where nothing was ever published', async () => {
+test('drift and destroy work where nothing was ever published, and the outputs are gone', async () => {
   const stacks = await openNeeds();
+  writeBase(stacks, {});
   stacks.write([topicNamed('own', 'own')]);
   await stacks.confirm('apply --stack app');
   stacks.write([topicNamed('own', '{{ needs.shared.outputs.team }}'), SUBSCRIPTION]);

@@ -45,6 +45,11 @@ test.each([
   expect([code, output]).toEqual([3, expect.stringContaining('infra apply --stack base --emulator')]);
 });
 
+test('an offline plan checks a fresh checkout, where nothing is published', async () => {
+  const { code, output } = await (await openNeeds()).run('plan --stack app --offline');
+  expect([code, output]).toEqual([0, expect.stringContaining('NEEDS_UNKNOWN')]);
+});
+
 test('a rehearsal publishes nothing for another destination', async () => {
   const stacks = await openNeeds('base');
   const { diagnostics } = await stacks.json(`plan --stack app --emulator --eventlog ${LOG}`);
