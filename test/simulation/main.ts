@@ -2,12 +2,14 @@ import { parseArgs } from 'node:util';
 import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS, kindWithId } from './kinds/catalogue.ts';
 import { type Kind, LOOPS } from './kinds/kind.ts';
-import { eventsOf, type LifeEvent, live, type Outcome, type Settings } from './life.ts';
+import { eventsOf, type LifeEvent, live, type Outcome } from './life.ts';
+import { liveWithNeeds, needsSummary } from './needs/life.ts';
 import { Tally } from './referee/exceptions.ts';
 
-const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
+const USAGE = `npm run simulate -- [--lives N] [--seed S] [--needs] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
   --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
   --seed        the first seed (default: a random one)
+  --needs       play lives of stacks that need each other
   --kinds       draw only these kinds, by their ids in test/simulation/kinds, with all that they need
   --events      play only these events of each life, and print its story
   --without     take a guard of test/simulation/guards.json out of infra, to see a life notice it; shrinks nothing
@@ -18,6 +20,7 @@ const USAGE = `npm run simulate -- [--lives N] [--seed S] [--kinds topic,pg] [--
 const OPTIONS = {
   lives: { type: 'string', default: '100' },
   seed: { type: 'string', default: String(Math.floor(Math.random() * 1e9)) },
+  needs: { type: 'boolean', default: false },
   kinds: { type: 'string' },
   events: { type: 'string' },
   without: { type: 'string' },
@@ -63,12 +66,13 @@ export async function main(args: string[]): Promise<number> {
   }
   const chosen = flags.events?.split(',').map(Number);
   const settings = { isVerbose: flags.verbose, kinds: flags.kinds?.split(',').map(kindWithId) };
+  const play = flags.needs ? liveWithNeeds : live;
   const first = Number(flags.seed);
   const outcomes: Outcome[] = [];
   const startedAt = performance.now();
   for (let seed = first; seed < first + Number(flags.lives); seed += 1) {
     const events = eventsOf(seed).filter(({ index }) => chosen?.includes(index) ?? true);
-    const outcome = await live(seed, events, settings);
+    const outcome = await play(seed, events, settings);
     const isNew = outcomes.every(({ breach }) => breach?.summary !== outcome.breach?.summary);
     outcomes.push({ ...outcome, story: '' });
     if (outcomes.length % PROGRESS_EVERY === 0) process.stderr.write(`${outcomes.length} lives played\n`);
@@ -77,36 +81,39 @@ export async function main(args: string[]): Promise<number> {
       continue;
     }
     const shrinks = chosen === undefined && flags.without === undefined && !flags['keep-going'];
-    if (isNew || flags.verbose) report(seed, shrinks ? await shrink(seed, outcome, settings) : outcome, flags);
+    if (isNew || flags.verbose)
+      report(seed, shrinks ? await shrink(outcome, (fewer) => play(seed, fewer, settings)) : outcome, flags);
     else print(`Seed ${seed}: ${outcome.breach.message.slice(0, 300)}`);
     if (!flags['keep-going']) break;
   }
-  summarise(outcomes, settings.kinds ?? KINDS, first, (performance.now() - startedAt) / 1000);
+  if (flags.needs) print(needsSummary());
+  else summarise(outcomes, settings.kinds ?? KINDS);
+  printTotal(outcomes, first, (performance.now() - startedAt) / 1000);
   return outcomes.some(({ breach }) => breach !== null) ? 1 : 0;
 }
 
 /** Leaves out ever smaller runs of events, as long as the same breach remains. */
-async function shrink(seed: number, failed: Outcome, settings: Settings): Promise<Outcome> {
+async function shrink(failed: Outcome, replay: (events: LifeEvent[]) => Promise<Outcome>): Promise<Outcome> {
   let smallest = failed;
   for (let size = Math.ceil(failed.played.length / 4); size >= 1; size = Math.floor(size / 2))
     for (let end = smallest.played.length; end > 0; end -= size) {
       const events: LifeEvent[] = smallest.played.filter((_, at) => at < end - size || at >= end);
       if (events.length === smallest.played.length) continue;
-      const tried = await live(seed, events, settings);
+      const tried = await replay(events);
       if (tried.breach?.summary === failed.breach?.summary) smallest = tried;
     }
   return smallest;
 }
 
-function report(seed: number, { breach, story, played }: Outcome, { kinds, without }: Flags): void {
+function report(seed: number, { breach, story, played }: Outcome, { kinds, without, needs }: Flags): void {
   const flags = Object.entries({ lives: 1, seed, kinds, without, events: played.map(({ index }) => index).join() })
     .filter(([, value]) => value !== undefined)
     .map(([name, value]) => `--${name} ${value}`);
   print(`\nSeed ${seed}:\n${story}${breach?.message}`);
-  print(`Repeat it with: npm run simulate -- ${flags.join(' ')}\n`);
+  print(`Repeat it with: npm run simulate -- ${needs ? '--needs ' : ''}${flags.join(' ')}\n`);
 }
 
-function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[], first: number, seconds: number): void {
+function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[]): void {
   const reached = new Set<Kind>(outcomes.flatMap((outcome) => [...outcome.reached]));
   const isReached = (action: string) => [...reached].some((kind) => kind.action === action);
   const actions = [...new Set(kinds.map(({ action }) => action))];
@@ -118,13 +125,16 @@ function summarise(outcomes: readonly Outcome[], kinds: readonly Kind[], first: 
   const tally = outcomes.reduce((sum, outcome) => sum.add(outcome.tally), new Tally());
   const counted = (counts: Iterable<readonly unknown[]>) =>
     [...counts].map(([name, count]) => `${name} (${count})`).join(', ') || 'none';
-  const failed = outcomes.filter(({ breach }) => breach !== null).length;
-  const commands = outcomes.reduce((sum, outcome) => sum + outcome.commands, 0);
   print(`Write loops, with the lives that reached each: ${counted(loops)}`);
   print(
     `Kinds written: ${actions.length - missed.length} of ${actions.length}${missed.length > 0 && missed.length <= 20 ? `; not ${missed.join(', ')}` : ''}`,
   );
   print(['Verdicts, with the share that each excuse decided:', ...tally.lines()].join('\n'));
+}
+
+function printTotal(outcomes: readonly Outcome[], first: number, seconds: number): void {
+  const failed = outcomes.filter(({ breach }) => breach !== null).length;
+  const commands = outcomes.reduce((sum, outcome) => sum + outcome.commands, 0);
   print(
     `${outcomes.length - failed} of ${outcomes.length} lives passed, from seed ${first}: ${commands} commands in ${seconds.toFixed(0)} s, ${((outcomes.length / seconds) * 60).toFixed(0)} lives a minute`,
   );

@@ -17,7 +17,10 @@ export class Story {
     this.#lines.push(this.indent + line);
   }
 
-  tellCommand({ argv, exitCode, document, exchanges }: Command, isAsked: boolean): void {
+  tellCommand(
+    { argv, exitCode, document, exchanges }: Pick<Command, 'argv' | 'exitCode' | 'document' | 'exchanges'>,
+    isAsked: boolean,
+  ): void {
     if (isAsked && !this.#isVerbose) return;
     const report = document as ApplyReport | null;
     const typed = argv
