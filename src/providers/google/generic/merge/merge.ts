@@ -4,6 +4,7 @@ import {
   type Json,
   type JsonObject,
   jsonEquals,
+  mapMembers,
   memberOf,
   objectOf,
 } from '../../../../core/values/value.ts';
@@ -103,8 +104,19 @@ function mergeByShape(merger: Merger, node: FieldNode, declared: Json): Merged {
   const { field } = node;
   if (isJsonObject(declared)) return mergeObject(merger, node, declared);
   if (Array.isArray(declared)) return new ListMerge(merger, node, declared).result();
+  if (declared === null && holdsEntries(field))
+    return mergeObject(
+      merger,
+      node,
+      mapMembers(objectOf(node.live), () => null),
+    );
   const clearsSharedList = declared === null && field.rules.lists.shared?.[field.path] !== undefined;
   return clearsSharedList ? new ListMerge(merger, node, []).result() : mergeScalar(merger.input, node, declared);
+}
+
+/** Whether other steps have elements in a list inside this object. `null` then clears the object member by member. */
+function holdsEntries({ path, rules: { lists } }: Field): boolean {
+  return lists.handsOver === true && Object.keys(lists.shared ?? {}).some((list) => list.startsWith(`${path}.`));
 }
 
 /** Whether Google has carried a command out and no longer answers it. */

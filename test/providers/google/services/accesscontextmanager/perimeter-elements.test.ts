@@ -85,6 +85,14 @@ it.each([
   expect(await deviations(cloud)).toEqual([]);
 });
 
+it('survives an owner that clears the whole status', async () => {
+  const { cloud, number, member, live } = await openPerimeter();
+  await applySteps(cloud, [member()]);
+  await applySteps(cloud, owner({}, { status: null }), NET);
+  expect((await live())['status']).toEqual({ resources: [number] });
+  expect(await deviations(cloud)).toEqual([]);
+});
+
 it('does not shelter an element that no step has', async () => {
   const { cloud, number, member, live, setByHand } = await openPerimeter();
   await applySteps(cloud, [member()]);
