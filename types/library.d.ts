@@ -1251,6 +1251,10 @@ export type InfraEvent = {
     needed_by: Array<string>;
     outcome?: 'done' | 'kept';
   }>;
+  deferred?: Array<{
+    stack: string;
+    reason: string;
+  }>;
 } | {
   type: 'lock_acquired';
   '@timestamp': string;
@@ -1378,6 +1382,10 @@ export type InfraEvent = {
     secret: boolean;
     needed_by: Array<string>;
     outcome?: 'done' | 'kept';
+  }>;
+  deferred?: Array<{
+    stack: string;
+    reason: string;
   }>;
   not_checked?: Array<{
     reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';

@@ -360,7 +360,7 @@ function ruleKind(list: keyof typeof SIDES, direction: string, example: JsonObje
   const fields = sides.map((side) => sideField(list, side));
   return elementKind(list, TITLE_FIELD, fields, {
     noun: `perimeter ${direction} rule`,
-    notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` are managed whole, and \`infra explain google.${PERIMETER}.status.${list}\` lists their fields. \`config: spec\` adds it to the dry run. The other rules stay.`,
+    notes: `One ${direction} rule of a service perimeter, known by its \`title\`. \`${sides.join('` and `')}\` are managed whole, and have the fields of \`google.${PERIMETER}.status.${list}\`. \`config: spec\` adds it to the dry run. The other rules stay.`,
     words: { subject: '"{title}" of {perimeter}', verbs: ['add', 'remove'] },
     example: { perimeter: EXAMPLE, ...example },
     dangers: { title: crosses },
