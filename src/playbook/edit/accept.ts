@@ -12,8 +12,8 @@ import { SHELL_PIPE } from '../files/read-bytes.ts';
 import { Findings } from '../yaml/findings.ts';
 import { readYaml } from '../yaml/read.ts';
 import { positionOf, type SourceLocation } from '../yaml/tree.ts';
-import { type Difference, holderOf, inputEdits, placeOfField } from './input-edits.ts';
-import { type TracedEdit, traceEdit } from './node-edits.ts';
+import { type Difference, holderOf, inputEdits, nearestKeys, placeOfField } from './input-edits.ts';
+import { placeOfValue, type TracedEdit, traceEdit } from './node-edits.ts';
 import { overrideOf } from './overrides.ts';
 import { type EditableFile, type EditedFile, type OtherStack, type Proposal, type Reader, Trial } from './trial.ts';
 
@@ -56,7 +56,7 @@ export interface Editing extends Reader {
 
 /** The edits for one difference, or the reason why there are none. */
 interface Attempt {
-  /** Where the value is written. Null if that is in none of the editable files. */
+  /** Where the value is written. Null if it is in no file. */
   readonly source: SourceLocation | null;
   readonly proposal: Proposal | EditObstacle;
   readonly traces: readonly TracedEdit[];
@@ -144,7 +144,8 @@ function attemptFor(difference: StepDifference, input: JsonObject, editable: Rea
   const failed = traces.find(({ nodeEdit }) => typeof nodeEdit === 'string');
   const obstacle = obstacleOfValue(difference) ?? (edits.length === 0 ? 'not_written' : failed?.nodeEdit);
   const proposal = typeof obstacle === 'string' ? obstacle : { address: step.address, inputEdits: edits, nodeEdits };
-  return { source: (failed ?? traces[0])?.place ?? null, proposal, traces };
+  const named = failed ?? traces[0];
+  return { source: named ? named.place : placeOfValue(step, nearestKeys(input, difference.path)), proposal, traces };
 }
 
 function obstacleOfValue({ desired, actual, isPending }: StepDifference): EditObstacle | null {

@@ -59,6 +59,12 @@ export function holderOf(input: JsonObject, path: string): Keys {
   return around === '' ? [] : (locate(input, `.${around}`, [])?.keys ?? holderOf(input, around));
 }
 
+/** The keys of the value at a path, or else of the innermost value around it. */
+export function nearestKeys(input: JsonObject, path: string): Keys {
+  const shorter = path.slice(0, Math.max(0, path.lastIndexOf('.'), path.lastIndexOf('[')));
+  return path === '' ? [] : (locate(input, `.${path}`, [])?.keys ?? nearestKeys(input, shorter));
+}
+
 /** The place of the field in the step, or of the nearest value around it. */
 export function placeOfField(step: Step, path: string, input = displayObject(step.input)): SourcePosition {
   const { positions, source } = step;

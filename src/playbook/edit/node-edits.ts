@@ -2,10 +2,11 @@
 import type { EditObstacle } from '../../core/documents/playbook-edit.ts';
 import type { Step } from '../../core/steps/step.ts';
 import type { Json } from '../../core/values/value.ts';
+import { isFromSet } from '../render/workload.ts';
 import { isTemplate } from '../template/compiler.ts';
 import { type Known, withoutDecimals } from '../template/known.ts';
 import { childrenOf, type SourceLocation, scalarOf, type TreeNode } from '../yaml/tree.ts';
-import { type InputEdit, typedLike } from './input-edits.ts';
+import { type InputEdit, type Keys, typedLike } from './input-edits.ts';
 import { type Source, Trace } from './sources.ts';
 import type { NodeEdit } from './splices.ts';
 
@@ -14,7 +15,7 @@ export interface TracedEdit {
   readonly edit: InputEdit;
   readonly trace: Trace;
   readonly nodeEdit: NodeEdit | EditObstacle;
-  /** Where the value is written. Null if that is in none of the editable files. */
+  /** Where the value is written. Null if it is in no file. */
   readonly place: SourceLocation | null;
 }
 
@@ -26,8 +27,17 @@ export function traceEdit(step: Step, given: InputEdit, editable: ReadonlySet<st
   const edit = given.kind === 'replace' ? { ...given, value: typedLike(written, given.value) } : given;
   const nodeEdit = edit.kind === 'replace' ? replacement(source, edit.value) : reshaping(trace, edit);
   const place = (edit.kind === 'replace' ? undefined : trace.member?.place) ?? source?.node;
-  if (place === undefined || editable.has(place.origin.file)) return { edit, trace, nodeEdit, place: place ?? null };
-  return { edit, trace, nodeEdit: typeof nodeEdit === 'string' ? nodeEdit : 'not_in_your_files', place: null };
+  const isForeign = typeof nodeEdit !== 'string' && !editable.has(nodeEdit.node.origin.file);
+  return { edit, trace, nodeEdit: isForeign ? 'not_in_your_files' : nodeEdit, place: inFile(place) };
+}
+
+/** Where a part of the input is written. Null if it is in no file. */
+export function placeOfValue(step: Step, keys: Keys): SourceLocation | null {
+  return inFile(new Trace(step, { kind: 'replace', keys, value: null }).source?.node);
+}
+
+function inFile(place: SourceLocation | undefined): SourceLocation | null {
+  return place === undefined || isFromSet(place) ? null : place;
 }
 
 function reshaping({ member, source }: Trace, edit: Exclude<InputEdit, { kind: 'replace' }>): NodeEdit | EditObstacle {

@@ -15,6 +15,7 @@ import {
   mapNode,
   mergeMaps,
   Origin,
+  type SourceLocation,
   scalarNode,
   type TreeNode,
 } from '../yaml/tree.ts';
@@ -26,7 +27,7 @@ interface WorkloadOverrides extends PlanSource {
 
 const COMMAND_LINE = { origin: new Origin('--set', ''), offset: 0 };
 
-export function isFromSet({ origin }: TreeNode): boolean {
+export function isFromSet({ origin }: SourceLocation): boolean {
   return origin.file === COMMAND_LINE.origin.file;
 }
 

@@ -73,7 +73,7 @@ function sharedWords(stacks: readonly string[], accepted: EditedValue['accepted'
   const names = escapeText(stacks.join(', '));
   if (accepted === null) return `Removing it would remove it for ${names} too.`;
   const readers = stacks.length === 1 ? `The stack ${names} reads` : `The stacks ${names} read`;
-  return `${readers} its source too. Give this stack a value of its own, in its workload file.`;
+  return `${readers} its source too. Give this field a variable of its own, and set it in this stack's workload file.`;
 }
 
 /** Several values of a step may cause one danger. */

@@ -193,3 +193,8 @@ it.each([
   expect(value).toMatchObject({ obstacle, source: { file: 'a.yaml', line } });
   expect(after).toBe(before);
 });
+
+it('names the line of a map that lacks a live key', async () => {
+  const { value } = await accept({ playbook: WORKLOAD + step('labels: "{{ workload.base }}"') }, 'labels.new', 'x');
+  expect(value).toMatchObject({ obstacle: 'not_written', source: { file: 'a.yaml', line: 8 } });
+});
