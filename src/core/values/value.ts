@@ -77,9 +77,18 @@ export function lazily<T extends object>(build: () => T): () => T {
 
 /** Whether two JSON values are equal: key order doesn't matter, order in lists does. */
 export function jsonEquals(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return (a ?? null) === (b ?? null);
   if (a === b) return true;
-  if (typeof a === 'string' || typeof b === 'string') return false;
-  return canonicalJson(a ?? null) === canonicalJson(b ?? null);
+  if (Array.isArray(a) || Array.isArray(b))
+    return (
+      Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((one, at) => jsonEquals(one, b[at]))
+    );
+  const [own, other] = [definedEntries(a), new Map(definedEntries(b))];
+  return own.length === other.size && own.every(([key, one]) => other.has(key) && jsonEquals(one, other.get(key)));
+}
+
+function definedEntries(value: object): readonly [string, unknown][] {
+  return Object.entries(value).filter(([, member]) => member !== undefined);
 }
 
 // The brand of an unknown value. It is a symbol, so that no data from a playbook can pass for an unknown value.
@@ -282,12 +291,12 @@ function expressionPlaceholder({ text, fingerprint }: DeferredTemplate, refs: re
 
 /** The value as plain JSON, with each unknown value replaced by `(known after apply: <address>.<path>)`. */
 export function display(value: Value): Json {
+  if (typeof value !== 'object' || value === null) return value;
   if (isUnknown(value)) {
     if (value.template !== null) return expressionPlaceholder(value.template, value.refs);
     return (value.parts ?? []).map((part) => (typeof part === 'string' ? part : knownAfterApply(part))).join('');
   }
-  if (Array.isArray(value)) return value.map((item: Value) => display(item));
-  return isMap(value) ? displayObject(value) : (value as Json);
+  return Array.isArray(value) ? value.map((item: Value) => display(item)) : displayObject(value as ValueObject);
 }
 
 export function displayObject(value: ValueObject): { readonly [key: string]: Json } {

@@ -46,8 +46,11 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   const entry = newestEntry(run);
   const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
   const claim = claims.find(({ stack }) => stack === run.stack);
-  if (claim !== undefined)
-    return [...unsentInputs(run, claim), ...keptLabels(run), ...unchangedProtection(run, claim.protect, entry)];
+  if (claim !== undefined) {
+    const isEdited = !jsonEquals(claim.lastDesired, displayObject(run.desired));
+    const ofInput = isEdited ? [...unsentInputs(run, claim), ...keptLabels(run)] : [];
+    return [...ofInput, ...unchangedProtection(run, claim.protect, entry)];
+  }
   // The log keeps a URN's `protect` after the resource is deleted, and applies it to the next resource with that URN.
   const isNew = entry === null && run.item.held === null;
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
@@ -58,8 +61,8 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
   // A fact that names no step was written by another tool. Its values have other keys, so they can't be compared with
   // the step's.
   if (live === null || claim.step === null || item.reconcile === 'adopt' || !COMPARING.includes(run.change)) return [];
+  if (live.asRecorded !== undefined) return [];
   const declared = displayObject(desired);
-  if (jsonEquals(claim.lastDesired, declared) || live.asRecorded !== undefined) return [];
   const unsent = editsBetween(hideLike(claim.lastDesired, [declared]), desired).flatMap((edit) => {
     const why = live.whyUnsent === undefined ? byFieldRules(run, live, claim, edit) : live.whyUnsent(edit);
     return why === null ? [] : [{ edit, why }];

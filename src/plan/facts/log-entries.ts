@@ -1,7 +1,7 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn, type Owned, stackName } from '../../core/log/fold.ts';
-import { displayObject, isJsonObject } from '../../core/values/value.ts';
-import { hasOtherId, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
+import { displayObject, isMap, type Value } from '../../core/values/value.ts';
+import { hasOtherId, isRenamable, namesakeOf, type Ownership, placeOf } from '../../ownership/identity.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
 import type { DecidedStep, ObservedStep } from '../step-run.ts';
 
@@ -53,14 +53,15 @@ export function otherClaims(run: DecidedStep): readonly Owned[] {
 
 export function entriesOfStep(run: DecidedStep): readonly Owned[] {
   const { urn, desired, liveId } = run;
-  return urn === null ? [] : entriesOf(run, { urn, desired: displayObject(desired), resource_id: liveId });
+  return urn === null ? [] : entriesOf(run, { urn, desired, resource_id: liveId });
 }
 
-type Subject = Pick<ProviderFact, 'urn' | 'desired'> & { readonly resource_id?: string | null };
+type Subject = Pick<ProviderFact, 'urn'> & { readonly desired: Value; readonly resource_id?: string | null };
 
 function entriesOf({ ownership, item }: Author, { urn, desired, resource_id: id }: Subject): readonly Owned[] {
   const { catalogue, declaration } = item;
-  const place = catalogue !== undefined && isJsonObject(desired) ? placeOf(catalogue, declaration, desired) : null;
+  const hasPlace = catalogue !== undefined && isRenamable(declaration) && isMap(desired);
+  const place = hasPlace ? placeOf(catalogue, declaration, displayObject(desired)) : null;
   return ownership.entriesFor(urn, id, place).filter((entry) => entry.resourceType === declaration.action.resourceType);
 }
 

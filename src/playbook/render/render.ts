@@ -59,6 +59,8 @@ export class Renderer implements Scope {
   /** The input of a `dry_run` step is never sent, so it needs no secret. */
   isDry = false;
   readsSkipped = false;
+  /** The number of templates that it has run. */
+  templates = 0;
   /** Leaves payloads as references, for another renderer to join with text and make secrets of. */
   passesPayloads = false;
   readonly isTracing: boolean;
@@ -168,6 +170,7 @@ export class Renderer implements Scope {
   attempt<T>(node: TreeNode, work: () => T): T | undefined {
     const reads = new Reads();
     this.#reads = reads;
+    this.templates += 1;
     this.noteAttribute = (use) => this.#context.variables.attributes.note(node, use);
     try {
       const result = this.#context.variables.run(this.#reads, work);

@@ -10,7 +10,7 @@ import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
 import { PROVIDERS, withDefaults } from '../syntax/keys.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
-import { readFields, readFlag, readModifiers, renderField } from './fields.ts';
+import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
 import { elementOf, type Iteration, MAX_STEPS, SPLIT_HINT } from './loops.ts';
 
@@ -68,9 +68,9 @@ export class StepBuilder {
     const before = findings.reports;
     const iterations = entry.iterations() ?? [];
     const guard = iterations.length === 0 ? null : guardOf(entry);
-    const steps = new Map<string, Step>();
+    const [steps, fieldsOf] = [new Map<string, Step>(), fieldReader(node)];
     for (const iteration of iterations) {
-      for (const step of this.#instance(entry, iteration, guard)) {
+      for (const step of this.#instance(entry, iteration, guard, fieldsOf)) {
         const { address } = step;
         if (steps.has(address))
           findings.add('DUPLICATE_STEP', `Two steps have the address "${address}".`, node, { address });
@@ -115,11 +115,15 @@ export class StepBuilder {
     return [...own, ...ofSkippedInModule];
   }
 
-  #instance(entry: WorkflowEntry, iteration: Iteration, guard: GuardSpec | null): readonly Step[] {
+  #instance(
+    entry: WorkflowEntry,
+    iteration: Iteration,
+    guard: GuardSpec | null,
+    fieldsOf: FieldReader,
+  ): readonly Step[] {
     const chosen = entry.toolOf(iteration);
     if (chosen === null) return [];
     const { tool, catalogue, action } = chosen;
-    const { node } = entry.written;
     const { scope, findings } = entry.context;
     const renderer = new Renderer(entry.context, iteration);
     const { input: given, secrets } = readInput(entry, chosen, renderer);
@@ -127,8 +131,7 @@ export class StepBuilder {
     const rendered = { tool, entry, iter: iteration.iter, dataReads: renderer.dataReads, locate: findings.locate };
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
-    const fields = readFields(tool, catalogue.provider, node, renderer);
-    if (scope) Object.assign(fields, tighten(scope.safeguards, fields, tool, findings));
+    const fields = fieldsOf(tool, catalogue.provider, renderer);
     const shared = {
       name: entry.name,
       index: 0,
@@ -140,6 +143,7 @@ export class StepBuilder {
       guard,
       ...(secrets && { secrets }),
       ...fields,
+      ...(scope && tighten(scope.safeguards, fields, tool, findings)),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
       ...(iteration.isPositional || scope?.isPositional ? { isPositional: true } : {}),

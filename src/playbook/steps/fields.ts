@@ -50,6 +50,20 @@ export function readFields(tool: MapNode, provider: string, step: MapNode | null
   } satisfies Partial<Step>;
 }
 
+export type FieldReader = (tool: MapNode, provider: string, renderer: Renderer) => ReturnType<typeof readFields>;
+
+/** `readFields` for the iterations of one step. Keys without a template are the same in all of them. */
+export function fieldReader(step: MapNode): FieldReader {
+  let literal: { readonly tool: MapNode; readonly fields: ReturnType<FieldReader> } | undefined;
+  return (tool, provider, renderer) => {
+    if (literal?.tool === tool) return literal.fields;
+    const before = renderer.templates;
+    const fields = readFields(tool, provider, step, renderer);
+    if (renderer.templates === before) literal = { tool, fields };
+    return fields;
+  };
+}
+
 /** Null if the key is missing, or an error was reported. */
 export function renderField(owner: MapNode | null, key: string, renderer: Renderer): RenderedField | null {
   const node = child(owner, key);

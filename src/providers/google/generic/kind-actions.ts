@@ -82,14 +82,17 @@ function schemasOf(api: ApiKind): Field[] {
 /** A field's mark holds for all that is inside it. */
 function marksOf(api: ApiKind): NonNullable<ActionDefinition['generic']> {
   const fieldsAt = once((path) => schemasOf(api).flatMap((schema) => fieldsAlong(schema, path.split('\n'))));
-  const has = (isMarked: (field: Field) => boolean) => (keys: readonly string[]) =>
-    fieldsAt(keys.join('\n')).some(isMarked);
+  const has = (isMarked: (field: Field) => boolean) => {
+    const isMarkedAt = once((path) => fieldsAt(path).some(isMarked));
+    return (keys: readonly string[]) => isMarkedAt(keys.join('\n'));
+  };
+  const [isFixed, isOutputOnly] = [has((field) => field.isFixed), has((field) => field.isOutputOnly)];
   return {
     isWriteOnly: has((field) => field.isWriteOnly),
     isSecret: has((field) => field.isSecret),
     refusesLiteral: has((field) => field.refusesLiteral),
     // The cloud may change an output-only member of a fixed object.
-    isFixed: (keys) => has((field) => field.isFixed)(keys) && !has((field) => field.isOutputOnly)(keys),
+    isFixed: (keys) => isFixed(keys) && !isOutputOnly(keys),
   };
 }
 

@@ -133,8 +133,11 @@ export function childNode(object: FieldNode, key: string): FieldNode {
 
 /** An object from the results for its members. */
 export function joinMembers(members: readonly (readonly [string, Merged])[]): Merged {
-  const side = (name: Exclude<keyof Merged, 'findings'>): JsonObject =>
-    Object.fromEntries(members.flatMap(([key, { [name]: value }]) => (value === undefined ? [] : [[key, value]])));
+  const side = (name: Exclude<keyof Merged, 'findings'>) => {
+    const values: [string, Json][] = [];
+    for (const [key, { [name]: value }] of members) if (value !== undefined) values.push([key, value]);
+    return Object.fromEntries(values);
+  };
   const findings = members.flatMap(([, member]) => member.findings);
   return { next: side('next'), managed: side('managed'), seen: side('seen'), normalized: side('normalized'), findings };
 }

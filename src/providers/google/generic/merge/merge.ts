@@ -201,9 +201,11 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
     const inner = childNode(node, key);
     const value = memberOf(declared, key);
     if (value !== undefined) return mergeValue(merger, inner, value);
-    return isDisplaced(input, node, key, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
+    return isDisplaced(input, node, inner, declared) ? cleared(input, inner) : mergeUndeclared(merger, inner);
   };
-  const keys = Object.keys({ ...declared, ...objectOf(live) });
+  // Most members of an answer are output only, and no update sends or clears those.
+  const isMerged = (key: string) => Object.hasOwn(declared, key) || !field.at(key).isOutputOnly;
+  const keys = Object.keys({ ...declared, ...objectOf(live) }).filter(isMerged);
   const merged = joinMembers(keys.map((key) => [key, member(key)]));
   if (isJsonObject(live)) return merged;
   // Many objects turn a feature on with its defaults, although no table says so.
@@ -216,10 +218,10 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
 }
 
 /** Whether a live member that the step leaves out has to go, because of the members that it declares. */
-function isDisplaced(input: MergeInput, object: FieldNode, key: string, declared: JsonObject): boolean {
+function isDisplaced(input: MergeInput, object: FieldNode, member: FieldNode, declared: JsonObject): boolean {
   const { field } = object;
-  const member = childNode(object, key);
-  if (member.field.isOutputOnly || isGuard(member.field) || isLetGo(input, member)) return false;
+  const key = member.keys.at(-1) ?? '';
+  if (isGuard(member.field) || isLetGo(input, member)) return false;
   const excludes = (other: string) =>
     field.rules.choices.excludes?.[`${field.path}.${other}`]?.includes(key) &&
     !isAbsent(declared[other], field.at(other));

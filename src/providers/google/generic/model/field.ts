@@ -69,6 +69,7 @@ export class Field {
   /** The members that the table knows, once they are asked for. The keys of a map have no limit, and stay out. */
   #memberFields: Map<string, Field> | undefined;
   #item: Field | undefined;
+  #isSecret: boolean | undefined;
 
   /** The field of the resource itself, which all resources of the collection share. */
   static of(collection: Collection): Field {
@@ -111,8 +112,13 @@ export class Field {
   }
 
   get isSecret(): boolean {
-    const isSensitive = this.#flags.includes('%') || this.#collection.facts.sensitive.has(this.names.member);
-    return this.refusesLiteral || isSensitive || this.isIn('mayBeLiteral');
+    // Hiding a live resource asks this for each of its values.
+    this.#isSecret ??=
+      this.refusesLiteral ||
+      this.#flags.includes('%') ||
+      this.#collection.facts.sensitive.has(this.names.member) ||
+      this.isIn('mayBeLiteral');
+    return this.#isSecret;
   }
 
   /** A secret that a playbook may not spell out. */

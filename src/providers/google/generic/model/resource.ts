@@ -41,10 +41,11 @@ export class Resource {
 
   /** Null if the name or parent fits no collection of the kind. */
   static find(kind: ApiKind, desired: ValueObject): Resource | null {
-    const shown = displayObject(desired);
-    const version = textAt(shown, '@version');
+    const { name = '', parent = '', '@version': written = '' } = desired;
+    const shown = displayObject({ name, parent, version: written });
+    const version = textAt(shown, 'version');
     const collection =
-      'name' in shown
+      'name' in desired
         ? kind.byName(textAt(shown, 'name'), version)
         : (kind.byParent(textAt(shown, 'parent'), version) ?? kind.byParent('', version));
     return collection === undefined ? null : new Resource(collection, desired);

@@ -1,7 +1,7 @@
 // The `Resource` of a step's desired value, which is parsed once.
 
 import type { ValueObject } from '../../../../core/values/value.ts';
-import type { ApiKind } from './collections.ts';
+import type { ApiKind, Collection } from './collections.ts';
 import { Resource } from './resource.ts';
 
 const resources = new WeakMap<ValueObject, Resource>();
@@ -17,4 +17,10 @@ export function resourceOf(api: ApiKind, desired: ValueObject): Resource {
   if (resource === null) throw new TypeError(`the name fits no collection of ${api.name}`);
   resources.set(desired, resource);
   return resource;
+}
+
+/** Like `new Resource`, but takes the step's resource if it is of that collection. */
+export function resourceIn(collection: Collection, desired: ValueObject): Resource {
+  const known = resources.get(desired);
+  return known?.collection === collection ? known : new Resource(collection, desired);
 }

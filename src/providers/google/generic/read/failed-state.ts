@@ -4,6 +4,8 @@ import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/valu
 import type { Resource } from '../model/resource.ts';
 
 const STATE_PATHS = ['state', 'status', 'status.state', 'managed.status', 'managed.state'];
+/** The top-level fields of those paths, and of a key's state. Most kinds have none. */
+const STATE_FIELDS = ['state', 'status', 'managed', 'primary'];
 const FAILED = /(^|_)(FAILED|ERROR|DEGRADED)(_|$)/;
 /** It does not work, but that may pass, or the remedy may be another step. So no plan is blocked. */
 const AILING = /(^|_)(FAILURE|INVALID|UNHEALTHY|UNAVAILABLE|UNUSABLE|BROKEN|CRASHED|EXPIRED|REVOKED|REJECTED)(_|$)/;
@@ -46,6 +48,7 @@ export function failureOf(resource: Resource, live: JsonObject): Pick<PresentObs
 }
 
 function stateIn(live: JsonObject, states: RegExp, paths = STATE_PATHS): string | null {
+  if (!STATE_FIELDS.some((key) => key in live)) return null;
   const textOf = (path: string) => String(valueAt(live, path));
   const path = paths.find((one) => states.test(textOf(one)));
   return path === undefined ? null : `${path} is ${textOf(path)}`;

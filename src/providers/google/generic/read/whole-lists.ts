@@ -5,7 +5,8 @@ import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/valu
 import type { Target } from '../../../lifecycle-provider.ts';
 import type { ReadRequest, Reads } from '../../reads/reads.ts';
 import { getRequest, type Live, listMember, listRequest } from '../model/requests.ts';
-import { Resource } from '../model/resource.ts';
+import type { Resource } from '../model/resource.ts';
+import { resourceIn } from '../model/step-resource.ts';
 
 // Reads many resources of one parent by its list. A list may lag, so no update or delete relies on it.
 
@@ -93,7 +94,7 @@ const declaredByPeers = new WeakMap<readonly Declaration[], Map<string, Readonly
 function siblingsOf({ collection }: Resource, { declaration, peers }: Target): readonly Declaration[] {
   if (peers === undefined) return [];
   const placeOf = ({ desired }: Declaration) => {
-    const { collectionName, owner } = new Resource(collection, desired);
+    const { collectionName, owner } = resourceIn(collection, desired);
     return `${collectionName} ${owner}`;
   };
   const { name } = declaration.action;

@@ -104,13 +104,14 @@ function valuesAt(live: JsonObject, schema: Field, places: readonly Keys[]): Val
 
 /** Hides the secrets and undeclared values in any part of a live resource. A part alone lacks the name of its pair. */
 export function concealer(live: JsonObject, schema: Field, known: KnownSecrets & Declared) {
-  const secrets = liveSecrets(live, schema, known);
-  const declared = new Set(namedValuesIn(known.declared).map(({ text }) => text));
+  const secrets = redactedPlaces(withoutSecrets(live, schema, known));
+  const places = undeclaredPlaces(live, schema, known);
+  const declared = new Set(places.length === 0 ? [] : namedValuesIn(known.declared).map(({ text }) => text));
   // Hiding goes by path and text, so an undeclared `1` would hide the step's own `1` beside it.
-  const places = undeclaredPlaces(live, schema, known).filter((keys) => !declared.has(String(memberAt(live, keys))));
-  const undeclared = valuesAt(live, schema, places);
+  const undeclared = places.filter((keys) => !declared.has(String(memberAt(live, keys))));
+  const hidden = valuesAt(live, schema, [...secrets, ...undeclared]);
   const isHidden = (value: Json, field: Field) =>
-    isMarked(value, field) || [secrets, undeclared].some((values) => values.get(field.path)?.includes(value));
+    isMarked(value, field) || hidden.get(field.path)?.includes(value) === true;
   return (part: Json, field: Field) => hideWhere(part, field, isHidden);
 }
 
