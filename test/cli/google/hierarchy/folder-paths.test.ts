@@ -201,6 +201,18 @@ describe("a folder below another playbook's folder", () => {
     expect(await owned(cloud, 'teams')).toEqual([]);
   });
 
+  it.each([1, 2])('resumes under its digest after %d folders were created', async (skip) => {
+    const cloud = await twoPlaybooks();
+    const files = ['envs.yaml', 'teams.yaml'];
+    const apply = ['apply', ...files, '--confirm', (await json(cloud, 'plan', ...files)).digest];
+    const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'no' } };
+    const action = { kind: 'respond', status: 400, body } as const;
+    cloud.emulator.addFault({ method: 'POST', path: '/v3/folders', nth: skip + 1, action });
+    expectExit(await cloud.run(apply), 7);
+    expectExit(await cloud.run(apply), 0);
+    await expectSettled(cloud, 'teams.yaml');
+  });
+
   it('is destroyed after its parent was renamed', async () => {
     const cloud = await twoPlaybooks();
     await carryOut(cloud, 'apply', 'envs.yaml', 'teams.yaml');
