@@ -1,15 +1,9 @@
 // Releases up to 0.5.0 put a folder's path into the URNs of the folders below it: `folders/by-display-name/dev/shop` if
 // the playbook was planned alone, and `organizations/1/dev/shop` together with the playbook of `dev`. Today's URN has the
 // parent's id. A resource that the log has under such an alias keeps it, so an upgrade records nothing.
-import type { Declaration } from '../core/steps/resource.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from './identity.ts';
-import { isRecordOf, type LinkedStep, StepResources } from './step-resources.ts';
-
-export function isAliasOf({ aliasSuffix, action }: Declaration, urn: string): boolean {
-  const start = `${action.provider}:${action.service}:${action.resourceType}:`;
-  return aliasSuffix !== undefined && urn.startsWith(start) && urn.endsWith(aliasSuffix);
-}
+import { isAliasOf, isRecordOf, type LinkedStep, StepResources } from './step-resources.ts';
 
 /** Returns the steps, each with the alias under which the log has its resource or its interrupted request. */
 export function withReleasedUrns<T extends LinkedStep>(

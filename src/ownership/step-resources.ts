@@ -97,10 +97,16 @@ export class StepResources {
     return owned;
   }
 
-  /** A folder below a path that was not looked up, as in a playbook that is only loaded, is the one that its step recorded. */
+  /**
+   * Finds a folder below a path where no parent's id leads to it. Another tool's fact has the path in place of that id.
+   * And if the path was not looked up, as in a playbook that is only loaded, it is the folder that the step recorded.
+   */
   #belowPath(item: LinkedStep): Owned | null {
     const { aliasSuffix, lookups, desired, fields } = item.declaration;
     if (aliasSuffix === undefined) return null;
+    const hasPath = (urn: string | null) => urn !== null && isAliasOf(item.declaration, urn);
+    for (const one of this.#ownership.model.owned.values())
+      if (hasPath(one.urn) && hasPath(this.#ownership.placeOfOwned(one))) return one;
     const isPlaced = lookups === undefined && isKnown(this.#withIds(item, (other) => this.#idOf(other)));
     const owned = isPlaced ? null : this.#ownership.model.owned.get(this.recordedUrn(item) ?? '');
     const names = Object.keys(desired).filter((key) => fields[key] !== 'movable');
@@ -176,6 +182,12 @@ export class StepResources {
   #deletedIdOf(item: LinkedStep): string | undefined {
     return this.#ownership.model.tombstones.get(this.urnOf(item) ?? '')?.resource_id;
   }
+}
+
+/** Whether an earlier release may have given this URN to the step's resource. */
+export function isAliasOf({ aliasSuffix, action }: Declaration, urn: string): boolean {
+  if (aliasSuffix === undefined || !urn.endsWith(aliasSuffix)) return false;
+  return urn.startsWith(`${action.provider}:${action.service}:${action.resourceType}:`);
 }
 
 export function isRecordOf(item: LinkedStep, { stack, playbook, step }: Owned | ProviderFact, type: string): boolean {

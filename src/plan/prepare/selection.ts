@@ -3,8 +3,8 @@ import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import { isMeantBy, stackPrefix, withinStack } from '../../core/steps/address.ts';
 import type { Declaration } from '../../core/steps/resource.ts';
-import { isAliasOf } from '../../ownership/released-urns.ts';
 import { localWords } from '../../ownership/selection.ts';
+import { isAliasOf } from '../../ownership/step-resources.ts';
 import type { LinkRequest, StepNode } from './link.ts';
 
 /** A step as `--target` and `--exclude` see it. `declaration` is missing if the step's input is invalid. */

@@ -231,6 +231,30 @@ describe("a folder below another playbook's folder", () => {
     expect((await cloud.run(['forget', alias])).stdout).toContain(urn);
   });
 
+  it("is found in a fact of NoETL, which has the path in place of its parent's id", async () => {
+    const folders = [
+      { id: '10', displayName: 'dev', parent: ORG },
+      { id: '11', displayName: 'shop', parent: 'folders/10' },
+    ];
+    const cloud = await openCloudInside({ seed: { ...SEED, folders } });
+    write(cloud, 'teams', TEAMS.slice(0, 1));
+    const parent = 'folders/by-display-name/dev';
+    const provider_fact = {
+      urn: `${URN}${parent}/shop`,
+      provider: 'google',
+      service: 'cloudresourcemanager',
+      resource_type: 'folder',
+      verb: 'ensure',
+      stack: 'teams',
+      desired: { parent, display_name: 'shop' },
+      execution_id: 1,
+      outcome: 'changed',
+    };
+    cloud.writeText('facts.jsonl', `${JSON.stringify({ provider_fact })}\n`);
+    const { steps, undeclared } = await json(cloud, 'destroy', 'teams.yaml', '--read-eventlog', 'facts.jsonl');
+    expect([steps, undeclared]).toMatchObject([[{ change: 'delete', urn: provider_fact.urn }], []]);
+  });
+
   /** `exec` records the first URN. A playbook that declares the parent too records the second. */
   const asAlone = async (cloud: Cloud) => {
     await carryOut(cloud, 'apply', 'envs.yaml');
