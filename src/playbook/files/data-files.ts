@@ -111,6 +111,9 @@ async function readDataFiles(pattern: string, reading: DataReading): Promise<rea
     if (!DATA_ENDING.test(path))
       throw unreadable(`${path} is not a .yaml, .yml or .json file.`, 'write a pattern such as data/*.yaml');
     const { bytes, text } = await readNonEmptyFile(resolve(folder, found), path);
+    // YAML would read the comment and the JSON behind it as one text.
+    if (path.endsWith('.json') && /^\s*\/[/*]/.test(text))
+      throw unreadable(`${path} starts with a comment, and JSON has none.`, 'delete the comment');
     countBytes(bytes, reading);
     files.push({ path, text });
   }

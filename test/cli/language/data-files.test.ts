@@ -55,6 +55,11 @@ test.each([
   );
 });
 
+test('a JSON file that starts with a comment is refused, and not read as one text', async () => {
+  const files = { 'p.json': '// exported\n{"a":1}\n' };
+  expect(await errorsOf({ data: { p: 'p.json' }, files })).toContain('p.json starts with a comment');
+});
+
 test('a large JSON file gives the values and the errors of a small one', async () => {
   const web = `"acme-web": { "parent": "${ORG}", "ids": [9007199254740993, 1.0, 2],\n "apis": ["no api"] }`;
   const small = (text: string, padding = '') => ({
