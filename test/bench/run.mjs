@@ -24,8 +24,8 @@ import { judge, linesOf, summaryOf } from './support/report.mjs';
 import { sharedLog } from './support/shared-log.mjs';
 import { slowApply } from './support/slow-apply.mjs';
 import { startUp } from './support/start-up.mjs';
-import { createThreeHundred, rateLimited, readThreeHundred } from './support/ten-projects.mjs';
-import { terraform } from './support/terraform.mjs';
+import { createThreeHundred, rateLimited, readThreeHundred, twentyStacks } from './support/ten-projects.mjs';
+import { terraform, terraformFolders } from './support/terraform.mjs';
 import { watching } from './support/watching.mjs';
 import { yandex } from './support/yandex.mjs';
 
@@ -34,6 +34,7 @@ const MAIN_SUITES = {
   'live-plan': livePlan,
   'large-plan': largePlan,
   'read-300': readThreeHundred,
+  'twenty-stacks': twentyStacks,
   'create-300': createThreeHundred,
   'rate-limit': rateLimited,
   'small-plan': smallPlan,
@@ -42,6 +43,7 @@ const MAIN_SUITES = {
 const SUITES = {
   ...MAIN_SUITES,
   terraform,
+  'terraform-folders': terraformFolders,
   'start-up': startUp,
   'data-file': dataFile,
   'many-resources': manyResources,

@@ -65,6 +65,7 @@ function fitsSegment(segment: string, name: string): boolean {
 
 /** Does not backtrack, so no pattern can make it slow. */
 export function matches(pattern: string, name: string): boolean {
+  if (!/[*?]/.test(pattern)) return pattern === name;
   if (pattern === '*') return true;
   // The positions in the pattern that the name so far can have reached. A `*` may match nothing.
   const skippingStars = (positions: readonly number[]): ReadonlySet<number> => {

@@ -94,9 +94,16 @@ function projectsOf(folders, each) {
 
 /** `each` resources of every kind in every project. In a kind's input, `$project` and `$id` stand for the loop's values. */
 export function resourcesIn(origin, projects, each, inputsByKind) {
-  const places = projects.flatMap((project) =>
+  return resourcesAt(origin, placesIn(projects, each), inputsByKind, { name: 'resources', stack: 'bench' });
+}
+
+export function placesIn(projects, each) {
+  return projects.flatMap((project) =>
     Array.from({ length: each }, (_, index) => ({ project, id: `${project}-thing-${index}` })),
   );
+}
+
+export function resourcesAt(origin, places, inputsByKind, { name, stack }) {
   const workflow = Object.entries(inputsByKind).map(([kind, input]) => ({
     step: kind.replace('.', '_'),
     loop: { in: '{{ workload.places }}', iterator: 'place' },
@@ -107,9 +114,9 @@ export function resourcesIn(origin, projects, each, inputsByKind) {
   const playbook = {
     apiVersion: 'infra/v1',
     kind: 'Playbook',
-    metadata: { name: 'resources' },
+    metadata: { name },
     workload: { places },
-    defaults: { stack: 'bench', reconcile: 'enforce', endpoint: origin, auth, poll: { interval_ms: 1 } },
+    defaults: { stack, reconcile: 'enforce', endpoint: origin, auth, poll: { interval_ms: 1 } },
     workflow,
   };
   return JSON.stringify(playbook).replace(/\$(project|id)/g, '{{ iter.place.$1 }}');

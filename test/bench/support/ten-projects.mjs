@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fixedWindow, startFront, tokenBucket } from '../../support/api-front.mjs';
 import { withEmulator } from './emulated.mjs';
 import { BARE_CLIENT, median, round, run } from './measure.mjs';
-import { resourcesIn, seedOfProjects } from './playbooks.mjs';
+import { placesIn, resourcesAt, resourcesIn, seedOfProjects } from './playbooks.mjs';
 import { NO_SLOWER } from './report.mjs';
 
 export const LATENCY_MS = 50;
@@ -17,6 +17,15 @@ const KINDS = {
   'secretmanager.secrets': { name: 'projects/$project/secrets/$id', replication: { automatic: {} }, labels },
 };
 export const RESOURCES = PROJECTS.length * EACH * Object.keys(KINDS).length;
+const STACK_COUNT = 20;
+/** The places of each of 20 stacks: half a project. */
+export const STACKS = new Map(
+  Array.from({ length: STACK_COUNT }, (_, index) => {
+    const places = placesIn(PROJECTS, EACH);
+    const size = places.length / STACK_COUNT;
+    return [`team-${index}`, places.slice(index * size, (index + 1) * size)];
+  }),
+);
 const READ_ROUNDS = 11;
 const CREATE_ROUNDS = 5;
 const BARE_ROUNDS = 3;
@@ -36,6 +45,29 @@ export function readThreeHundred(bench) {
     const floor = await bareFigure('a bare client that lists them', () => bare(PROJECTS.flatMap(lists)));
     return [plan, await figureOf('drift', 'in_sync'), floor];
   });
+}
+
+/** `plan --all` of the resources in 20 stacks, alternating with the plan of one playbook. Each has a cloud of its own. */
+export async function twentyStacks(bench) {
+  if (bench.isOther) return [];
+  const measure = async (one, all) => {
+    await create(one);
+    await create(all);
+    const plan = ({ infra }) => infra(['plan'], 'none');
+    const pairs = await repeat(READ_ROUNDS, async () => [await plan(one), await plan(all)]);
+    const [ofOne, ofAll] = [pairs.map(([first]) => first), pairs.map(([, second]) => second)];
+    const [value, base] = [medianOf(ofAll, 'ms'), medianOf(ofOne, 'ms')];
+    return {
+      name: 'live plan --all of the 300 resources in 20 stacks',
+      value,
+      unit: 'ms',
+      ratio: round(value / base),
+      against: 'one playbook',
+      note: `${medianOf(ofAll, 'sent')} requests; one playbook takes ${base} ms and ${medianOf(ofOne, 'sent')} requests`,
+      atMost: { ratio: 1.15 },
+    };
+  };
+  return [await withTenProjects(bench, (one) => withTenProjects(bench, (all) => measure(one, all), inStacks))];
 }
 
 /** The plan and the apply that create the resources, each time in an empty cloud. */
@@ -100,22 +132,36 @@ async function create({ infra }) {
   return { ms: plan.ms + apply.ms, sent: plan.sent + apply.sent };
 }
 
-function withTenProjects({ folder, cli }, body) {
+function withTenProjects({ folder, cli }, body, write = inOnePlaybook) {
   const cwd = mkdtempSync(join(folder, 'run-'));
   return withEmulator({ folder: cwd }, seedOfProjects(PROJECTS), LATENCY_MS, (emulator) => {
     const bare = async (calls) => {
       writeFileSync(join(cwd, 'calls.json'), JSON.stringify(calls));
       return { ...(await run([BARE_CLIENT, emulator.origin, 'calls.json', '50'], { cwd })), sent: calls.length };
     };
-    return body({ infra: infraIn(cwd, cli, emulator), bare });
+    return body({ infra: infraIn(cwd, cli, emulator, write), bare });
   });
 }
 
-/** Returns a function that runs a command, and fails unless its summary has all resources under `expected`. */
-function infraIn(cwd, cli, { origin, requests, env }) {
+/** Writes the playbook, and returns the word that selects it. */
+function inOnePlaybook(cwd, origin) {
   writeFileSync(join(cwd, 'resources.yaml'), resourcesIn(origin, PROJECTS, EACH, KINDS));
+  return 'resources.yaml';
+}
+
+function inStacks(cwd, origin) {
+  for (const [stack, places] of STACKS)
+    writeFileSync(join(cwd, `${stack}.yaml`), resourcesAt(origin, places, KINDS, { name: stack, stack }));
+  const stacks = [...STACKS.keys()].map((stack) => [stack, { playbooks: [`${stack}.yaml`] }]);
+  writeFileSync(join(cwd, 'infra.yaml'), JSON.stringify({ stacks: Object.fromEntries(stacks) }));
+  return '--all';
+}
+
+/** Returns a function that runs a command, and fails unless its summary has all resources under `expected`. */
+function infraIn(cwd, cli, { origin, requests, env }, write = inOnePlaybook) {
+  const selection = write(cwd, origin);
   return async (command, expected) => {
-    const { ms, stdout } = await run([cli, ...command, 'resources.yaml', '--format', 'json', '-q'], { cwd, env });
+    const { ms, stdout } = await run([cli, ...command, selection, '--format', 'json', '-q'], { cwd, env });
     const { summary, digest } = JSON.parse(stdout);
     if (summary[expected] !== RESOURCES) throw new Error(`${command[0]} found ${JSON.stringify(summary)}`);
     return { ms, digest, sent: (await requests()).total };

@@ -1,15 +1,15 @@
 // The real Terraform, at its defaults, on the 300 resources of ten-projects.mjs.
-import { writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { withSandbox } from '../../../scripts/terraform/sandbox.mjs';
 import { requestsOf } from './emulated.mjs';
 import { round } from './measure.mjs';
-import { seedOfProjects } from './playbooks.mjs';
-import { EACH, LATENCY_MS, PROJECTS, RESOURCES } from './ten-projects.mjs';
+import { placesIn, seedOfProjects } from './playbooks.mjs';
+import { EACH, LATENCY_MS, PROJECTS, RESOURCES, STACKS } from './ten-projects.mjs';
 
-const CONFIGURATION = `
+const configurationOf = (places) => `
 locals {
-  things = merge([for project in ${JSON.stringify(PROJECTS)} : { for n in range(${EACH}) : "\${project}-thing-\${n}" => project }]...)
+  things = ${JSON.stringify(Object.fromEntries(places.map(({ id, project }) => [id, project])))}
 }
 resource "google_pubsub_topic" "all" {
   for_each = local.things
@@ -35,8 +35,16 @@ resource "google_secret_manager_secret" "all" {
 }
 `;
 
+export function terraform(bench) {
+  return withTerraform(bench, measureOneFolder);
+}
+
+export function terraformFolders(bench) {
+  return withTerraform(bench, measureFolders);
+}
+
 /** INFRA_BENCH_TERRAFORM names the folder that has Terraform and its provider: see docs/performance.md. */
-export function terraform({ isOther }) {
+function withTerraform({ isOther }, measure) {
   const prefix = process.env.INFRA_BENCH_TERRAFORM;
   if (isOther) return Promise.resolve([]);
   if (prefix === undefined) {
@@ -46,8 +54,8 @@ export function terraform({ isOther }) {
   return withSandbox(resolve(prefix), seedOfProjects(PROJECTS), measure, ['--latency', String(LATENCY_MS)]);
 }
 
-async function measure({ folder, url, terraform }) {
-  writeFileSync(join(folder, 'main.tf'), CONFIGURATION);
+async function measureOneFolder({ folder, url, terraform }) {
+  writeFileSync(join(folder, 'main.tf'), configurationOf(placesIn(PROJECTS, EACH)));
   const figureOf = async (name, expected, ...commands) => {
     const start = performance.now();
     let printed = '';
@@ -61,4 +69,31 @@ async function measure({ folder, url, terraform }) {
     await figureOf("Terraform's plan and apply that create the 300 resources", `${RESOURCES} added`, plan, apply),
     await figureOf("Terraform's plan of the 300 resources", 'No changes.', plan),
   ];
+}
+
+/** A folder for each stack, two at once, as a script or Terragrunt would run them. `init` is not timed. */
+async function measureFolders({ folder, url, terraform }) {
+  for (const [stack, places] of STACKS) {
+    mkdirSync(join(folder, stack));
+    for (const name of ['provider.tf.json', '.terraform.lock.hcl', '.terraform'])
+      cpSync(join(folder, name), join(folder, stack, name), { recursive: true });
+    writeFileSync(join(folder, stack, 'main.tf'), configurationOf(places));
+  }
+  const inEachFolder = (expected, ...words) => {
+    const waiting = STACKS.keys();
+    const work = async () => {
+      for (const stack of waiting) {
+        const printed = await terraform(`-chdir=${stack}`, ...words, '-no-color');
+        if (!printed.includes(expected)) throw new Error(`Terraform did not print "${expected}" in ${stack}`);
+      }
+    };
+    return Promise.all([work(), work()]);
+  };
+  await inEachFolder(`${RESOURCES / STACKS.size} added`, 'apply', '-auto-approve');
+  await requestsOf(url);
+  const start = performance.now();
+  await inEachFolder('No changes.', 'plan');
+  const value = round(performance.now() - start, 0);
+  const name = "Terraform's plans of the 300 resources in 20 folders, two at once";
+  return [{ name, value, unit: 'ms', note: `${(await requestsOf(url)).total} requests` }];
 }
