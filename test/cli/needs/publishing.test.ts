@@ -1,4 +1,8 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { Ajv } from 'ajv';
 import { expect, test } from 'vitest';
+import { openJsonlLog } from '../../../src/eventlog/file/jsonl-file.ts';
 import { EVENTS, LOG, NEEDS, OUTPUTS, openNeeds, published, topicNamed, writeBase } from './support.ts';
 
 const TOPIC = 'projects/acme-dev/topics/events';
@@ -106,4 +110,35 @@ test('a secret output is not published, and reading it is an error', async () =>
   expect((await stacks.run('plan --stack base --detailed-exitcode')).code).toBe(0);
   const { code, output } = await stacks.run('plan --stack app');
   expect([code, output]).toEqual([3, expect.stringContaining('The output "team" of stack base is a secret')]);
+});
+
+test('the plan, the report, the stream and the rows fit their schemas', async () => {
+  const stacks = await openNeeds();
+  const { cloud } = stacks;
+  const linesOf = (text: string) =>
+    text
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+  const stream = linesOf((await cloud.run('plan --stack base --format ndjson'.split(' '))).stdout);
+  const plan = await stacks.json('plan --stack base');
+  const report = await stacks.json(`apply --confirm ${plan.digest}`);
+  await stacks.confirm('apply --stack app');
+  const documents = { plan: [plan, report], event: [...stream, ...linesOf(cloud.readText(LOG))] };
+  for (const [name, all] of Object.entries(documents)) {
+    const { stdout } = await cloud.run(['schema', name]);
+    expect(stdout).toContain('output_changes');
+    const validate = new Ajv({ strictTypes: false, inlineRefs: false }).compile(JSON.parse(stdout));
+    expect(all.filter((one) => !validate(one))).toEqual([]);
+  }
+});
+
+test('a checkpoint keeps the published values', async () => {
+  const { cloud } = await openNeeds('base', 'app');
+  const cache = { folder: join(cloud.folder, 'cache'), version: 'test', minBytes: 1 };
+  const options = { path: join(cloud.folder, LOG), infraFolder: null, actor: { user: 'u', host: 'h' }, cache };
+  const read = async () => (await openJsonlLog(options).read(cloud.emulator.url)).stackRows;
+  const folded = await read();
+  expect([folded.length, readdirSync(cache.folder).length]).toEqual([2, 1]);
+  expect(await read()).toEqual(folded);
 });

@@ -52,3 +52,16 @@ test.each(['file', 'bucket'] as const)('a destroy stops if a stack starts to bui
   expect(cloud.requests.filter(({ method }) => method === 'DELETE')).toEqual([]);
   expect((await app.run('plan', 'p.yaml', '--stack', 'app', '--detailed-exitcode')).code).toBe(0);
 });
+
+test('an apply that waits for its lock is refused if the values that it read have changed', async () => {
+  const { cloud, gate, base, app, digest } = await open('bucket');
+  const held = gate.hold('GET', '/topics/blue');
+  const first = app.run('apply', '--confirm', digest);
+  await held.reached;
+  const waiting = app.run('apply', '--confirm', digest, '--lock-timeout', '60s');
+  expect((await base.destroy()).code).toBe(0);
+  held.open();
+  await first;
+  expect((await waiting).text).toContain('Stack base has changed its outputs since this run read them');
+  expect(topicWrites(cloud)).toEqual(['events']);
+});
