@@ -23,7 +23,7 @@ it('the full demo plans, applies and finds nothing left to do, and leaves nothin
   });
   expect(code).toBe(0);
   expect(stdout.match(/^\$ infra .*$/gm)).toEqual([
-    ...['org-foundation.yaml', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
+    ...['--all', 'web-service.yaml', 'yandex-gateway.yaml'].flatMap((playbook) => [
       `$ infra plan ${playbook} --emulator`,
       expect.stringMatching(/^\$ infra apply --emulator --confirm [0-9a-f]{64}$/),
       `$ infra plan ${playbook} --emulator --detailed-exitcode`,

@@ -8,7 +8,14 @@ import { block } from '../../views/text.ts';
 import type { CommandSpec, Invocation } from '../command.ts';
 import { ANSWER_FLAGS, parseFormat } from '../formats.ts';
 import { hostWith, styleOf } from '../host/host.ts';
-import { addExample, addOpsPlaybook, inDemoFolder, storedDigests, workInConsole } from './demo/files.ts';
+import {
+  addExample,
+  addOpsPlaybook,
+  inDemoFolder,
+  storedDigests,
+  withLandingZone,
+  workInConsole,
+} from './demo/files.ts';
 
 export const command: CommandSpec = {
   operands: [],
@@ -17,12 +24,8 @@ export const command: CommandSpec = {
   run: demo,
 };
 
-/** Only `--full` shows these. Each name is a folder of fixtures/playbooks. */
+/** Only `--full` shows these, after the landing zone. Each name is a folder of fixtures/playbooks. */
 const TOURS = [
-  {
-    name: 'org-foundation',
-    intro: 'An empty organisation on the built-in emulator of the Google APIs; no account, no network.',
-  },
   {
     name: 'web-service',
     intro: 'A service in that organisation: network, private Cloud SQL, Cloud Run, load balancer, DNS, alerts and GKE.',
@@ -64,11 +67,17 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
 }
 
 async function showTours(session: Session, folder: string): Promise<void> {
+  const build = async (selection: string, intro: string) => {
+    session.say(intro);
+    await session.run(`apply --emulator --confirm ${await session.run(`plan ${selection} --emulator`)}`);
+    await session.expectCleanPlan(selection);
+  };
+  await withLandingZone(folder, () =>
+    build('--all', 'An organisation of seven stacks, on the emulator of the Google APIs; no account, no network.'),
+  );
   for (const { name, intro } of TOURS) {
     await addExample(folder, name);
-    session.say(intro);
-    await session.run(`apply --emulator --confirm ${await session.run(`plan ${name}.yaml --emulator`)}`);
-    await session.expectCleanPlan(`${name}.yaml`);
+    await build(`${name}.yaml`, intro);
   }
   session.say('Planned, applied exactly that, and nothing is left to do.');
 }
@@ -136,8 +145,8 @@ class Session {
     return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
   }
 
-  async expectCleanPlan(playbook: string): Promise<void> {
-    await this.run(`plan ${playbook} --emulator --detailed-exitcode`);
+  async expectCleanPlan(selection: string): Promise<void> {
+    await this.run(`plan ${selection} --emulator --detailed-exitcode`);
   }
 
   #print(lines: readonly string[]): void {

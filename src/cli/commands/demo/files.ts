@@ -1,5 +1,5 @@
 // The demo's folder and files, and Ann, the colleague who works in the console.
-import { copyFile, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
+import { copyFile, cp, mkdtemp, readdir, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { failure, messageOf } from '../../../core/diagnostics.ts';
@@ -29,6 +29,13 @@ async function temporaryFolder(): Promise<string> {
 /** Copies a playbook of fixtures/playbooks to `<name>.yaml`. */
 export function addExample(folder: string, name: string): Promise<void> {
   return copyFile(join(packageRoot(), 'fixtures/playbooks', name, 'playbook.yaml'), join(folder, `${name}.yaml`));
+}
+
+/** The demo's other playbooks are no stacks of the landing zone, so its infra.yaml goes after `body`. */
+export async function withLandingZone(folder: string, body: () => Promise<void>): Promise<void> {
+  await cp(join(packageRoot(), 'fixtures/playbooks/landing-zone'), folder, { recursive: true });
+  await body();
+  await rm(join(folder, 'infra.yaml'));
 }
 
 export async function storedDigests(folder: string): Promise<readonly string[]> {
