@@ -12,7 +12,7 @@ export const PROVIDERS = {
   THROTTLED: entry(
     'provider',
     'The cloud is rate limiting requests',
-    'The cloud kept refusing requests because of a rate limit, until the timeout ended the retries.',
+    'The cloud kept refusing requests because of a rate limit. Its API made no progress for minutes, or the timeout ended the retries.',
   ),
   CONFLICT: entry(
     'provider',

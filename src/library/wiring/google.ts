@@ -84,18 +84,14 @@ export function googleCloud(context: CloudContext): GoogleCloud {
 
 /** Google itself, or an endpoint that the caller allows. */
 async function connectToCloud(context: CloudContext, { auth, endpoint }: OwnAuthority): Promise<Connection | Unusable> {
-  const { host, flags, listener } = context.call;
+  const { host, flags } = context.call;
   const { credentials, allowedEndpoints } = context.workspace.config;
   const caller = { credentials, allowedEndpoints, environment: host.env, impersonate: flags.impersonate };
   const { resolveCredential } = await import('../../providers/google/transport/credentials.ts');
   const credential = await resolveCredential({ auth, endpoint, ...caller });
   if (credential.kind === 'unusable') return credential;
   const { tokenSource, quotaProject, endpoints, proxy } = credential;
-  const onWait = (service: string, ms: number, limited: boolean): void => {
-    const why = limited ? 'the cloud limits the rate' : 'no usable answer';
-    listener.note(`${service}: ${why}, trying again in ${Math.round(ms / 1000)} s`);
-  };
-  return openClient(context, { endpoints, credential: tokenSource, quotaProject, proxy, onWait });
+  return openClient(context, { endpoints, credential: tokenSource, quotaProject, proxy });
 }
 
 async function connectToEmulator(context: CloudContext, { url }: GoogleEmulator): Promise<Connection> {
@@ -118,6 +114,10 @@ async function openClient(
     fence,
     readOnly,
     userAgent: AGENT,
+    onWait: (service, ms, quota) => {
+      const why = quota === null ? 'no usable answer' : `the cloud limits the rate (${quota})`;
+      call.listener.note(`${service}: ${why}, trying again in ${Math.max(1, Math.round(ms / 1000))} s`);
+    },
     ...timingOf(call.host),
     ...(concurrency && { concurrency }),
   });

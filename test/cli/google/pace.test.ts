@@ -49,7 +49,7 @@ async function openCloud(steps: readonly Step[], options: (now: () => number) =>
     expect(applied.report.summary.changed).toBe(steps.length);
     return front.calls.splice(0);
   };
-  return { cloud, front, apply };
+  return { cloud, front, apply, clock };
 }
 
 function mostInFlight(calls: readonly FrontCall[]) {
@@ -113,6 +113,36 @@ describe('a rate limit', () => {
     const accepted = (await apply()).filter(({ isWrite, isRefused }) => isWrite && !isRefused);
     expect(accepted.slice(0, 60).map(({ api }) => api)).toEqual(times(60, () => 'secretmanager'));
   });
+
+  const PAUSES = [
+    ['a minute', { 'retry-after': '60' }],
+    ['no length', {}],
+  ] as const;
+
+  it.each(PAUSES)('of five writes a minute is outlasted, with pauses of %s', async (_, headers) => {
+    const perMinute = (now: () => number) => fixedWindow(5, () => now() / 60);
+    const { apply } = await openCloud(resources('pubsub.topics', 4, 10), (now) => ({
+      headers,
+      allows: perMinute(now),
+    }));
+    expect((await apply()).filter(({ isWrite, isRefused }) => isWrite && !isRefused)).toHaveLength(40);
+  });
+
+  it.each(PAUSES)(
+    'that refuses every write fails the run within five minutes, with pauses of %s',
+    async (_, headers) => {
+      const { cloud, clock } = await openCloud(resources('pubsub.topics', 2, 30), () => ({
+        headers,
+        allows: () => false,
+      }));
+      const { plan } = await cloud.plan();
+      const start = clock.now();
+      const applied = await cloud.apply(plan.digest);
+      expect(applied.report.summary.failed).toBe(60);
+      expect(clock.now() - start).toBeGreaterThan(3 * 60_000);
+      expect(clock.now() - start).toBeLessThan(5 * 60_000);
+    },
+  );
 
   const THREE_APIS = (['pubsub.topics', 'storage.buckets', 'secretmanager.secrets'] as const).flatMap((kind) =>
     resources(kind, 10, 10),

@@ -36,7 +36,7 @@ export interface ApiCall {
   /** Leave x-goog-user-project out (calls on a project created in this run). */
   readonly omitQuotaProject?: boolean;
   readonly signal?: AbortSignal | undefined;
-  /** Milliseconds for the call with all its retries; default 120,000. */
+  /** Milliseconds for the call with all its retries. The default, 120,000, leaves out the waits for a rate limit. */
   readonly budgetMs?: number | undefined;
   readonly renew?: Renew | undefined;
 }

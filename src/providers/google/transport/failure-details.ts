@@ -44,10 +44,23 @@ const RATE_TEXT = /per (second|minute|100 seconds)|PerMinute|\brate[ _]?(limit|e
 const QUOTA_TEXT =
   /\bQUOTA_EXCEEDED\b|Quota '\w+' exceeded|insufficient (\w+ )?quota|quota (limit|violated)|exceed(s|ed) (\w+ ){0,3}quota(?! metric)|maximum number of [\w ]+ reached|reached the maximum number/i;
 
+/** The quota's name. Where Google gives none, its message says which one is meant. */
+export function quotaOf({ metadata, message }: Pick<Details, 'metadata' | 'message'>): string {
+  return metadata['quota_limit'] || metadata['quota_metric'] || message;
+}
+
+const HOUR_MS = 3_600_000;
+
+/** Google asks for a pause of a day when a project has all the service accounts that it may have. */
+export function asksForHours({ status, retryDelayMs }: Pick<Details, 'status' | 'retryDelayMs'>): boolean {
+  return (status === 429 || status === 403) && retryDelayMs >= HOUR_MS;
+}
+
 /** Whether a quota of resources is used up. Unlike a rate limit, that does not pass. Its status may be 400, 403 or 429. */
 export function isAllocationQuota(failure: Omit<ApiFailure, 'diagnostic'>): boolean {
   const { status, reason, legacyReason, message, metadata, violations, canonical, isOfOperation, retryDelayMs } =
     failure;
+  if (asksForHours(failure)) return true;
   const said = [reason, message, metadata['quota_limit']].join(' ');
   if (RATE_TEXT.test(said) || retryDelayMs > 0 || reason === 'CONCURRENT_OPERATIONS_QUOTA_EXCEEDED') return false;
   if (/QUOTA_EXCEEDED$/.test(reason ?? '') || /^(quota|limit|dailyLimit)Exceeded$/.test(legacyReason ?? ''))

@@ -1,6 +1,7 @@
 import { advice, harmless, onRealCloud } from '../../../core/advice.ts';
 import { isShortName } from '../../../core/steps/services.ts';
 import {
+  asksForHours,
   consumerOf,
   type Details,
   deniedPermission,
@@ -56,6 +57,14 @@ const ZERO_QUOTA: Meaning = {
     `The quota ${metadata['quota_metric'] ?? ''} is zero: it was never granted, waiting does not help.`,
   hint: advice`ask for it at ${QUOTAS}`,
 };
+const QUOTA_USED_UP: Meaning = {
+  code: 'REQUEST_REFUSED',
+  cause: (details) =>
+    asksForHours(details)
+      ? 'A quota is used up: Google asks for a pause of an hour or more.'
+      : 'A quota is used up, or the location has no capacity left.',
+  hint: advice`declare less, delete resources, or ask for more at ${QUOTAS}`,
+};
 const THROTTLED: Meaning = {
   code: 'THROTTLED',
   cause: ({ metadata: { quota_limit: limit, consumer } }) => {
@@ -94,6 +103,7 @@ const TABLE: readonly FailureRule[] = [
     ),
   },
   { when: [{ reason: /^(RATE_LIMIT|RESOURCE_QUOTA)_EXCEEDED$/, test: isZeroQuota }], ...ZERO_QUOTA },
+  { when: [{ reason: /^(RATE_LIMIT|CONCURRENT_OPERATIONS_QUOTA)_EXCEEDED$/, test: asksForHours }], ...QUOTA_USED_UP },
   { when: [{ reason: /^(RATE_LIMIT|CONCURRENT_OPERATIONS_QUOTA)_EXCEEDED$/ }], ...THROTTLED },
   {
     when: [{ test: isAgentDenied }],
@@ -166,12 +176,7 @@ const TABLE: readonly FailureRule[] = [
   },
 
   // Refusals whose status misleads.
-  {
-    when: [{ test: (details) => isAllocationQuota(details) && !isZeroQuota(details) }],
-    code: 'REQUEST_REFUSED',
-    cause: 'A quota is used up, or the location has no capacity left.',
-    hint: advice`declare less, delete resources, or ask for more at ${QUOTAS}`,
-  },
+  { when: [{ test: (details) => isAllocationQuota(details) && !isZeroQuota(details) }], ...QUOTA_USED_UP },
   {
     when: [{ text: /location \S+ is not found or access is unauthorized/i }],
     code: 'REQUEST_REFUSED',

@@ -8,6 +8,8 @@ import { vendorText } from './vendor-text.ts';
 export interface FailureContext extends FailureSource {
   /** Redacted from Google's texts. */
   readonly secrets: readonly string[];
+  /** The pause that the response's Retry-After header asks for. */
+  readonly retryAfterMs?: number;
 }
 
 const MAX_DETAILS = 20;
@@ -60,13 +62,14 @@ function hasCodeOrMessage(error: JsonObject): boolean {
 }
 
 /** Decodes a google.rpc.Status. Any member of it may be missing or malformed. */
-export function failureOf(status: number, error: JsonObject, { secrets, ...source }: FailureContext): ApiFailure {
+export function failureOf(status: number, error: JsonObject, context: FailureContext): ApiFailure {
+  const { secrets, retryAfterMs = 0, ...source } = context;
   const show = (text: unknown) => (typeof text === 'string' ? vendorText(text, secrets, MAX_PART) : '');
   const entries = (Array.isArray(error['details']) ? error['details'] : []).filter(isJsonObject).slice(0, MAX_DETAILS);
   const entryOf = (type: string) => entries.find((entry) => typeOf(entry) === type);
   const info = entryOf('ErrorInfo') ?? {};
   const metadata = Object.entries(mapAt(info, 'metadata')).slice(0, MAX_METADATA);
-  const retrySeconds = /^(\d{1,6}(?:\.\d{1,9})?)s$/.exec(textAt(entryOf('RetryInfo') ?? {}, 'retryDelay'))?.[1];
+  const retrySeconds = /^(\d{1,9}(?:\.\d{1,9})?)s$/.exec(textAt(entryOf('RetryInfo') ?? {}, 'retryDelay'))?.[1];
   const parsed = {
     status,
     canonical: /^[A-Z_]{2,40}$/.exec(textAt(error, 'status'))?.[0] ?? null,
@@ -76,7 +79,7 @@ export function failureOf(status: number, error: JsonObject, { secrets, ...sourc
     message: vendorText(textAt(error, 'message'), secrets),
     metadata: Object.fromEntries(metadata.map(([key, value]) => [show(key), show(value)])),
     violations: entries.flatMap((entry) => violationsIn(entry, show)).slice(0, MAX_VIOLATIONS),
-    retryDelayMs: Number(retrySeconds ?? 0) * 1000,
+    retryDelayMs: Math.max(Number(retrySeconds ?? 0) * 1000, retryAfterMs),
   };
   const fields = entries
     .flatMap(({ fieldViolations }) => objectsIn(fieldViolations))

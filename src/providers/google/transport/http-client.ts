@@ -18,8 +18,10 @@ import {
 } from './client.ts';
 import { callUrl, isCloud } from './endpoints.ts';
 import { type JsonAnswer, Transport } from './exchange.ts';
+import { quotaOf } from './failure-details.ts';
 import { decodeFailure, type FailureContext, failureOf } from './failures.ts';
 import { type Attempt, isFolderQuota, isRateLimit, Retries, retryAfterMs } from './retry.ts';
+import { Stall } from './stall.ts';
 import { ConcurrencyLimit, Throttle } from './throttle.ts';
 import { SYSTEM_TIMING, type Timing } from './timing.ts';
 
@@ -42,8 +44,11 @@ export interface GoogleClientOptions {
   readonly signal?: AbortSignal;
   /** Awaited before every attempt of a write. Throws DiagnosticError to keep it from being sent. */
   readonly fence?: (() => Promise<void>) | undefined;
-  /** Called before a long wait for a retry, once for the calls that wait together. `limited`: a rate limit caused it. */
-  readonly onWait?: (service: string, ms: number, limited: boolean) => void;
+  /**
+   * Called before a long wait for a retry, once for the calls that wait together, and at a quota's first refusal.
+   * `quota` names the rate limit that caused the wait. It is null after a fault.
+   */
+  readonly onWait?: (service: string, ms: number, quota: string | null) => void;
 }
 
 const MOST_READS_AT_ONCE = 32;
@@ -57,6 +62,7 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
   const transport = new Transport({ connections: concurrency, ...options.limits }, proxy, () => credential.issued());
   const everyService = new ConcurrencyLimit(() => options.concurrency ?? Number.POSITIVE_INFINITY);
   const throttleOf = once((_quota: string) => new Throttle(concurrency, timing));
+  const stallOf = once((_quota: string) => new Stall());
   const reportWait = waitReporter(options.onWait, timing);
   let isInstant = false;
 
@@ -93,23 +99,33 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
 
   async function sendWithRetries(first: ApiCall, firstUrl: URL): Promise<ApiResult> {
     let [call, url] = [first, firstUrl];
-    const throttle = throttleOf(isFolderQuota(call) ? 'crm folders' : apiAt(call.service));
+    const api = isFolderQuota(call) ? 'crm folders' : apiAt(call.service);
+    const [throttle, stall] = [
+      throttleOf(api),
+      stallOf(`${api} ${call.repeatability === 'read' ? 'reads' : 'writes'}`),
+    ];
     const retries = new Retries(call, timing.random);
     // Sending and backing off use the budget up; waiting for a turn doesn't.
     let budgetMs = call.budgetMs ?? DEFAULT_BUDGET_MS;
     while (await throttle.enter(call.signal)) {
       const { attempt, token, sentAt } = await sendInTurn(call, url, throttle);
-      budgetMs -= timing.now() - sentAt;
+      const quota = attempt.kind === 'refused' && isOverQuota(attempt) ? quotaOf(attempt.failure) : null;
+      // Only a budget that the caller has set also bounds the wait for a rate limit.
+      const isCharged = quota === null || call.budgetMs !== undefined;
+      if (isCharged) budgetMs -= timing.now() - sentAt;
+      if (isProgress(call, attempt)) stall.progressed();
       const delayMs = retries.delayAfter(attempt);
-      const isFinal = delayMs === null || delayMs > budgetMs;
+      const isStalled = quota !== null && !stall.allows(timing.now(), delayMs ?? 0);
+      const isFinal = delayMs === null || isStalled || (isCharged && delayMs > budgetMs);
+      if (isStalled && stall.isGivenUp) throttle.release();
       leaveThrottle(throttle, attempt, { sentAt, retryInMs: isFinal ? null : delayMs });
       if (isFinal) return retries.result(attempt);
       const signedOut = await refreshIfRejected(credential, attempt, token);
       if (signedOut !== null) return retries.result(signedOut);
       retries.remember(attempt);
-      reportWait(call.service, delayMs, isOverQuota(attempt));
+      reportWait(call.service, delayMs, quota);
       await timing.sleep(delayMs, call.signal);
-      budgetMs -= delayMs;
+      if (isCharged) budgetMs -= delayMs;
       if (delayMs === 0 || call.renew === undefined || call.signal?.aborted === true) continue;
       const next = renewed(first, await call.renew());
       if ('code' in next) return retries.result({ kind: 'withheld', why: next });
@@ -143,12 +159,13 @@ export function createGoogleClient(options: GoogleClientOptions): GoogleClient {
  */
 function waitReporter(onWait: GoogleClientOptions['onWait'], timing: Timing) {
   const reportedUntil = new Map<string, number>();
-  return (service: string, ms: number, limited: boolean): void => {
-    const [key, now] = [`${service} ${limited}`, timing.now()];
+  return (service: string, ms: number, quota: string | null): void => {
+    const [key, now] = [`${service} ${quota !== null}`, timing.now()];
+    const isFirstLimit = quota !== null && !reportedUntil.has(key);
     const unreportedMs = ms - Math.max(0, (reportedUntil.get(key) ?? now) - now);
-    if (unreportedMs < REPORTED_WAIT_MS) return;
+    if (unreportedMs < REPORTED_WAIT_MS && !isFirstLimit) return;
     reportedUntil.set(key, now + ms);
-    onWait?.(service, ms, limited);
+    onWait?.(service, ms, quota);
   };
 }
 
@@ -163,6 +180,13 @@ function leaveThrottle(
   if (isLimited && retryInMs !== null) throttle.limited(sentAt, retryInMs);
   if (!isLimited && (attempt.kind === 'ok' || attempt.kind === 'refused')) throttle.succeeded();
   throttle.leave();
+}
+
+/** A read that finds nothing has its answer. A refused write may be repeated for minutes, and gets the run nowhere. */
+function isProgress({ repeatability }: ApiCall, attempt: Attempt): boolean {
+  return (
+    attempt.kind === 'ok' || (repeatability === 'read' && attempt.kind === 'refused' && attempt.failure.status === 404)
+  );
 }
 
 function isOverQuota(attempt: Attempt): boolean {
@@ -196,16 +220,16 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
     const why = diagnostic('INVALID_RESPONSE', detail, { retryable: false });
     return { kind: 'refused', failure: { ...failureOf(status, { message: 'a redirect' }, context), diagnostic: why } };
   }
-  const decoded = decodeFailure(status, body, context);
+  const [retryAfter] = [headers['retry-after']].flat();
+  const withPause = { ...context, retryAfterMs: retryAfterMs(retryAfter, Date.now) };
+  const decoded = decodeFailure(status, body, withPause);
   if (decoded === null && status < 500 && ![401, 408, 429].includes(status)) {
     // An error page from a proxy or a wrong host must not be read as "the resource does not exist".
     const text = `HTTP ${status} whose body is not a Google error: a proxy or another server answered`;
     return { kind: 'lost', trouble: { kind: 'invalid', text } };
   }
-  const failure = decoded ?? failureOf(status, { message: 'the answer is not a Google error' }, context);
-  const [retryAfter] = [headers['retry-after']].flat();
-  const retryDelayMs = Math.max(failure.retryDelayMs, retryAfterMs(retryAfter, Date.now));
-  return { kind: 'refused', failure: { ...failure, retryDelayMs } };
+  const failure = decoded ?? failureOf(status, { message: 'the answer is not a Google error' }, withPause);
+  return { kind: 'refused', failure };
 }
 
 /** Gets a new token after a 401. If that fails, returns the attempt with the reason added. */

@@ -44,7 +44,7 @@ export class Retries {
     const { repeatability } = this.#call;
     const waits = this.#waits;
     if (isQuotaUsedUp(failure)) return null;
-    // Bounded by the call's budget alone: a rate limit slows a run down and doesn't fail it.
+    // No count of attempts bounds this: `Stall` ends the wait when the API makes no progress.
     if (isRateLimit(failure)) {
       const floor = isFolderQuota(this.#call) ? FOLDER_FLOOR_MS : 0;
       return Math.max(retryDelayMs, floor, backoff(waits.rateLimit++, this.#random));

@@ -73,6 +73,12 @@ export class Throttle {
     this.#grownAt = this.#nextAt;
   }
 
+  /** Ends the slowing down. Once nobody waits for the rate limit any more, it would only delay the report. */
+  release(): void {
+    this.#share = this.#widest;
+    this.#pace = null;
+  }
+
   /** Call this before `leave`, for any answer but a rate limit. */
   succeeded(): void {
     const seconds = (this.#timing.now() - this.#grownAt) / 1000;

@@ -134,7 +134,7 @@ describe('rejected before execution', () => {
     for (const act of texts) expect(await run(call, act, ok)).toMatchObject({ result: { kind: 'ok' }, sent: 2 });
   });
 
-  it('a rate limit gets more tries than a fault, up to the budget', async () => {
+  it('a rate limit gets more tries than a fault', async () => {
     const { result, sent } = await run(READ, rateLimit);
     expect(result).toMatchObject({ kind: 'refused', failure: { diagnostic: { code: 'THROTTLED', retryable: true } } });
     expect(sent).toBeGreaterThan(6);
@@ -163,7 +163,7 @@ describe('rejected before execution', () => {
   });
 
   it('a Retry-After beyond the budget is not waited for', async () => {
-    expect(await run(READ, json(429, {}, { 'retry-after': '3600' }), ok)).toMatchObject({
+    expect(await run(READ, json(429, {}, { 'retry-after': '600' }), ok)).toMatchObject({
       result: { kind: 'refused' },
       sent: 1,
       slept: [],
@@ -186,6 +186,11 @@ describe('rejected before execution', () => {
       'RESOURCE_EXHAUSTED',
       'The project cannot be created because you have exceeded your allotted project quota.',
     ),
+    refuse(429, 'RESOURCE_EXHAUSTED', 'x', errorInfo('RATE_LIMIT_EXCEEDED'), {
+      '@type': 'type.googleapis.com/google.rpc.RetryInfo',
+      retryDelay: '86401s',
+    }),
+    json(429, {}, { 'retry-after': '7200' }),
   ])('a quota that waiting does not raise is final', async (act) => {
     expect(await run(CREATE, act, ok)).toMatchObject({
       result: { kind: 'refused', failure: { diagnostic: { retryable: false } } },

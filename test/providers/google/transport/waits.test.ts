@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clientFor, errorBody, fakeTiming, json, ok, READ, refuse, serve } from './loopback.ts';
+import { clientFor, errorBody, errorInfo, fakeTiming, json, ok, READ, refuse, serve } from './loopback.ts';
 
 it('reports only long waits', async () => {
   const told: unknown[] = [];
@@ -8,7 +8,7 @@ it('reports only long waits', async () => {
   expect(await client.call(READ)).toMatchObject({ kind: 'ok' });
   expect(told.length).toBeGreaterThan(0);
   expect(told.length).toBeLessThan(5);
-  for (const wait of told) expect(wait).toEqual(['crm', expect.any(Number), false]);
+  for (const wait of told) expect(wait).toEqual(['crm', expect.any(Number), null]);
 });
 
 it('reports one wait for the calls that a rate limit refuses together', async () => {
@@ -25,5 +25,13 @@ it('reports one wait for the calls that a rate limit refuses together', async ()
   };
   const client = clientFor(server, { timing: { ...timing, sleep }, onWait: (...wait) => told.push(wait) });
   await Promise.all([client.call(READ), client.call(READ), client.call(READ)]);
-  expect(told).toEqual([['crm', 40_000, true]]);
+  expect(told).toEqual([['crm', 40_000, 'Quota exceeded']]);
+});
+
+it('names the quota at its first refusal, however short the wait', async () => {
+  const told: unknown[] = [];
+  const info = errorInfo('RATE_LIMIT_EXCEEDED', { quota_limit: 'ReadsPerMinute' });
+  const limited = refuse(429, 'RESOURCE_EXHAUSTED', 'Quota exceeded', info);
+  await clientFor(await serve(limited, limited, ok), { onWait: (...wait) => told.push(wait) }).call(READ);
+  expect(told).toEqual([['crm', 500, 'ReadsPerMinute']]);
 });
