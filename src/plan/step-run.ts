@@ -1,6 +1,12 @@
 import type { Diff, UnmanagedField } from '../core/changes/change.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
-import { CHANGE_TRAITS, type ChangeKind, type Outcome, type RecordKind } from '../core/documents/plan.ts';
+import {
+  CHANGE_TRAITS,
+  type ChangeKind,
+  hasPendingWrite,
+  type Outcome,
+  type RecordKind,
+} from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
@@ -11,7 +17,7 @@ import type { StepKind } from '../core/steps/step.ts';
 import { display, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
-import type { IssuedKey, LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
+import type { Dependency, IssuedKey, LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
 import type { PreparedStep } from './prepare/link.ts';
 import { inputDiagnostic, NO_RESULT, type Results, resolveReferences, type StepResult } from './prepare/references.ts';
 
@@ -322,7 +328,18 @@ export class StepRun {
       entries: this.entries,
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
+      dependencies: () => this.plannedDependencies,
     };
+  }
+
+  get plannedDependencies(): readonly Dependency[] {
+    return this.dependencies
+      .filter(({ kind }) => kind === 'ensure')
+      .map((other) => {
+        const { address, desired, recorded, live, change, diff } = other;
+        const writes = hasPendingWrite(other) ? Object.keys(change === 'update' ? diff : desired) : [];
+        return { address, desired, recorded, resource: live?.resource ?? null, writes };
+      });
   }
 
   /**

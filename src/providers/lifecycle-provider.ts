@@ -90,6 +90,19 @@ export interface Target {
   readonly adopts?: boolean | undefined;
   /** This run makes a key whose secret the step stores. So the step writes, whatever is live. */
   readonly storesNewKey?: boolean | undefined;
+  /** The ensure steps that this one depends on, as they were planned. */
+  readonly dependencies?: (() => readonly Dependency[]) | undefined;
+}
+
+export interface Dependency {
+  readonly address: string;
+  readonly desired: ValueObject;
+  /** Its last desired state, or null. */
+  readonly recorded: Json;
+  /** Its live resource before the run, or null. */
+  readonly resource: Json;
+  /** The keys of `desired` that the run sends. */
+  readonly writes: readonly string[];
 }
 
 export type Resolution =

@@ -179,6 +179,14 @@ export const GOOGLE = {
     'A fixed field gets a value that is not known yet',
     "A field that can't be changed in place gets its value from a step that has not run yet. That value may turn out to equal the live value, so the plan only warns. If the value differs, `apply` refuses the step.",
   ),
+  SOURCE_CHANGED: note(
+    'New content is deployed',
+    'The resource copies a bucket object when it is deployed, as a function copies its archive. A step gives that object new content, so the plan deploys the resource again.',
+  ),
+  OLDER_SOURCE: warn(
+    'The resource was deployed from older content',
+    'The resource copied a bucket object when it was deployed, and the object has been replaced since. The plan does not deploy it again: no step of the playbook has uploaded that content, or no update can copy it.',
+  ),
   FIELD_MOVED: note(
     'Google sets a field as the playbook asks',
     'The playbook turns on auto-resize, an autoscaler, auto-upgrade or rotation, so Google itself sets this field. infra keeps the live value, even if you edit the declared value.',

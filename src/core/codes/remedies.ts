@@ -181,6 +181,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   FIELD_UNLISTED: 'If Google refuses the update, undo the change or plan with `--replace <step>`.',
   FIXED_FIELD_UNKNOWN: 'If you know that the value will differ, give this resource a new name too, or plan with `--replace <step>`.',
   FIELD_MOVED: NOTHING,
+  SOURCE_CHANGED: NOTHING,
+  OLDER_SOURCE: "Change the step's `revision` to deploy the new content. If no update can, plan with `--replace <step>`.",
   FAILED_STATE: "Fix the cause in the cloud's message and apply again, or plan with `--replace <step>`.",
   AGENT_DENIED: 'Wait some minutes and apply again, or grant the agent the role that the message names.',
   INSTANCE_STOPPED: 'Start the instance, and plan again.',

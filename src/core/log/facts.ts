@@ -84,6 +84,8 @@ export type FieldMemory = {
    */
   readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
   readonly spellings?: readonly Spelling[];
+  /** The objects from which the resource was last deployed. Releases up to 0.5.0 did not write this key. */
+  readonly copies?: readonly Copy[];
   /**
    * The remembered values of the fields that the step does not declare. Releases up to 0.3.0 did not write this key.
    */
@@ -93,6 +95,9 @@ export type FieldMemory = {
   /** Set from the create of a new key until its secret is stored and the step's older keys are deleted. */
   readonly keys?: KeyMemory;
 };
+
+/** The content that a deployment has copied. `checksum` is null for older content that is not known. */
+export type Copy = { readonly object: string; readonly checksum: string | null };
 
 /** The progress of making a key. The cloud can't label a key, so only the log knows which keys a step has made. */
 export type KeyMemory = {

@@ -174,6 +174,8 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   const hasPath = (entry: LosslessJson) => isLosslessObject(entry) && typeof entry['path'] === 'string';
   const isListOfFields = (list: LosslessJson = []) => Array.isArray(list) && list.every(hasPath);
   if (!isLosslessObject(value) || !isLosslessObject(value['baseline'] ?? {})) return false;
+  const copies = value['copies'] ?? [];
+  if (!Array.isArray(copies) || !copies.every(isLosslessObject)) return false;
   if (value['keys'] !== undefined && !isKeyMemory(value['keys'])) return false;
   return (
     isListOfFields(value['dropped']) && isListOfFields(value['spellings']) && isListOfFields(value['open_changes'])

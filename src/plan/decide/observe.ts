@@ -161,6 +161,7 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     logged: ownership.model,
     adopts: run.item.reconcile === 'adopt',
     storesNewKey: run.storesNewKey,
+    dependencies: () => run.plannedDependencies,
     entries: () => [...ownedEntries(ownership), ...declaredEntries(context, ownership)],
   };
 }

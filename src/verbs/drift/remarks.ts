@@ -13,6 +13,7 @@ const REMARKS: readonly string[] = [
   'ADDRESS_LOST',
   'METADATA_UNCHECKED',
   'NEWER_VERSION',
+  'OLDER_SOURCE',
 ] satisfies Code[];
 
 /** Only a note, because some tools make their tables anew every night. */

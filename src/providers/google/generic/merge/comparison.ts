@@ -1,6 +1,6 @@
 import type { Change, Diff, FieldHistory, Leaf } from '../../../../core/changes/change.ts';
 import { withDiff } from '../../../../core/changes/diff.ts';
-import type { FieldMemory, Spelling } from '../../../../core/log/facts.ts';
+import type { Copy, FieldMemory, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { hideLike } from '../../../../core/secrets/secret-places.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
@@ -27,6 +27,7 @@ import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
+import { type Copies, deployableSources } from '../read/copies.ts';
 import { failureOf, haltOf, repairFields } from '../read/failed-state.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
 import { remarksOn } from '../read/remarks.ts';
@@ -55,6 +56,7 @@ export interface MergeHistory {
   readonly secrets?: DeclaredSecrets;
   /** The `@sources` that the live resource got. Left out: the declared ones. */
   readonly sources?: Json | undefined;
+  readonly copies?: Copies | undefined;
 }
 
 /** The change of a generic kind. The writer builds its requests from the merge that the plan showed. */
@@ -88,15 +90,21 @@ export async function compareLive(
   const declaredOrCleared = Object.keys({ ...resource.fields, ...objectOf(merged.normalized) });
   const liveSide = (side: LiveSide) => ({ ...besides, ...former?.(side), ...sideOf(declaredOrCleared, merged[side]) });
   const actual = liveSide('seen');
-  const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual) };
+  const { copies, isWritten = false } = mergeHistory;
+  const unsent = isWritten ? undefined : copies;
+  const hasNewRevision =
+    REVISION in resource.desired && !jsonEquals(display(resource.desired[REVISION] ?? null), actual[REVISION]);
+  const redeployed = hasNewRevision ? deployableSources(resource) : (unsent?.outdated ?? []);
+  const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual), redeployed };
   const { fixed, blockers } = findObstacles(resource, decided);
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
-  const diff = diffOf(resource, merged, actual);
+  const ofFields = diffOf(resource, merged, actual);
+  const diff = { ...ofFields, ...unsent?.diff };
   const change: MergedChange = {
     kind: Object.keys(diff).length === 0 ? 'none' : 'update',
     before,
-    after: withDiff(before, diff),
+    after: withDiff(before, ofFields),
     diff,
     leaves: leavesOf(resource, merged),
     dropped: ofKind(merged.findings, 'dropped').map(({ path, actual }) => ({ path, actual })),
@@ -104,7 +112,7 @@ export async function compareLive(
     refusal: null,
     dangers: [],
     normalized: liveSide('normalized'),
-    memory: memoryOf(merged.findings),
+    memory: memoryOf(merged.findings, (isWritten && copies?.written) || copies?.remembered),
     merge: () => decided,
   };
   const seen = found(before, {
@@ -116,7 +124,10 @@ export async function compareLive(
     actual,
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
-    warnings: remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
+    warnings: [
+      ...remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
+      ...(hasNewRevision && redeployed.length > 0 ? [] : (unsent?.remarks ?? [])),
+    ],
     blockers,
     ...failureOf(resource, live.body),
     ...haltOf(resource, live.body),
@@ -197,7 +208,7 @@ function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: Li
 /** The identity and the modifiers. Google has no modifiers, so their live values are the last applied ones. */
 function keysBesideFields(
   resource: Resource,
-  { input, merged }: Omit<Decided, 'isRevised'>,
+  { input, merged }: Pick<Decided, 'input' | 'merged'>,
   mergeHistory: MergeHistory,
 ) {
   const { desired, fields } = resource;
@@ -242,11 +253,12 @@ function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
   }));
 }
 
-function memoryOf(findings: readonly Finding[]): FieldMemory {
+function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): FieldMemory {
   const dropped = ofKind(findings, 'remembered').map(({ kind: _kind, ...field }) => field);
   const pairs = ofKind(findings, 'spelled').map(({ spelling }) => [canonicalJson(spelling), spelling] as const);
   return {
     ...(dropped.length > 0 && { dropped }),
     ...(pairs.length > 0 && { spellings: [...new Map(pairs).values()] }),
+    ...(copies.length > 0 && { copies }),
   };
 }

@@ -5,6 +5,7 @@ import { memberAt } from '../../../../core/paths.ts';
 import { type Json, jsonEquals, listOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
+import { deployableSources } from '../read/copies.ts';
 import { fieldsAlong } from '../secrets/live-secrets.ts';
 import { type Decided, editToShow, revisedFields, writeOnlyFields } from '../write/edit.ts';
 import { updateWrites } from '../write/update-requests.ts';
@@ -55,7 +56,9 @@ export function whyUnsent(resource: Resource, decided: Decided, change: Change, 
 }
 
 /** Whether a new `revision` finds nothing to send again. A kind without any update is blocked instead. */
-export function hasIdleRevision({ fields, schema, collection }: Resource): boolean {
+export function hasIdleRevision(resource: Resource): boolean {
+  const { fields, schema, collection } = resource;
+  if (deployableSources(resource).length > 0) return false;
   return (collection.update ?? collection.customUpdate) !== undefined && writeOnlyFields(fields, schema).length === 0;
 }
 

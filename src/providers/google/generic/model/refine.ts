@@ -192,6 +192,14 @@ interface HealthRules {
   readonly waitUntilReadable?: { readonly reads: number };
 }
 
+/** A kind that copies a bucket object when it is deployed. */
+interface CopyRules {
+  /** The fields that name such an object, by a link or by `bucket` and `object`. */
+  readonly from?: Paths;
+  /** Only a create copies it. */
+  readonly isFinal?: true;
+}
+
 /** Additions to every request. */
 interface RequestRules {
   /** Fields that a create sends unless the step declares them. */
@@ -337,6 +345,7 @@ export interface Rules {
   readonly choices: ChoiceRules;
   readonly secrets: SecretRules;
   readonly health: HealthRules;
+  readonly copies: CopyRules;
   readonly requests: RequestRules;
   readonly create: CreateRules;
   readonly update: UpdateRules;
@@ -358,6 +367,7 @@ export const NO_RULES: Rules = {
   choices: {},
   secrets: {},
   health: {},
+  copies: {},
   requests: {},
   create: {},
   update: {},

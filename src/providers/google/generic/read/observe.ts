@@ -19,6 +19,7 @@ import { getRequest, type Live, listMember, listRequest, ownWrite } from '../mod
 import { Resource } from '../model/resource.ts';
 import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
 import { noteRestart } from '../write/restart.ts';
+import { compareCopies, readSourcesEarly } from './copies.ts';
 import { numberedName, projectNumber, withLookups } from './lookups.ts';
 import { writeOnlyNotes } from './remarks.ts';
 import { findInWholeList, mayBeSummary } from './whole-lists.ts';
@@ -141,6 +142,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   if (isInsidePending(target) || (resource.urn === null && waits)) return absent(resource, target);
   if (resource.urn === null) return placeUnknown(target, resource.name === '' ? 'parent' : 'name');
   if (isNameLost(resource, target)) return unreadable(failedRead(nameLost(resource)), target);
+  readSourcesEarly(resource, target, reads);
   const listed = await observeInList(resource, target, reads);
   if (listed !== null) return listed;
   const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
@@ -203,6 +205,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
     unanswered: unansweredWrite(target),
+    copies: await compareCopies(resource, live.body, target, reads),
   };
   const seen = await compareLive(resource, live, mergeHistory, reads);
   if (interrupted === undefined) return seen;

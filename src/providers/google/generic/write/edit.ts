@@ -7,6 +7,7 @@ import { merge } from '../merge/merge.ts';
 import type { Field } from '../model/field.ts';
 import { filtered } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
+import type { Source } from '../read/copies.ts';
 import { repairFields } from '../read/failed-state.ts';
 
 /** One update, as the merge decided it. update-requests.ts turns it into requests. */
@@ -16,6 +17,8 @@ export interface Edit {
   readonly changes: readonly Changed[];
   /** The live resource that was merged. */
   readonly before: JsonObject;
+  /** It deploys a source again, although no field may differ. */
+  readonly redeploys?: boolean;
   /** The whole resource as it will be, given its newest read. `only` limits the edit to those top-level fields. */
   after(live: JsonObject, only?: readonly string[]): JsonObject;
   /** The changed top-level fields as a JSON merge patch. */
@@ -28,6 +31,8 @@ export interface Decided {
   readonly merged: Merged;
   /** The step has a new `revision`. */
   readonly isRevised: boolean;
+  /** The sources that are sent although their fields don't differ. */
+  readonly redeployed: readonly Source[];
 }
 
 /** The edit that `apply` sends: with secrets, and with the live values that it carries along. */
@@ -98,19 +103,21 @@ export function revisedFields({ fields, schema, createOnly, collection }: Resour
   );
 }
 
-type Scope = Pick<Edit, 'paths' | 'changes' | 'before'>;
+type Scope = Pick<Edit, 'paths' | 'changes' | 'before' | 'redeploys'>;
 type Values = Pick<Merged, 'managed' | 'next'> & { readonly untouched: JsonObject };
 
-function scopeOf(resource: Resource, { input, merged, isRevised }: Decided): Scope {
+function scopeOf(resource: Resource, { input, merged, isRevised, redeployed }: Decided): Scope {
   const changes = ofKind(merged.findings, 'changed');
   const paths = [...changes.map(pathOfChange), ...(isRevised ? revisedFields(resource).map((key) => [key]) : [])];
   paths.push(
     ...repairFields(resource, input.live).flatMap((key) => (topLevelKeys({ paths }).includes(key) ? [] : [[key]])),
   );
+  paths.push(...redeployed.map(({ sentAs }) => sentAs));
   const isAnsweredOtherwise = (key: string) => key in resource.fields && resource.fields[key] !== input.live[key];
   if (paths.length > 0)
     paths.push(...(resource.rules.update.sentAlong ?? []).filter(isAnsweredOtherwise).map((key) => [key]));
-  return { paths: [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()], changes, before: input.live };
+  const distinct = [...new Map(paths.map((keys) => [keys.join('.'), keys])).values()];
+  return { paths: distinct, changes, before: input.live, redeploys: redeployed.length > 0 };
 }
 
 function declaredValues({ fields, schema }: Resource): JsonObject {

@@ -1,5 +1,6 @@
 import { departureFrom, staleBecause, whyNamesake } from '../../../../core/changes/as-planned.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
+import type { Keys } from '../../../../core/paths.ts';
 import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import type { WriteOperation } from '../../../lifecycle-provider.ts';
@@ -12,8 +13,10 @@ import { compareLive, mergeBehind } from '../merge/comparison.ts';
 import { SpellingLearner } from '../merge/spelling-learner.ts';
 import type { Live } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
+import { currentCopies, sourcesOf } from '../read/copies.ts';
 import { inOtherProject, type Lookup, lookUp } from '../read/observe.ts';
 import { DeclaredSecrets } from '../secrets/declared-secrets.ts';
+import { editToShow } from './edit.ts';
 import { stillFailed } from './write-verdicts.ts';
 
 export type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
@@ -58,6 +61,21 @@ export class LiveReader {
     const isNew = this.lastSeen === null && !this.#hasWritten();
     const foreign = isNew ? await inOtherProject(this.#resource, lookup.live, this.reads()) : null;
     return foreign === null ? this.compare(lookup.live) : { kind: 'failed', status: null, why: foreign };
+  }
+
+  /** Reads the objects that the write is about to copy, so that its fact remembers their content. */
+  async readSources(): Promise<void> {
+    const sources = sourcesOf(this.#resource);
+    if (sources.length === 0) return;
+    const { observation } = this.#operation;
+    const paths = observation && editToShow(this.#resource, mergeBehind(observation)).paths;
+    const overlap = (a: Keys, b: Keys) => a.every((key, index) => key === (b[index] ?? key));
+    const sent = sources.filter(({ sentAs }) => paths?.some((path) => overlap(path, sentAs)) ?? true);
+    const { mergeHistory } = this.spellings;
+    const { copies = { remembered: [], outdated: [], diff: {}, remarks: [] } } = mergeHistory;
+    const kept = copies.remembered.filter(({ object }) => !sent.some((source) => source.object === object));
+    const written = [...kept, ...(await currentCopies(sent, this.reads()))];
+    this.spellings.mergeHistory = { ...mergeHistory, copies: { ...copies, written } };
   }
 
   async compare(live: Live): Promise<Found> {

@@ -75,7 +75,8 @@ function updateWrite(resource: Resource, edit: Edit, masked?: readonly string[])
     const sent = Object.entries(values).filter(([key]) => mask === undefined || keys.includes(key));
     const fields = { ...Object.fromEntries(sent), ...guardsOf(live) };
     const paths = masked ?? maskPaths(edit.paths, live, schema);
-    const repairOptions = (repairFields(resource, live).length > 0 && rules.health.repair?.options) || {};
+    const deploysAgain = edit.redeploys === true || repairFields(resource, live).length > 0;
+    const repairOptions = (deploysAgain && rules.health.repair?.options) || {};
     const slots: Slots = [
       [mask ?? '', mask && paths.map((path) => (rules.update.maskPrefix ?? '') + path).join(',')],
       [repeats, resource.fields[repeats] ?? live[repeats]],

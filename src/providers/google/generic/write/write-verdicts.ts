@@ -45,7 +45,13 @@ export function differing({ change }: ComparedResource): string[] {
 }
 
 export function isPending(seen: ComparedResource): boolean {
-  return differing(seen).length > 0 || mergeBehind(seen).isRevised;
+  return differing(seen).length > 0 || sendsAgain(seen);
+}
+
+/** Whether the update sends values that no read can show to have arrived. */
+export function sendsAgain(seen: ComparedResource): boolean {
+  const { isRevised, redeployed } = mergeBehind(seen);
+  return isRevised || redeployed.length > 0;
 }
 
 /** The effects of an update's first requests: they may have respelled a planned value, or removed it to add it again. */

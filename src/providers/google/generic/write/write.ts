@@ -45,6 +45,7 @@ import {
   isPending,
   mayBeLeft,
   notKept,
+  sendsAgain,
   stillFailed,
   stoppedWrite,
   UNCONFIRMED,
@@ -135,6 +136,7 @@ class Writer {
     const resumed = await this.#sender.resume();
     if (resumed?.kind === 'refused' && change === 'create') return this.#afterFailedCreate(resumed);
     if (resumed?.kind === 'pending' || resumed?.kind === 'refused') return this.#ended(resumed);
+    if (change !== 'delete') await this.#reader.readSources();
     if (change === 'create') return resumed?.kind === 'ok' ? this.#afterCreate(resumed.body) : this.#create();
     if (observation === null) return noop();
     if (resumed?.kind === 'ok') this.#reader.spellings.resumed(mergeBehind(observation).merged.findings);
@@ -326,8 +328,8 @@ class Writer {
   /** The resource after an update. `sent` is null if Google carried all of it out. */
   async #confirm(read: Found, sent: Unfinished | null): Promise<Found | WriteResult> {
     const decided = mergeBehind(read.seen);
-    // No read tells whether a write-only value arrived.
-    if (sent !== null && (sent.kind !== 'lost' || decided.isRevised)) return this.#ended(sent, differing(read.seen));
+    if (sent !== null && (sent.kind !== 'lost' || sendsAgain(read.seen)))
+      return this.#ended(sent, differing(read.seen));
     if (sent === null) this.#reader.spellings.updated(decided.merged.findings);
     const isDone = (now: Read) => now.kind === 'found' && !isPending(now.seen);
     const isSound = (now: Read) => isDone(now) && now.kind === 'found' && now.seen.failure === undefined;

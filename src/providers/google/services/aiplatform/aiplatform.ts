@@ -1,3 +1,4 @@
+import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -25,6 +26,7 @@ export const refinement = [
   refine('aiplatform.agents', { deletion: { refused: { contents: ['tasks'], option: 'force' } } }),
   refine('aiplatform.featureGroups', { deletion: { refused: { contents: ['features'], option: 'force' } } }),
   refine('aiplatform.reasoningEngines', {
+    copies: { from: within('spec.packageSpec', ['pickleObjectGcsUri', 'dependencyFilesGcsUri', 'requirementsGcsUri']) },
     deletion: { refused: { contents: ['memories', 'sessions'], option: 'force' } },
   }),
 ];

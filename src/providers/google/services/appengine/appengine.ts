@@ -27,5 +27,8 @@ export const refinement = [
     lock: { per: 'apps', with: 'apps' },
     dangers: { 'networkSettings.ingressTrafficAllowed': [restricts(...CLOSED), loosens('public-access', CLOSED)] },
   }),
-  refine('appengine.apps.services.versions', { lock: { per: 'apps', with: 'apps' } }),
+  refine('appengine.apps.services.versions', {
+    lock: { per: 'apps', with: 'apps' },
+    copies: { from: ['deployment.zip.sourceUrl'], isFinal: true },
+  }),
 ];

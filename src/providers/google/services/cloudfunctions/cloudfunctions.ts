@@ -24,6 +24,7 @@ export const refinement = refine('cloudfunctions.functions', {
     serverRewritten: ['buildConfig.source.storageSource'],
     same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
   },
+  copies: { from: ['buildConfig.source.storageSource', 'sourceArchiveUrl'] },
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: { repair: { fields: ['buildConfig', 'serviceConfig'] } },
   dangers: {

@@ -63,7 +63,7 @@ const sameProjects: Same = (declared, live, _resource, _step, numberOf) => {
 };
 
 export const refinement = [
-  refine('compute.images', { deletion: { holdsData: true } }),
+  refine('compute.images', { deletion: { holdsData: true }, copies: { from: ['rawDisk.source'], isFinal: true } }),
   refine('compute.instantSnapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.instantSnapshots', { deletion: { holdsData: true } }),
   refine('compute.interconnects', {

@@ -66,6 +66,8 @@ function containerRules(template: string) {
 /** An unchanged template makes no new revision by itself. */
 const NEW_REVISION = { fields: ['template'], options: { forceNewRevision: true } };
 
+const SOURCE_CODE = 'containers.sourceCode.cloudStorageSource';
+
 const serviceRules = containerRules('template');
 
 const CLOSED = ['INGRESS_TRAFFIC_NONE', 'INGRESS_TRAFFIC_INTERNAL_ONLY', 'INGRESS_TRAFFIC_INTERNAL_LOAD_BALANCER'];
@@ -74,6 +76,7 @@ const RUNS_AS = runsAs({ hasDefault: true });
 
 const runService = refine('run.services', {
   ...serviceRules,
+  copies: { from: [`template.${SOURCE_CODE}`] },
   choices: {
     // The first version of the API does not mark these as a choice.
     alternatives: [
@@ -116,6 +119,7 @@ const job = refine('run.jobs', {
 });
 
 const workerPool = refine('run.workerPools', {
+  copies: { from: [`template.${SOURCE_CODE}`] },
   health: { repair: NEW_REVISION },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': RUNS_AS },
   order: { revisions: PINNABLE_REVISIONS },
@@ -126,6 +130,7 @@ export const refinement = [
   job,
   workerPool,
   refine('run.instances', {
+    copies: { from: [SOURCE_CODE], isFinal: true },
     dangers: { invokerIamDisabled: opensWith(true), ingress: INGRESS, serviceAccount: RUNS_AS },
   }),
 ];

@@ -14,7 +14,10 @@ export const service = describeService('storage', {
   agent: /gs-project-accounts/,
   roots: { names: /^b\//, version: 'storage/v1' },
   referredTo: {
-    byText: [[/^gs:\/\/([^/]+)\/(.*)/, 'b/$1', 'b/$1/o/$2']],
+    byText: [
+      [/^gs:\/\/([^/]+)\/(.*)/, 'b/$1', 'b/$1/o/$2'],
+      [/^https:\/\/storage\.(?:googleapis|cloud\.google)\.com\/([^/]+)\/(.+)/, 'b/$1/o/$2'],
+    ],
     byMembers: { object: 'b/{bucket}/o/{object}' },
   },
 });
