@@ -1631,6 +1631,8 @@ interface StepKeys {
   loop?: Loop;
   /** The time limit of the step. A `timeout` under `tool` wins over it. */
   timeout?: Scalar;
+  /** For `ensure` steps: a condition on the live `resource`. `apply` waits until it holds, and so do the steps that need this one: `"{{ resource.status.isStable }}"`. */
+  until?: unknown;
   /** For NoETL's playbooks: `policy.admit` has rules that decide whether the step runs, and `next_mode` says whether one or all steps of `next` follow. */
   spec?: Mapping<unknown> | Open;
   /** Belongs to NoETL and has no effect. */
@@ -1913,6 +1915,8 @@ interface ToolKeys {
   resource_id?: Scalar;
   /** The time limit of the step, such as `30s` or `5m`. */
   timeout?: Scalar;
+  /** For `ensure` steps: a condition on the live `resource`. `apply` waits until it holds, and so do the steps that need this one: `"{{ resource.status.isStable }}"`. */
+  until?: unknown;
   /** How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`. */
   poll?: {
     max_attempts?: number | Open;
@@ -2313,6 +2317,8 @@ type Call =
   | GoogleComputeFutureReservationsListCall
   | GoogleComputeHealthChecksEnsureCall
   | GoogleComputeHealthChecksListCall
+  | GoogleComputeImagesEnsureCall
+  | GoogleComputeImagesListCall
   | GoogleComputeInstanceGroupManagersEnsureCall
   | GoogleComputeInstanceGroupManagersListCall
   | GoogleComputeInstanceTemplatesEnsureCall
@@ -2562,7 +2568,7 @@ type Call =
   | GenericCall<'cloudresourcemanager', WithVerb<'boundaries' | 'boundaryConfig' | 'capabilities' | 'capabilityConfigs' | 'effectiveTagBindingCollections' | 'tagBindingCollections' | 'organizations' | 'tagValues.tagHolds' | 'v2.folders' | 'v2'> | 'folders.describe' | 'projects.list'>
   | GenericCall<'cloudscheduler', WithVerb<'cmekConfig'>>
   | GenericCall<'composer', WithVerb<'environments.userWorkloadsConfigMaps' | 'environments.userWorkloadsSecrets'>>
-  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instanceGroups' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'serviceAttachments' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
+  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instanceGroups' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'serviceAttachments' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
   | GenericCall<'datastream', WithVerb<'connectionProfiles' | 'privateConnections' | 'privateConnections.routes' | 'streams.objects'>>
   | GenericCall<'dns', WithVerb<'managedZones.dnsKeys' | 'policies' | 'responsePolicies' | 'projects' | 'outboundEndpoints'>>
   | GenericCall<'eventarc', WithVerb<'channelConnections' | 'channels' | 'enrollments' | 'googleApiSources' | 'googleChannelConfig' | 'messageBuses' | 'pipelines' | 'providers'>>
@@ -3258,6 +3264,18 @@ interface GoogleComputeHealthChecksEnsureCall {
 interface GoogleComputeHealthChecksListCall {
   action: 'google.compute.healthChecks.list' | 'healthChecks.list';
   input?: GoogleComputeHealthChecksListInput | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeImagesEnsureCall {
+  action: 'google.compute.images.ensure' | 'google.compute.images.delete' | 'google.compute.images.describe' | 'images.ensure' | 'images.delete' | 'images.describe';
+  input?: GoogleComputeImages | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeImagesListCall {
+  action: 'google.compute.images.list' | 'images.list';
+  input?: GoogleComputeImagesListInput | Open;
   service?: Service<'compute'>;
 }
 
@@ -6359,6 +6377,37 @@ interface GoogleComputeHealthChecks {
 }
 
 interface GoogleComputeHealthChecksListInput {
+  parent?: Scalar;
+}
+
+interface GoogleComputeImages {
+  name?: Scalar;
+  architecture?: 'ARM64' | 'X86_64' | Unspecified | Open;
+  archiveSizeBytes?: Numeric;
+  description?: Scalar;
+  diskSizeGb?: Numeric;
+  family?: Scalar;
+  guestOsFeatures?: List<ComputeV1GuestOsFeature>;
+  imageEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
+  labelFingerprint?: Scalar;
+  labels?: Mapping<Scalar> | Open;
+  licenseCodes?: List<Numeric>;
+  licenses?: List<Scalar>;
+  params?: ComputeV1ImageParams | Open;
+  rawDisk?: ComputeV1ImageRawDisk | Open;
+  shieldedInstanceInitialState?: ComputeV1InitialStateConfig | Open;
+  sourceDisk?: Scalar;
+  sourceDiskEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
+  sourceImage?: Scalar;
+  sourceImageEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
+  sourceSnapshot?: Scalar;
+  sourceSnapshotEncryptionKey?: ComputeV1CustomerEncryptionKey | Open;
+  sourceType?: 'RAW' | Open;
+  storageLocations?: List<Scalar>;
+  parent?: Scalar;
+}
+
+interface GoogleComputeImagesListInput {
   parent?: Scalar;
 }
 
@@ -10004,6 +10053,23 @@ interface ComputeV1TCPHealthCheck {
   response?: Scalar;
 }
 
+interface ComputeV1ImageParams {
+  resourceManagerTags?: Mapping<Scalar> | Open;
+}
+
+interface ComputeV1ImageRawDisk {
+  containerType?: 'TAR' | Open;
+  sha1Checksum?: Scalar;
+  source?: Scalar;
+}
+
+interface ComputeV1InitialStateConfig {
+  dbs?: List<ComputeV1FileContentBuffer>;
+  dbxs?: List<ComputeV1FileContentBuffer>;
+  keks?: List<ComputeV1FileContentBuffer>;
+  pk?: ComputeV1FileContentBuffer | Open;
+}
+
 interface ComputeV1InstanceGroupManagerAllInstancesConfig {
   properties?: ComputeV1InstancePropertiesPatch | Open;
 }
@@ -12901,6 +12967,11 @@ interface ComputeV1FutureReservationStoragePoolProvisionedCapacity {
   poolProvisionedCapacityGb?: Numeric;
   poolProvisionedIops?: Numeric;
   poolProvisionedThroughput?: Numeric;
+}
+
+interface ComputeV1FileContentBuffer {
+  content?: Scalar;
+  fileType?: 'BIN' | 'UNDEFINED' | 'X509' | Open;
 }
 
 interface ComputeV1InstancePropertiesPatch {

@@ -1,6 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
+import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
 import { readSessions, type Sessions } from '../ownership/readers.ts';
 import type { PlanContext } from '../plan/context.ts';
@@ -38,6 +39,8 @@ export interface ExecutionRequest extends Pick<PlanContext, 'ports' | 'prepared'
   readonly steps: ReadonlyMap<string, StepRun>;
   /** The containers and accounts that this run creates, each with the step that creates it. See guard.ts. */
   readonly newPlaces: ReadonlyMap<string, StepRun>;
+  /** The steps that an earlier apply of the same digest has begun. */
+  readonly resumed?: ReadonlySet<StepRun>;
   /** Called when a step ends, and again if a rollback changes its outcome. */
   onEnd?(run: StepRun, end: StepEnd): void;
 }
@@ -63,6 +66,8 @@ export interface Execution extends ExecutionRequest {
    * container, which takes them along.
    */
   readonly postponed: Map<StepRun, { readonly container: StepRun; readonly refusal: StepEnd }>;
+  /** The steps that have done their work, and whose resource may not be ready. apply/readiness.ts ends them. */
+  readonly unready: Set<StepRun>;
   /** The key steps whose users may go on, and whose old keys are deleted when all other steps have ended. */
   readonly rotations: StepRun[];
   /**
@@ -107,6 +112,7 @@ export function startExecution(request: ExecutionRequest): Execution {
     deletedUrns: new Set(),
     existingSuccessors: new Map(),
     postponed: new Map(),
+    unready: new Set(),
     rotations: [],
     bulkCreates: bulkCreatesOf([...request.steps.values()]),
     namedLate: [...request.steps.values()].filter(({ kind, urn }) => kind === 'ensure' && urn === null),
@@ -130,8 +136,23 @@ export function isAbsentByList({ observation }: StepRun): boolean {
   return observation?.kind === 'absent' && observation.isListed === true;
 }
 
+/** Ends a step, unless its resource may not be ready. The walker then waits for that before it goes on. */
 export function finish(execution: Execution, run: StepRun, end: StepEnd): void {
+  const isInPlace =
+    run.kind === 'ensure' && (end.outcome === 'changed' || end.outcome === 'noop') && end.resource != null;
+  const hasFailedSince = end.isReadAnew === true && end.readiness?.kind === 'failed';
+  if (isInPlace && (run.item.step.until !== undefined || end.readiness?.kind === 'in_progress' || hasFailedSince)) {
+    run.end = end;
+    execution.unready.add(run);
+  } else conclude(execution, run, end);
+}
+
+export function conclude(execution: Execution, run: StepRun, given: StepEnd): void {
+  const warnings = given.isReadAnew ? readinessWarnings(given.readiness).map((one) => run.locate(one)) : [];
+  const untold = warnings.filter(({ code }) => !given.diagnostics.some((one) => one.code === code));
+  const end = untold.length === 0 ? given : { ...given, diagnostics: [...given.diagnostics, ...untold] };
   run.end = end;
+  execution.unready.delete(run);
   if (end.outcome === 'failed') execution.failed.push(run.address);
   if (end.outcome === 'deleted' && run.urn !== null) execution.deletedUrns.add(run.urn);
   execution.onEnd?.(run, end);

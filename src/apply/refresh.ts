@@ -165,5 +165,6 @@ async function recordAlreadyDone({ journal }: Execution, run: StepRun, now: Step
   const resource = now.live?.resource ?? null;
   run.desired = now.desired;
   run.publish(resource);
-  return { ...ended(run.kind === 'delete' ? 'absent' : 'noop'), resource, fact: ownFact(facts) };
+  const end = ended(run.kind === 'delete' ? 'absent' : 'noop');
+  return { ...end, resource, readiness: now.live?.readiness, isReadAnew: true, fact: ownFact(facts) };
 }

@@ -11,7 +11,7 @@ import { planDeletions } from '../plan/deletion/plan-deletions.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { LoggedIntent, StepRun } from '../plan/step-run.ts';
 import type { LifecycleProvider, Target, WriteResult } from '../providers/lifecycle-provider.ts';
-import { type Execution, finish } from './execution.ts';
+import { conclude, type Execution } from './execution.ts';
 
 /**
  * In each stack where a write failed, deletes the resources that this run created, newest first. That applies only to a
@@ -75,7 +75,11 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
       },
     ];
   });
-  const unsettled = runs.filter((run) => run.kind === 'ensure' && run.endedAs('uncertain', 'pending'));
+  // A resource that did not get ready stays, and so do the resources that it needs.
+  const isUnready = (run: StepRun) => run.endedAs('failed') && run.end?.isReadAnew === true;
+  const unsettled = runs.filter(
+    (run) => run.kind === 'ensure' && (run.endedAs('uncertain', 'pending') || isUnready(run)),
+  );
   const uncertain = unsettled.map(({ address }) => ({ address, needs: needsOf(address) }));
   const isOfOtherStack = ({ item }: StepRun) => item.step.selectedStack !== created[0]?.item.step.selectedStack;
   const built = runs.filter((run) => run.kind === 'ensure' && isOfOtherStack(run) && run.endedAs('changed'));
@@ -83,11 +87,11 @@ async function undoSteps(execution: Execution, created: readonly StepRun[]): Pro
   const ownership = created[0]?.ownership.withFacts(runs.flatMap(({ end }) => end?.fact ?? []));
   if (ownership === undefined) return;
   for await (const [{ run, end }, undone] of undoCreates(execution, { ownership, creates, uncertain, staying })) {
-    if ('fact' in undone) finish(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
+    if ('fact' in undone) conclude(execution, run, { ...end, outcome: 'rolled_back', fact: undone.fact });
     else {
       const reason = { ...undone.why, detail: `Made by this run and not undone: ${undone.why.detail}` };
       const outcome = undone.kind === 'uncertain' ? 'uncertain' : end.outcome;
-      finish(execution, run, { ...end, outcome, diagnostics: [...end.diagnostics, reason] });
+      conclude(execution, run, { ...end, outcome, diagnostics: [...end.diagnostics, reason] });
     }
   }
 }

@@ -30,6 +30,12 @@ import { WriteQueue } from './write-queue.ts';
 export async function walk(execution: Execution, runs: readonly StepRun[]): Promise<void> {
   await new Walker(execution, runs).run();
   await endRotations(execution);
+  await Promise.all([...execution.unready].map((run) => endWhenReady(execution, run)));
+}
+
+async function endWhenReady(execution: Execution, run: StepRun): Promise<void> {
+  const { awaitReadiness } = await import('./readiness.ts');
+  if (run.end !== null) await awaitReadiness(execution, run, run.end);
 }
 
 /** Runs the graph of steps. A step enters each queue once, so the work is linear in steps and dependencies. */
@@ -164,7 +170,11 @@ class Walker {
   }
 
   #release(runs: readonly StepRun[]): void {
-    this.#countDown(runs.flatMap((run) => this.#takeDependants(run)));
+    const execution = this.#execution;
+    // A step that only waits for its resource holds neither a slot nor the lock of its batch.
+    const unready = new Set(runs.filter((run) => execution.unready.has(run)));
+    for (const run of unready) this.#start(`ready ${run.address}`, [run], endWhenReady(execution, run));
+    this.#countDown(runs.flatMap((run) => (unready.has(run) ? [] : this.#takeDependants(run))));
   }
 
   /** Each of these nodes has one node less to wait for. A junction that waits no longer frees its dependants at once. */
@@ -223,7 +233,10 @@ async function recordUnwritten(execution: Execution, runs: readonly StepRun[]): 
     const lost = going ?? ('code' in recorded ? null : recorded[index]);
     if ('code' in recorded && fact !== null) finish(execution, run, ended('failed', recorded));
     else if (lost) finish(execution, run, ended('refused', run.locate(lost)));
-    else finish(execution, run, { outcome, diagnostics: [], fact, resource: run.live?.resource ?? null });
+    else {
+      const { resource = null, readiness } = run.live ?? {};
+      finish(execution, run, { outcome, diagnostics: [], fact, resource, readiness });
+    }
   }
 }
 

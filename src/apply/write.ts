@@ -308,7 +308,8 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
   const isNew = ({ code, detail }: Diagnostic) =>
     !run.diagnostics.some((one) => one.code === code && one.detail === detail);
   const diagnostics = result.kind === 'done' ? result.warnings.filter(isNew) : [];
-  return { outcome, diagnostics, resource: result.resource, fact: ownFact(facts), durationMs };
+  const { resource, readiness } = result;
+  return { outcome, diagnostics, resource, readiness, isReadAnew: true, fact: ownFact(facts), durationMs };
 }
 
 const SUCCESS = { done: { ensure: 'changed', delete: 'deleted' }, noop: { ensure: 'noop', delete: 'absent' } } as const;

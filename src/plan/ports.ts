@@ -13,6 +13,8 @@ import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 export interface Clock {
   /** The current time, in milliseconds since the epoch. */
   now(): number;
+  /** Resolves after `ms`, or when the signal aborts. Default: the system's timer. */
+  readonly sleep?: ((ms: number, signal?: AbortSignal) => Promise<void>) | undefined;
 }
 
 /** The playbooks that infra.yaml lists for the run's stacks, except those of the run. Each is loaded at most once. */

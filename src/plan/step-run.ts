@@ -12,6 +12,7 @@ import { type Owned, stackName } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import { keysUsedBy } from '../core/secrets/secret-sources.ts';
 import type { Hold } from '../core/steps/hold.ts';
+import type { Readiness } from '../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
 import { display, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
@@ -86,6 +87,10 @@ export interface StepEnd {
   readonly outcome: Outcome;
   readonly diagnostics: readonly Diagnostic[];
   readonly resource?: Json;
+  /** Of `resource`. Unset if that is ready. */
+  readonly readiness?: Readiness | undefined;
+  /** The apply has read the resource itself, so the plan's warnings about its readiness are out of date. */
+  readonly isReadAnew?: boolean;
   readonly fact?: ProviderFact | null;
   /** The name of the cloud's long-running operation, if that operation has not ended yet. */
   readonly operation?: string | null;
@@ -219,6 +224,9 @@ export class StepRun {
    */
   readonly facts: readonly ProviderFact[] = [];
   readonly record: RecordKind | null = null;
+
+  /** The step whose failed execution this step would wait for: itself, or a direct or indirect dependency. */
+  failedExecution: string | null = null;
 
   /** Set by decide/key-users.ts for a step that deletes an old key, by a rotation or a prune. */
   keyUsers: KeyUsers | null = null;

@@ -15,6 +15,7 @@ import type { OwnershipModel } from '../core/log/fold.ts';
 import type { Secret } from '../core/secrets/secret.ts';
 import type { PolicyQuery, PolicySurvey } from '../core/steps/authority.ts';
 import type { CreationMark } from '../core/steps/creation-mark.ts';
+import type { Readiness } from '../core/steps/readiness.ts';
 import type {
   ChangeContext,
   ComparedObservation,
@@ -242,12 +243,15 @@ export type WriteResult =
       readonly undeclared?: FindUndeclared | undefined;
       /** Left out if the write made no key, or the answer lacks the secret. */
       readonly issued?: IssuedKey;
+      /** Of the resource after the write. Unset if it is ready. */
+      readonly readiness?: Readiness | undefined;
     } & Creation)
   /** Already as desired: nothing was sent. */
   | {
       readonly kind: 'noop';
       /** The cloud made it together with its container, so it is the step's own and not a found one. */
       readonly cameWithContainer?: true;
+      readonly readiness?: Readiness | undefined;
       readonly creationMark?: CreationMark | undefined;
       readonly id: string | null;
       readonly resource: Json;

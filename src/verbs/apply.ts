@@ -14,6 +14,7 @@ import { stackName } from '../core/log/fold.ts';
 import { policyErrorsOf } from '../core/policies/findings.ts';
 import { hideAt, innerValuesIn, namedValuesIn, undeclaredPayloads } from '../core/secrets/named-values.ts';
 import { isUrn, stackPrefix } from '../core/steps/address.ts';
+import { isAboutReadiness } from '../core/steps/readiness.ts';
 import { startPlanning } from '../plan/context.ts';
 import { prepareWithReads } from '../plan/decide/early-reads.ts';
 import { stacksOfPlaybooks } from '../plan/declarations.ts';
@@ -121,7 +122,18 @@ async function applyLocked(ports: EnginePorts, request: ApplyRequest, prepared: 
     outcomes.set(address, step);
     ports.emit({ type: 'step_outcome', step });
   };
-  const execution = startExecution({ ports, prepared, settings, journal, log, steps, newPlaces: created, onEnd });
+  const resumed = new Set(runs.filter(({ address }) => begun.has(address)));
+  const execution = startExecution({
+    ports,
+    prepared,
+    settings,
+    journal,
+    log,
+    steps,
+    resumed,
+    newPlaces: created,
+    onEnd,
+  });
   const publishing = new Publishing({ ...planned, prepared, journal, digest: confirm }, log.stackRows);
   await publishing.begin();
   await walk(execution, runs);
@@ -169,6 +181,6 @@ function showApplied(shown: PlanStep, end: StepEnd, urn: string | null): Applied
     provider_fact: end.fact ?? null,
     operation: end.operation ?? null,
     duration_ms: end.durationMs ?? 0,
-    diagnostics: [...shown.diagnostics, ...end.diagnostics],
+    diagnostics: [...shown.diagnostics.filter((one) => !(end.isReadAnew && isAboutReadiness(one))), ...end.diagnostics],
   };
 }

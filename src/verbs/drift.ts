@@ -129,7 +129,11 @@ export async function findDrift(request: DriftRequest, sessions = readSessions()
     for (const omission of [...omitted, ...unseen]) omissions.push({ ...omission, urn: subject.urn });
     if (lacksBaseline) withoutBaseline.add(subject);
     remarks.set(subject.urn, [
-      ...remarksOn(subject, seen),
+      ...remarksOn(
+        subject,
+        seen,
+        stepOf.get(subject.urn) ?? (subject.declaredUrn === null ? undefined : steps.get(subject.step ?? '')),
+      ),
       ...warnings,
       ...uncomparedSecrets(subject.urn, subject.desired, seen),
     ]);

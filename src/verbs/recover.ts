@@ -7,6 +7,7 @@ import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn } from '../core/log/fold.ts';
 import { isPolicyError, type Policies } from '../core/policies/findings.ts';
+import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
@@ -46,6 +47,8 @@ interface Recovering {
 interface Inspection extends Settlement {
   readonly entry: RecoverEntry;
   readonly why: Diagnostic | null;
+  /** About a resource that exists, and is not ready. */
+  readonly warnings: readonly Diagnostic[];
 }
 
 /**
@@ -111,6 +114,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
     diagnostics: [
       ...log.diagnostics,
       ...(request.rollback && open.length === 0 ? [nothingToRollBack(request)] : []),
+      ...[...resolved, ...unresolved].flatMap(({ warnings }) => warnings),
       ...[...unresolved, ...undone].flatMap(({ why }) => why ?? []),
     ],
   };
@@ -126,12 +130,15 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   const [settlement, evidence] = await settleByReading(recovering, open);
   const head = { urn, address, operation_id, ...lastSeen(settlement, evidence) };
   const hints = open.answer === undefined ? [] : [`The cloud answered ${open.answer}.`];
+  const readiness = evidence.seen.kind === 'present' && operation !== 'delete' ? evidence.seen.readiness : undefined;
+  const warnings = readinessWarnings(readiness).map((warning) => ({ ...warning, address, urn }));
   if (isCertain(settlement)) {
     const next = settledHint(settlement, recovering.request);
     const hint = next && joinHints([...hints, next], ' ');
     return {
       ...settlement,
       why: null,
+      warnings,
       entry: { ...head, ...hinted(hint), operation, happened: settlement.verdict === 'done' },
     };
   }
@@ -143,7 +150,7 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   if (answer.kind === 'conflict') hints.push(answer.why.detail);
   const hint = advice`${hints.map((sentence) => `${sentence} `)}${howToCheck(recovering, open)}`;
   const why = 'why' in answer ? answer.why : null;
-  return { ...settlement, why, entry: { ...head, ...hinted(hint), operation, happened: null } };
+  return { ...settlement, why, warnings, entry: { ...head, ...hinted(hint), operation, happened: null } };
 }
 
 /** Reads the resource of an open intent, going by the log alone. */

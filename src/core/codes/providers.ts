@@ -107,6 +107,20 @@ export const PROVIDERS = {
     'The create makes further parts',
     'By its documents, Yandex Cloud creates a PostgreSQL cluster only together with a user and a database. So infra creates the cluster with an extra user and an empty database, which nothing uses.',
   ),
+  NOT_READY: entry(
+    'provider',
+    'The resource is not ready',
+    "The cloud is still at work on the resource, or the step's `until` is false. `plan`, `drift` and `recover` warn. `apply` waits if it makes or resumes the step's write, or if a step with work needs the resource. When the time is up, this is an error. The stack still owns the resource, and no rollback starts.",
+    'warning',
+  ),
+  ACTION_NEEDED: warn(
+    'The resource waits for somebody',
+    'The resource has the declared fields, but takes effect only after somebody acts. For example, a certificate needs its DNS record, or a new revision gets no traffic while another is pinned. `apply` goes on, and names the step in its summary.',
+  ),
+  STATE_UNKNOWN: warn(
+    'It is not known whether the resource is ready',
+    "The cloud reports a state that infra has no rule for, or no longer has the execution that a job's token names. infra never waits for such a resource.",
+  ),
   OUT_OF_SERVICE: warn(
     'The resource is stopped or disabled',
     "The resource's fields may be as declared, but the resource is not running. People stop resources on purpose, so this warning does not change the exit code.",

@@ -10,6 +10,7 @@ import type { Secrets } from '../secrets/secret.ts';
 import type { Json, JsonObject, ValueObject } from '../values/value.ts';
 import type { CreationMark } from './creation-mark.ts';
 import type { Occupant } from './occupants.ts';
+import type { Readiness } from './readiness.ts';
 import type { ResultSources } from './result-shape.ts';
 import type { StepKind } from './step.ts';
 
@@ -243,13 +244,10 @@ export type Observation =
        * it.
        */
       readonly restart?: 'needed' | 'interrupted';
-      /** The cloud reports that the resource does not work. `isRepairable`: an update would deploy it again. */
-      readonly failure?: { readonly reason: string; readonly isRepairable: boolean };
-      /**
-       * A sentence saying that the resource is stopped or disabled, although no declared field asks for that. Only
-       * `drift` shows it.
-       */
-      readonly halted?: string;
+      /** Unset if the resource is ready. */
+      readonly readiness?: Readiness;
+      /** The `readiness`, if its kind is `failed`. */
+      readonly failure?: Readiness;
       /**
        * The resource may have been found by its name or its labels. It may then be a namesake, so the caller must
        * compare `id` with the id in the log.

@@ -1,7 +1,7 @@
 import type { SourcePosition } from '../diagnostics.ts';
 import { compareText, groupBy } from '../graph.ts';
 import type { Secrets } from '../secrets/secret.ts';
-import type { JsonObject, Value, ValueObject } from '../values/value.ts';
+import type { Json, JsonObject, ReferenceLookup, Value, ValueObject } from '../values/value.ts';
 import { type Address, withinStack } from './address.ts';
 import type { Phrase } from './phrases.ts';
 import type { ServiceUrls } from './services.ts';
@@ -60,6 +60,14 @@ export interface PollSpec {
 export const MODIFIER_KEYS: readonly string[] = ['options', 'version', 'create_only', 'revision', 'allow_restart'];
 
 export const DEFAULT_POLL: PollSpec = { maxAttempts: 30, intervalMs: 2000, maxWaitSecs: 120 };
+
+/** A step's `until`: the condition under which its resource is ready. */
+export interface Until {
+  /** A hash of the condition and of the variables that it reads, without secrets. */
+  readonly fingerprint: string;
+  /** Null if the condition holds. Else a sentence with the values that it read. Throws DiagnosticError. */
+  whyFalse(resource: Json, results: ReferenceLookup): string | null;
+}
 
 /** Why a step does not run. */
 export interface Skip {
@@ -170,6 +178,7 @@ export interface Step {
   /** The polling limits that the playbook sets. The defaults for the other limits depend on the action. */
   readonly poll: { readonly [Limit in keyof PollSpec]?: number | undefined };
   readonly timeoutMs: number | null;
+  readonly until?: Until;
   readonly protect: boolean | null;
   /** `replace: true`: delete the resource and create it again whenever the playbook changes a fixed field. */
   readonly replace?: boolean | null;

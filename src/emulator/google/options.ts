@@ -66,6 +66,8 @@ export const KNOBS = {
   realistic: 'boolean',
   /** With `realistic`: how long a new grant has no effect. */
   grantSeconds: 'number',
+  /** With `realistic`: how long a resource stays in its state of progress after the operation has ended. */
+  readySeconds: 'number',
   /** With `realistic`: how long a new service account is unknown. Reads find it after half of that. */
   accountSeconds: 'number',
   /** With `realistic`: how long an API is refused after the operation that enabled it. */

@@ -56,7 +56,7 @@ export function logPorts({ host, listener, catalogues }: Call, log: InspectableL
   return {
     catalogues,
     log,
-    clock: { now: () => host.now() },
+    clock: { now: () => host.now(), sleep: host.timing?.sleep },
     randomHex: (bytes) => randomBytes(bytes).toString('hex'),
     emit: (event) => listener.emit(event),
   };

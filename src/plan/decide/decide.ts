@@ -6,6 +6,7 @@ import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
+import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
@@ -31,7 +32,7 @@ import { NO_RESULT } from '../prepare/references.ts';
 import { isNamed } from '../prepare/selection.ts';
 import type { Deciding, ObservedStep, StepRun } from '../step-run.ts';
 import { claimsOnContents, whyNotExclusive } from '../wall.ts';
-import { blockingDependency, whyStopped } from './dependencies.ts';
+import { blockingDependency, whyAfterFailedExecution, whyStopped } from './dependencies.ts';
 import { orderOldKeys } from './key-users.ts';
 import { publishKey, trackSettledKey, whyKeyIsUnsafe } from './keys.ts';
 import { stableResults, unreadIdentity } from './late-results.ts';
@@ -40,8 +41,7 @@ import { type Reading, type Unusable, wayToRead } from './observe.ts';
 import { judgeByOtherPlaybooks } from './other-playbooks.ts';
 import { requestsOf } from './requests.ts';
 import { secretNotes } from './secret-notes.ts';
-
-type Failure = NonNullable<ComparedResource['failure']>;
+import { unmetCondition } from './until.ts';
 
 /** The result of checking a replacement: the planned delete of the old resource, or the errors that forbid it. */
 export type Replacement = { readonly deletion: StepRun } | { readonly obstacles: readonly Diagnostic[] };
@@ -248,8 +248,20 @@ async function decideFromEvidence(context: PlanContext, run: Deciding, evidence:
   if (run.change === 'delete') await guardDeletion(context, run);
   releaseIdleHold(run);
   publishLive(run);
+  warnOfCondition(run);
   if (run.change === 'update' && context.olderLateValues === undefined)
     run.result = { ...run.result, stable: stableResults(run) };
+}
+
+/** Warns if an unchanged step's `until` is false. Its resource may then get further members while the apply waits. */
+function warnOfCondition(run: Deciding): void {
+  const { live, item, dependencies } = run;
+  if (item.step.until === undefined || run.kind !== 'ensure' || run.change !== 'none' || live === null) return;
+  const results = (address: string) => dependencies.find((other) => other.address === address)?.result;
+  const unmet = unmetCondition(item.step, live.resource, results);
+  if (unmet === null) return;
+  run.note(unmet);
+  run.publish(live.resource, false);
 }
 
 /** Holds the delete of a resource that must stay. While part of the log is unreadable, any other delete is blocked. */
@@ -269,6 +281,7 @@ async function guardDeletion(context: PlanContext, run: Deciding): Promise<void>
  * key.
  */
 async function guardWrite(context: PlanContext, run: Deciding): Promise<void> {
+  blockIfAny(run, whyAfterFailedExecution(run));
   trackSettledKey(run);
   publishKey(run);
   blockIfAny(run, whyKeyIsUnsafe(context.prepared, run));
@@ -323,9 +336,19 @@ function decideUpdate(run: Deciding, live: ComparedResource): void {
   else if (refusal !== null) block(run, refusal, ...live.warnings);
   else decide(run, live.restart === 'interrupted' ? 'update' : change, ...live.warnings);
   if (run.change === 'blocked' && live.change.fixed.length > 0) offerReplacement(run);
-  if (run.change === 'none' && live.failure !== undefined) decideFailedResource(run, live.failure, live.warnings);
-  else if (run.change === 'update' && live.failure?.isRepairable === false)
-    run.diagnostics = run.diagnostics.map(withWayOut);
+  const { failure } = live;
+  if (failure === undefined) return;
+  if (failure.isOfExecution) blockByExecution(run, failure);
+  else if (run.change === 'none') decideFailedResource(run, failure, live.warnings);
+  else if (run.change === 'update' && !failure.isRepairable) run.diagnostics = run.diagnostics.map(withWayOut);
+}
+
+/** No update may go out under the same token: it would hide the failure, and run nothing. */
+function blockByExecution(run: Deciding, failure: Readiness): void {
+  if (run.item.reconcile === 'report' || run.change === 'blocked') return;
+  if (run.change === 'none') run.failedExecution = run.address;
+  const errors = readinessWarnings(failure).map((warning) => ({ ...warning, severity: 'error' as const }));
+  block(run, ...errors, ...run.diagnostics.filter(({ code }) => code !== 'FAILED_STATE'));
 }
 
 /**
@@ -343,7 +366,11 @@ function withWayOut(found: Diagnostic): Diagnostic {
  * Decides a step whose resource has all the declared values but is in a failed state. Plans an update if deploying
  * again can repair the resource. Otherwise blocks the step, unless the step only reports.
  */
-function decideFailedResource(run: Deciding, { reason, isRepairable }: Failure, warnings: readonly Diagnostic[]): void {
+function decideFailedResource(
+  run: Deciding,
+  { reason, isRepairable }: Readiness,
+  warnings: readonly Diagnostic[],
+): void {
   const others = warnings.filter(({ code }) => code !== 'FAILED_STATE');
   if (isRepairable) {
     const hint = "If that fails too, look at the resource's logs.";
@@ -560,8 +587,9 @@ function isOnlyTarget({ steps, options: { targets } }: Prepared, item: PreparedS
  */
 function publishLive(run: Deciding): void {
   const { live, change } = run;
-  if (live === null || change === 'blocked' || change === 'delete') return;
-  if (change === 'none' || change === 'adopt') run.publish(live.resource);
+  const isAsDeclared = change === 'none' || run.failedExecution === run.address;
+  if (live === null || (change === 'blocked' && !isAsDeclared) || change === 'delete') return;
+  if (isAsDeclared || change === 'adopt') run.publish(live.resource);
   else {
     const { identifiers = ['name', 'id'] } = run.item.catalogue;
     const fields = Object.entries(isJsonObject(live.resource) ? live.resource : {});

@@ -26,6 +26,8 @@ export function blockingDependency({ item, kind, desired, dependencies }: Declar
   const mayStayUnread = kind !== 'delete' && item.reconcile !== 'adopt';
   for (const other of dependencies) {
     const { address, change, held } = other;
+    // `whyAfterFailedExecution` decides once it is known whether this step has work.
+    if (kind === 'ensure' && other.failedExecution === address) continue;
     if (change === 'blocked')
       return diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` });
     if (held === null || item.held !== null || change === 'none' || (mayStayUnread && lacksAuth(other))) continue;
@@ -35,6 +37,14 @@ export function blockingDependency({ item, kind, desired, dependencies }: Declar
     return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${reasonText(held)}).`, { hint });
   }
   return null;
+}
+
+/** The error for a write that needs a step whose execution has failed. A step without work only passes that on. */
+export function whyAfterFailedExecution(run: StepRun): readonly Diagnostic[] {
+  run.failedExecution ??= run.dependencies.find((other) => other.failedExecution !== null)?.failedExecution ?? null;
+  const address = run.failedExecution;
+  if (address === null || !hasPendingWrite(run)) return [];
+  return [diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` })];
 }
 
 /** Whether the step is a read step that the plan could not send, because the plan is offline or the auth is unusable. */

@@ -96,6 +96,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
     protect: item.step.protect,
     depends_on: firmDependencies(item),
     guard: item.step.guard,
+    ...(run.kind === 'ensure' && item.step.until && { until: item.step.until.fingerprint }),
     flags: { allowSelfLockout, takeOver, includeFound, ...(allowUsedServices ? { allowUsedServices } : {}) },
     ...digestedResource(run),
     ...digestedExpressions(run),

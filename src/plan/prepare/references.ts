@@ -69,7 +69,7 @@ function positionOfPart(step: Step, part: Reference | DeferredTemplate): SourceP
  * The value that a reference points to, or undefined while it is not known yet. Throws DiagnosticError if the value is
  * a secret, or if the complete result lacks it.
  */
-function lookUp(result: StepResult | undefined, { address, path }: Reference): Json | undefined {
+export function lookUp(result: StepResult | undefined, { address, path }: Reference): Json | undefined {
   if (result === undefined) return undefined;
   const keys = pathKeys(path);
   const found = resultAt(result, path);

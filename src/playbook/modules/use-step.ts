@@ -36,7 +36,9 @@ export function readUse(step: MapNode, name: string, findings: Findings): Module
   const what = `The step "${name}"`;
   const node = nodeAt(step, ['use']);
   const entries = [...step.entries.values()];
-  const ofAction = entries.find(({ key }) => key === 'tool' || (key in SHORT_KEYS && !USE_KEYS.includes(key)));
+  const ofAction = entries.find(
+    ({ key }) => key === 'tool' || key === 'until' || (key in SHORT_KEYS && !USE_KEYS.includes(key)),
+  );
   if (ofAction !== undefined) {
     const detail = `${what} has both \`use\` and \`${ofAction.key}\`.`;
     return findings.invalid(detail, ofAction, "a module's inputs go under `with`");

@@ -174,7 +174,7 @@ export function reachedAt(read: (path: Path) => Operand, path: Path): Operand {
 }
 
 /** The value at a path with all results filled in. The path may lead into a result. Throws NeedsResult. */
-function resolvedAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
+export function resolvedAt(read: (path: Path) => Operand, path: Path, results: ReferenceLookup): Operand {
   let value: Operand;
   try {
     value = read(path);

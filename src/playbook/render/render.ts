@@ -198,7 +198,7 @@ export class Renderer implements Scope {
   }
 
   lookup(name: string, path: Path): Operand {
-    if (!this.#isResult(name)) return this.#noteAwaited(this.#variable(name, path));
+    if (!this.isResult(name)) return this.#noteAwaited(this.#variable(name, path));
     const { results, variables } = this.#context;
     if (results.isOutput(name, path)) return this.#noteAwaited(results.output(name, path, variables));
     const { reference, declared } = results.resolve(name, path);
@@ -336,7 +336,7 @@ export class Renderer implements Scope {
   #defer(text: string, template: Template): Rendered {
     const { variables, results } = this.#context;
     const [from, iter] = [this.#unknown.length, this.#iter];
-    const has = (name: string) => this.#isResult(name);
+    const has = (name: string) => this.isResult(name);
     const isOutput = (name: string, path: Path) => has(name) && results.isOutput(name, path);
     const [outputs, declared]: [Rendered[], string[]] = [[], []];
     const visit: Scope['lookup'] = (name, path) => {
@@ -365,7 +365,7 @@ export class Renderer implements Scope {
     });
   }
 
-  #isResult(name: string): boolean {
+  isResult(name: string): boolean {
     return name === 'steps' || (!this.#context.variables.has(name) && this.#context.results.has(name));
   }
 

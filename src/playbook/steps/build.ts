@@ -6,6 +6,7 @@ import { display, lazily, omit, scalarText, type ValueObject } from '../../core/
 import { tighten } from '../modules/use-step.ts';
 import { Positions, type RenderedTool } from '../render/positions.ts';
 import { Renderer } from '../render/render.ts';
+import { readUntil } from '../render/until.ts';
 import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
 import { PROVIDERS, withDefaults } from '../syntax/keys.ts';
@@ -132,6 +133,7 @@ export class StepBuilder {
     const { parts, writtenAs } = expand(rendered, chosen, renderer, input);
     this.#count += Math.max(1, parts.length);
     const fields = fieldsOf(tool, catalogue.provider, renderer);
+    const until = untilOf(entry, chosen, renderer);
     const shared = {
       name: entry.name,
       index: 0,
@@ -143,6 +145,7 @@ export class StepBuilder {
       guard,
       ...(secrets && { secrets }),
       ...fields,
+      ...(until && { until }),
       ...(scope && tighten(scope.safeguards, fields, tool, findings)),
       ...readModifiers(tool, action, renderer),
       ...(renderer.usesDeclared ? { inputWithReferences: withReferences(entry, iteration, chosen) } : {}),
@@ -190,6 +193,15 @@ function readInput(
   renderer.isDry = false;
   for (const { isWritten } of read.secrets?.values() ?? []) if (isWritten) variables.noteWrittenSecret();
   return read;
+}
+
+function untilOf({ written, context, address }: WorkflowEntry, { tool, action }: ChosenTool, renderer: Renderer) {
+  const node = child(tool, 'until') ?? child(written.node, 'until');
+  if (node === null) return undefined;
+  if (action.kind === 'ensure') return readUntil(node, context, renderer);
+  const hint = 'give it to the `ensure` step of the resource';
+  context.findings.add('UNKNOWN_KEY', `${action.name} takes no "until".`, node, { hint, address });
+  return undefined;
 }
 
 function guardOf({ written: { name, node, tool }, context: { guards, findings } }: WorkflowEntry): GuardSpec | null {

@@ -65,6 +65,11 @@ export const ROOT_KEYS = {
   ),
 } satisfies KeyTable;
 
+const UNTIL = optional(
+  ANYTHING,
+  'For `ensure` steps: a condition on the live `resource`. `apply` waits until it holds, and so do the steps that need this one: `"{{ resource.status.isStable }}"`.',
+);
+
 export const STEP_KEYS = {
   step: required(STEP_NAME, 'a name that is unique in the playbook.'),
   desc: optional(ANYTHING, 'A description that the plan shows with the step.'),
@@ -82,6 +87,7 @@ export const STEP_KEYS = {
   ),
   loop: optional(COLLECTION, 'Repeats the step for each element of a list or map. A list of loops nests them.'),
   timeout: optional(DURATION, 'The time limit of the step. A `timeout` under `tool` wins over it.'),
+  until: UNTIL,
   spec: optional(
     MAPPING,
     "For NoETL's playbooks: `policy.admit` has rules that decide whether the step runs, and `next_mode` says whether one or all steps of `next` follow.",
@@ -163,6 +169,7 @@ export const TOOL_KEYS = {
   ),
   resource_id: optional(NAME, 'Yandex: the id of an existing resource that the step should adopt.'),
   timeout: optional(DURATION, 'The time limit of the step, such as `30s` or `5m`.'),
+  until: UNTIL,
   poll: optional(
     POLL,
     'How often and how long `apply` polls a long-running operation. By default it waits up to two hours: `{ max_attempts: 30, interval_ms: 2000, max_wait_secs: 120 }`.',
@@ -205,7 +212,7 @@ export function takesKey(provider: string, key: string): boolean {
 }
 
 export const DEFAULTS_KEYS = {
-  ...omit<Key>(TOOL_KEYS, ['kind', ...MODIFIER_KEYS]),
+  ...omit<Key>(TOOL_KEYS, ['kind', 'until', ...MODIFIER_KEYS]),
   prune: optional(FLAG, '`true` deletes the resources that the stack owns and no playbook declares any more.'),
 } satisfies KeyTable;
 

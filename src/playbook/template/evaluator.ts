@@ -10,7 +10,7 @@ import { filterNamed, ternaryBranches } from './filters.ts';
 import { asWritten, type Known } from './known.ts';
 import { exact, numberOf, operatorNamed, toText, truthy, typeName } from './operators.ts';
 import { SkippedResult } from './passed.ts';
-import { follow, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
+import { follow, Lacking, Missing, type Path, type Segment, withPaidHint } from './paths.ts';
 import { awaitedBy, isPending, NeedsResult } from './pending.ts';
 import {
   derive,
@@ -137,6 +137,7 @@ type Of<K extends Expression['kind']> = Extract<Expression, { readonly kind: K }
 
 export function defined(operand: Operand): Rendered {
   if (!(operand instanceof Missing)) return operand;
+  if (operand instanceof Lacking) return false;
   const hint = operand.hint() ?? 'use `| default(...)` if the value is optional';
   throw new TemplateError('TEMPLATE_UNDEFINED', `${operand.what}.`, hint, operand.place);
 }

@@ -28,8 +28,12 @@ export class Missing {
   }
 }
 
+/** A member that a live resource lacks. Clouds leave `false` out, so it counts as that wherever a value is needed. */
+export class Lacking extends Missing {}
+
 /** A misspelt key in a loop asks for its hint in each pass. */
 export function withPaidHint(found: Rendered | Missing, budget: Budget): Rendered | Missing {
+  if (found instanceof Lacking) return found;
   return found instanceof Missing ? new Missing(found.what, () => found.hint(budget), found.place) : found;
 }
 

@@ -195,7 +195,13 @@ function derivedOrder({ fields, peers }: KindTraits): KindDefinition['order'] {
 
 export function liveOf(
   kind: string,
-  { id, folder_id: folderId, name, labels }: Omit<BaseRow, 'description'>,
+  {
+    id,
+    folder_id: folderId,
+    name,
+    labels,
+    status,
+  }: Omit<BaseRow, 'description'> & { readonly status?: string | undefined },
   own: Partial<Live>,
 ): Live {
   return {
@@ -216,6 +222,7 @@ export function liveOf(
     isDeleted: false,
     deletionObstacle: null,
     ...own,
+    ...(own.status === UNKNOWN_STATUS && status && !status.endsWith('UNSPECIFIED') && { unknownStatus: status }),
     fields: { name, ...own.fields },
   };
 }

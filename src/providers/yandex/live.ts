@@ -19,6 +19,8 @@ export interface Live {
   readonly folderId: string;
   readonly name: string;
   readonly status: string;
+  /** The cloud's word, if it is none of the kind's statuses. */
+  readonly unknownStatus?: string;
   /** Only clusters have one. */
   readonly health?: string;
   readonly zoneId: string | null;

@@ -1,6 +1,7 @@
-// The statuses in which a resource does not work.
-import { diagnostic } from '../../core/diagnostics.ts';
+// The statuses in which a resource is not ready.
+import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
 import type { PresentObservation } from '../../core/steps/resource.ts';
+import { withReadiness } from '../kit/readiness.ts';
 import type { Live } from './live.ts';
 
 /** No update helps in these statuses, so they block the step. The text says what does help. */
@@ -22,18 +23,31 @@ const UNHEALTHY = ['DEAD', 'DEGRADED', 'UNHEALTHY'];
 /** Somebody has stopped or disabled the resource. `INACTIVE` is also a balancer without listeners or targets. */
 const HALTED = ['STOPPING', 'STOPPED', 'SUSPENDED', 'PAUSED', 'INACTIVE'];
 
-export function withStatus(seen: PresentObservation, { status, health = '' }: Live): PresentObservation {
-  if (HALTED.includes(status)) return { ...seen, halted: `Its status is ${status}.` };
+const IN_PROGRESS = ['CREATING', 'PROVISIONING', 'STARTING', 'RESTARTING', 'UPDATING', 'RECONCILING'];
+
+/** The readiness of a resource of any kind. Undefined if it is ready. */
+export function readinessOf(live: Live): Readiness | undefined {
+  const { health = '', unknownStatus } = live;
+  const status = unknownStatus ?? live.status;
+  const reason = `Its status is ${status}.`;
+  if (HALTED.includes(status)) return { kind: 'halted', reason };
+  if (IN_PROGRESS.includes(status)) return { kind: 'in_progress', reason };
+  if (status === 'VALIDATING')
+    return {
+      kind: 'waiting',
+      reason,
+      hint: "Yandex Cloud issues the certificate once the domain's challenge record is set.",
+    };
   const isUnhealthy = status === 'RUNNING' && UNHEALTHY.includes(health);
   const hint = isUnhealthy ? "Look at the cluster's hosts and logs." : (FAILED[status] ?? AILING[status]);
-  if (hint === undefined) return seen;
-  const reason = `Yandex Cloud reports a failure: its ${isUnhealthy ? `health is ${health}` : `status is ${status}`}.`;
-  const warning = diagnostic('FAILED_STATE', reason, { hint });
-  const warned = { ...seen, warnings: [...seen.warnings, warning] };
-  if (FAILED[status] === undefined) return warned;
-  return {
-    ...warned,
-    failure: { reason, isRepairable: false },
-    blockers: [...seen.blockers, { ...warning, severity: 'error' }],
-  };
+  if (hint === undefined) return unknownStatus === undefined ? undefined : { kind: 'unknown', reason };
+  const failure = `Yandex Cloud reports a failure: its ${isUnhealthy ? `health is ${health}` : `status is ${status}`}.`;
+  return { kind: FAILED[status] === undefined ? 'ailing' : 'failed', reason: failure, hint };
+}
+
+export function withStatus(seen: PresentObservation, live: Live): PresentObservation {
+  const readiness = readinessOf(live);
+  if (readiness?.kind !== 'failed') return withReadiness(seen, readiness);
+  const errors = readinessWarnings(readiness).map((warning) => ({ ...warning, severity: 'error' as const }));
+  return withReadiness({ ...seen, blockers: [...seen.blockers, ...errors] }, readiness);
 }

@@ -1,13 +1,18 @@
 import { type Code, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Observation } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
 import { hasOtherMark } from '../../ownership/identity.ts';
+import { unmetCondition } from '../../plan/decide/until.ts';
 
 /** The warnings of a read that say that the resource does not work. Each makes it `modified`. */
 const FAULTS: readonly string[] = ['FAILED_STATE', 'ENTRY_LOST', 'BILLING_CLOSED', 'BILLING_DISABLED'] satisfies Code[];
 
 /** The other warnings that are about the resource, and not about a write. */
 const REMARKS: readonly string[] = [
+  'NOT_READY',
+  'ACTION_NEEDED',
+  'STATE_UNKNOWN',
   'FIELD_DROPPED',
   'FIELD_MOVED',
   'ADDRESS_LOST',
@@ -29,10 +34,12 @@ interface Checked {
   readonly owned: Owned | null;
 }
 
-export function remarksOn({ urn, step, owned }: Checked, seen: Observation): readonly Diagnostic[] {
+export function remarksOn({ urn, step, owned }: Checked, seen: Observation, declaredBy?: Step): readonly Diagnostic[] {
   if (seen.kind !== 'present') return [];
   const remarks = seen.warnings.filter(({ code }) => FAULTS.includes(code) || REMARKS.includes(code));
-  if (seen.halted !== undefined) remarks.push(diagnostic('OUT_OF_SERVICE', seen.halted));
+  if (seen.readiness?.kind === 'halted') remarks.push(diagnostic('OUT_OF_SERVICE', seen.readiness.reason));
+  const unmet = declaredBy && unmetCondition(declaredBy, seen.resource, () => undefined);
+  if (unmet) remarks.push({ ...unmet, severity: 'warning' });
   if (hasOtherMark(owned ?? undefined, seen)) remarks.push(MADE_AGAIN);
   return remarks.map((remark) => ({ ...remark, urn, address: step }));
 }

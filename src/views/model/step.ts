@@ -7,6 +7,7 @@ import {
   type Verdict,
 } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
+import { pendingWords } from '../../core/steps/readiness.ts';
 import { type JsonObject, jsonEquals, omit } from '../../core/values/value.ts';
 import { shellCommand } from '../shell.ts';
 import { escapeText } from '../text.ts';
@@ -74,7 +75,8 @@ export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: Plan
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
   if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
   if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
-  return diagnostics.some(isAboutIdleEdit) ? 'edited without effect' : null;
+  if (diagnostics.some(isAboutIdleEdit)) return 'edited without effect';
+  return diagnostics.map(pendingWords).find((words) => words !== undefined) ?? null;
 }
 
 function isAboutIdleEdit({ code, severity }: Diagnostic): boolean {

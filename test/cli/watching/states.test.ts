@@ -88,6 +88,7 @@ describe('on Yandex', () => {
     ['kms symmetric-key', { status: 'INACTIVE' }, 0, 'OUT_OF_SERVICE'],
   ])('drift tells of a %s with %j, which blocks no plan', async (words, members, code, warning) => {
     const cloud = await standing();
+    setMembers(cloud, CERTIFICATE, { status: 'ISSUED' });
     setMembers(cloud, words, members);
     expect(await drift(cloud)).toMatchObject({ code, diagnostics: [{ code: warning }] });
     expect(await changes(cloud)).toEqual({});

@@ -232,12 +232,8 @@ describe('a definite failure:', () => {
   it('a dependency that is not ready, or not ours any more', async () => {
     const cloud = await cloudOf();
     await run(cloud, gateway().slice(0, -1));
-    cloud.fake.addFaults({
-      match: 'compute disk get',
-      action: { kind: 'patch', set: { status: 'CREATING' } },
-      times: 1,
-    });
-    expect(whyOf(await run(cloud, gateway()), 'instance')).toMatch(/BLOCKED.*CREATING/);
+    cloud.fake.addFaults({ match: 'compute disk get', action: { kind: 'patch', set: { status: 'ERROR' } }, times: 1 });
+    expect(whyOf(await run(cloud, gateway()), 'instance')).toMatch(/BLOCKED.*ERROR/);
     cloud.fake.clearFaults();
     cloud.fake.addFaults({ match: 'vpc subnet get', action: { kind: 'patch', set: { labels: null } } });
     expect(whyOf(await run(cloud, gateway()), 'instance')).toContain('NOT_OURS');

@@ -106,7 +106,7 @@ function stepSchema(nested: Schemas): JsonSchema {
   const rules = [
     ref('input'),
     alone('tool', 'use', ...Object.keys(SHORT_KEYS)),
-    alone('use', ...Object.keys(omit(SHORT_KEYS, USE_KEYS))),
+    alone('use', 'until', ...Object.keys(omit(SHORT_KEYS, USE_KEYS))),
     ...[...shipped].map(([name, inputs]) => when(has('use', { const: name }), where('with', inputs))),
   ];
   return {

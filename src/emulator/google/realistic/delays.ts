@@ -46,6 +46,7 @@ export const LAG = {
   grant: (resource: string, role: string, member: string) => `grant ${resource} ${role} ${member}`,
   /** The operation that creates the stored resource still runs. */
   creating: (key: string) => `creating ${key}`,
+  updating: (key: string) => `updating ${key}`,
   /** Service Networking has been asked for a connection in the project. */
   connected: (project: string) => `connected ${project}`,
   /** A former Cloud Run template still has sessions in the database. */

@@ -33,7 +33,9 @@ export function answerWrite(request: StoreRequest, write: Write, change: () => J
     doneMetadata: { target: request.name, targetId: stored(request)?.['id'] ?? null },
     ...(request.query['requestId'] && { requestId: request.query['requestId'] }),
   };
-  if (write === 'c') startLag(world, LAG.creating(storeKey(request)), seconds);
+  const busySeconds = seconds + (operation.error === undefined ? (world.knobs.readySeconds ?? 0) : 0);
+  if (write === 'c') startLag(world, LAG.creating(storeKey(request)), busySeconds);
+  if (write === 'u' && statesOf(request)?.updating) startLag(world, LAG.updating(storeKey(request)), busySeconds);
   keepOperation(world, operation);
   log(operation.error?.code ?? 0);
   return show(operation, request);

@@ -63,6 +63,8 @@ function lagging(answer: Json, called: string, request: StoreRequest): Json {
   if (!isObject(answer)) return answer;
   if (called === 'get' && isLagging(world, LAG.creating(storeKey(request))))
     return { ...answer, ...statesOf(request)?.creating };
+  if (called === 'get' && isLagging(world, LAG.updating(storeKey(request))))
+    return { ...answer, ...statesOf(request)?.updating };
   if (kindOf(request) !== 'iam.serviceAccounts') return answer;
   if (called === 'create') startAccountLags(world, String(answer['email']));
   if (called !== 'list') return answer;

@@ -6,6 +6,8 @@ import { kindOf, type StoreRequest } from './request.ts';
 interface States {
   /** Shown while the create's operation runs, in the realistic mode. */
   readonly creating?: JsonObject;
+  /** The same for an update. */
+  readonly updating?: JsonObject;
   readonly failed: (message: string, wasCreated: boolean) => JsonObject;
   readonly isFailed: (live: JsonObject) => boolean;
   /** After an update of a failed resource has succeeded. */
@@ -20,8 +22,11 @@ const GENERIC: States = {
   repaired: { state: 'ACTIVE' },
 };
 
+const RECONCILING = { reconciling: true, terminalCondition: { type: 'Ready', state: 'CONDITION_RECONCILING' } };
+
 const CLOUD_RUN: States = {
-  creating: { reconciling: true, terminalCondition: { type: 'Ready', state: 'CONDITION_RECONCILING' } },
+  creating: RECONCILING,
+  updating: RECONCILING,
   failed: (message) => ({ terminalCondition: { type: 'Ready', state: 'CONDITION_FAILED', message } }),
   isFailed: (live) => objectAt(live, 'terminalCondition')?.['state'] === 'CONDITION_FAILED',
   repaired: { terminalCondition: { type: 'Ready', state: 'CONDITION_SUCCEEDED' } },
@@ -29,6 +34,7 @@ const CLOUD_RUN: States = {
 
 const gke = (afterUpdate: string): States => ({
   creating: { status: 'PROVISIONING' },
+  updating: { status: 'RECONCILING' },
   failed: (statusMessage, wasCreated) => ({ status: wasCreated ? 'ERROR' : afterUpdate, statusMessage }),
   isFailed: ({ status }) => status === 'ERROR' || status === afterUpdate,
   repaired: { status: 'RUNNING', statusMessage: undefined },
@@ -37,6 +43,7 @@ const gke = (afterUpdate: string): States => ({
 });
 
 const DISK: States = {
+  creating: { status: 'CREATING' },
   failed: () => ({ status: 'FAILED' }),
   isFailed: ({ status }) => status === 'FAILED',
   repaired: { status: 'READY' },
@@ -47,14 +54,26 @@ const STATES: Readonly<Record<string, States>> = {
   'run.services': CLOUD_RUN,
   'run.jobs': CLOUD_RUN,
   'run.workerPools': CLOUD_RUN,
+  'run.executions': {
+    ...GENERIC,
+    creating: {
+      reconciling: true,
+      runningCount: 1,
+      succeededCount: undefined,
+      failedCount: undefined,
+      completionTime: undefined,
+      conditions: [{ type: 'Completed', state: 'CONDITION_RECONCILING' }],
+    },
+  },
   'container.clusters': gke('DEGRADED'),
   'container.nodePools': gke('RUNNING_WITH_ERROR'),
   'compute.disks': DISK,
-  'compute.images': DISK,
+  'compute.images': { ...DISK, creating: { status: 'PENDING' } },
   'compute.snapshots': DISK,
   'cloudfunctions.functions': {
     ...GENERIC,
     creating: { state: 'DEPLOYING' },
+    updating: { state: 'DEPLOYING' },
     failed: (message) => ({ state: 'FAILED', stateMessages: [{ severity: 'ERROR', type: 'DeployFailed', message }] }),
     repaired: { state: 'ACTIVE', stateMessages: undefined },
   },
@@ -71,6 +90,7 @@ const STATES: Readonly<Record<string, States>> = {
   // Redis has no state FAILED.
   'redis.instances': {
     creating: { state: 'CREATING' },
+    updating: { state: 'UPDATING' },
     failed: (statusMessage) => ({ state: 'REPAIRING', statusMessage }),
     isFailed: ({ state }) => state === 'REPAIRING',
     repaired: { state: 'READY', statusMessage: undefined },

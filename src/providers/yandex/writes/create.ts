@@ -10,6 +10,7 @@ import { hasLabels, NONCE_LABEL, ownershipLabels, SPEC_LABEL, standingOf } from 
 import { resourceOf } from '../results.ts';
 import { isInOtherZone, Search } from '../search.ts';
 import { specOf } from '../spec.ts';
+import { readinessOf } from '../statuses.ts';
 import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
 import { createWords } from '../yc/commands.ts';
 import { openReads, readOne } from '../yc/reads.ts';
@@ -46,6 +47,7 @@ function done({ definition, operation }: Write, live: Live, warnings: readonly D
     kind: 'done',
     id: live.id,
     resource: resourceOf(live),
+    readiness: readinessOf(live),
     warnings,
     undeclared,
     creationMark: live.creationMark,
@@ -105,12 +107,16 @@ export async function checkDependencies(write: Write): Promise<string> {
 }
 
 async function readUsable(
-  { yc, owner, operation: { desired } }: Write,
+  write: Write,
   kind: KindDefinition,
   { id, logicalId }: { readonly id: string; readonly logicalId: string },
 ): Promise<Live> {
+  const { yc, owner } = write;
+  const { desired } = write.operation;
   const subject = `The ${kind.noun} ${id} that it needs`;
-  const live = await readOne(yc, kind, id, { subject });
+  const read = () => readOne(yc, kind, id, { subject });
+  // A read may still show a status in progress after the operation has answered a ready resource.
+  const live = await (kind.readyStatus === undefined ? read() : write.whenIdle(read));
   if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')
     throw failure(
       'NOT_OURS',

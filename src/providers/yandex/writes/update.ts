@@ -9,6 +9,7 @@ import type { Words } from '../model.ts';
 import { mayManage } from '../ownership.ts';
 import { resourceOf } from '../results.ts';
 import { specOf } from '../spec.ts';
+import { readinessOf } from '../statuses.ts';
 import { completionWords, setAfterCreate, updateWords } from '../yc/commands.ts';
 import { readWhole } from '../yc/reads.ts';
 import type { Write } from './write.ts';
@@ -33,7 +34,8 @@ export async function update(write: Write): Promise<WriteResult> {
     const actual = withPlannedFields(planned.change, seen(live).change);
     return updateWords(declaration, desired, { ...live, restarts, actual });
   };
-  if (commandsFrom(before).length === 0 && !write.isResumed) return { kind: 'noop', id, resource: resourceOf(before) };
+  if (commandsFrom(before).length === 0 && !write.isResumed)
+    return { kind: 'noop', id, resource: resourceOf(before), readiness: readinessOf(before) };
 
   const answered = await sendAll(write, before, commandsFrom, async (live) => {
     try {
@@ -54,6 +56,7 @@ export async function update(write: Write): Promise<WriteResult> {
     kind: 'done',
     id,
     resource: resourceOf(after),
+    readiness: readinessOf(after),
     warnings: [],
     undeclared: undeclaredOf({ ...after, metadata }),
   };

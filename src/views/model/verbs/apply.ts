@@ -6,6 +6,7 @@ import {
   type Outcome,
   summarizeOutcomes,
 } from '../../../core/documents/plan.ts';
+import { pendingWords } from '../../../core/steps/readiness.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
@@ -70,9 +71,11 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     diagnostics: report.diagnostics,
     summary:
       verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps) +
+      pendingSentence(report.steps) +
       otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed'),
     closing: [
       ...stackLines(report, (own) => outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) })),
+      ...(options.verbose ? [] : unlistedWaits(report.steps)),
       ...preflightSummary(report.steps),
       ...(report.head === null ? [] : [`Log head: ${escapeText(report.head)}`]),
       ...heldLines(steps, listed, options),
@@ -82,6 +85,28 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...deferredLines(report, options),
     ],
   });
+}
+
+/** The warnings of the steps that have ended well, and whose resources are not in effect. */
+function waitsOf({ outcome, diagnostics }: AppliedStep): readonly Diagnostic[] {
+  const isInPlace = outcome === 'changed' || outcome === 'noop' || outcome === 'adopted';
+  return isInPlace ? diagnostics.filter((one) => pendingWords(one) ?? one.code === 'FAILED_STATE') : [];
+}
+
+function pendingSentence(steps: readonly AppliedStep[]): string {
+  const named = steps.flatMap((step) =>
+    waitsOf(step)
+      .slice(0, 1)
+      .map((one) => `${step.address} (${pendingWords(one) ?? 'in a failed state'})`),
+  );
+  return named.length === 0 ? '' : escapeText(` Still open: ${named.join(', ')}.`);
+}
+
+/** The report does not list an unchanged step, so these lines say what it waits for. */
+function unlistedWaits(steps: readonly AppliedStep[]): readonly Line[] {
+  return steps
+    .filter(({ outcome }) => outcome === 'noop')
+    .flatMap((step) => waitsOf(step).map(({ detail }) => ({ warning: escapeText(`${step.address}: ${detail}`) })));
 }
 
 /** A step's line while the apply goes on. Its diagnostics wait for the report. */

@@ -2,6 +2,7 @@ import { ranked } from '../../../core/changes/dangers.ts';
 import { countEach, VERDICTS, type Verdict } from '../../../core/documents/plan.ts';
 import { type DriftEntry, type DriftReport, driftGaps, hasDrift } from '../../../core/documents/reports.ts';
 import { groupBy } from '../../../core/graph.ts';
+import { pendingWords } from '../../../core/steps/readiness.ts';
 import { escapeText, nonZero } from '../../text.ts';
 import { verdictLine } from '../all-clear.ts';
 import { authorTexts } from '../authors.ts';
@@ -134,7 +135,10 @@ function ignoredTexts({ drift, ignored, ignored_fields }: DriftEntry): readonly 
 }
 
 /** `2 in sync, 1 missing`. */
-function driftCounts({ summary, undeclared, resources, grants = [], violations = [] }: DriftReport): string {
+function driftCounts(report: DriftReport): string {
+  const { summary, undeclared, resources, grants = [], violations = [] } = report;
+  const urns = new Set(resources.map(({ urn }) => urn));
+  const unready = report.diagnostics.filter((one) => pendingWords(one) !== undefined && urns.has(one.urn ?? ''));
   const broken = violations.filter(({ exempted }) => exempted === null).length;
   const withDropped = resources.filter(({ dropped = [] }) => dropped.length > 0).length;
   const { in_sync, missing, modified, untracked, not_managed, unchecked, ignored } = summary;
@@ -145,6 +149,7 @@ function driftCounts({ summary, undeclared, resources, grants = [], violations =
     'no longer declared': undeclared.length,
     'with harmless undeclared changes': resources.filter((item) => groupOf(item) === 'unmanaged_fields').length,
     'with dropped fields': withDropped,
+    'not known to be ready': new Set(unready.map(({ urn }) => urn)).size,
     [`unrecorded ${grants.length === 1 ? 'grant' : 'grants'}`]: grants.length,
     [`policy ${broken === 1 ? 'violation' : 'violations'}`]: broken,
     'exempt from a policy': violations.length - broken,

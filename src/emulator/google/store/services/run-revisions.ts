@@ -49,7 +49,7 @@ function troubleWith({ field, secret, version }: SecretUse, account: string, req
 }
 
 /** Cloud Run checks once, when it deploys, that the template's account can read its secrets. */
-function secretTrouble(template: JsonObject, request: StoreRequest): string | undefined {
+export function secretTrouble(template: JsonObject, request: StoreRequest): string | undefined {
   if (!request.world.knobs.realistic) return undefined;
   const standard = `${ownerNumber(request.world, request.name)}-compute@developer.gserviceaccount.com`;
   const account = stringAt(template, 'serviceAccount') ?? standard;
@@ -57,7 +57,7 @@ function secretTrouble(template: JsonObject, request: StoreRequest): string | un
   return troubles.length === 0 ? undefined : troubles.join('\n');
 }
 
-function failing(message: string): Deployment {
+export function failing(message: string): Deployment {
   const terminalCondition = {
     type: 'Ready',
     state: 'CONDITION_FAILED',
@@ -67,18 +67,13 @@ function failing(message: string): Deployment {
   return { error: { code: 9, message }, fields: { terminalCondition } };
 }
 
-export function deployJob(job: JsonObject, _: JsonObject | undefined, request: StoreRequest): Deployment {
-  const trouble = secretTrouble(objectAt(objectAt(job, 'template') ?? {}, 'template') ?? {}, request);
-  return trouble === undefined ? {} : failing(trouble);
-}
-
 /** Only a changed template or `forceNewRevision` makes a revision. Without one, a failed service stays failed. */
 export function deployService(service: JsonObject, before: JsonObject | undefined, request: StoreRequest): Deployment {
-  if (!request.world.knobs.realistic) return {};
   const template = objectAt(service, 'template') ?? {};
   const isSame = before !== undefined && isDeepStrictEqual(template, before['template']);
   if (isSame && request.query['forceNewRevision'] !== 'true') {
     const { terminalCondition, latestCreatedRevision, latestReadyRevision } = before;
+    if (!request.world.knobs.realistic) return { fields: { latestCreatedRevision, latestReadyRevision } };
     const fields = { terminalCondition, latestCreatedRevision, latestReadyRevision };
     if (valueAt(before, 'terminalCondition.state') !== 'CONDITION_FAILED') return { fields };
     return { error: { code: 9, message: String(valueAt(before, 'terminalCondition.message')) }, fields };

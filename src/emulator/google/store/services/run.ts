@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Json, type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
+import { type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
 import { leaveTraces, reserveAddresses } from '../../realistic/run-traces.ts';
 import { ApiError } from '../../wire/errors.ts';
 import { merge, refusal, valueAt } from '../fields.ts';
-import { about, type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, stored } from '../request.ts';
-import { saveNew, update } from '../resources.ts';
-import { deployJob, deployService } from './run-revisions.ts';
+import { type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, stored } from '../request.ts';
+import { update } from '../resources.ts';
+import { deployJob, execute, keptExecutions } from './run-executions.ts';
+import { deployService } from './run-revisions.ts';
 
 function defaults(_: JsonObject, { world }: StoreRequest): JsonObject {
   return {
@@ -106,27 +107,6 @@ const SERVICES: Habits = {
   },
 };
 
-function executed(job: JsonObject, suffix: Json): JsonObject {
-  const name = `${String(job['name']).split('/').at(-1)}-${suffix}`;
-  return { executionCount: Number(job['executionCount'] ?? 0) + 1, latestCreatedExecution: { name } };
-}
-
-/** A new token starts an execution that is named after it, so no token works twice. */
-function startedByToken(job: JsonObject, request: StoreRequest): JsonObject {
-  const live = stored(request) ?? {};
-  const tokenOf = (one: JsonObject) => one['startExecutionToken'] || one['runExecutionToken'];
-  const token = tokenOf(job);
-  if (!token || token === tokenOf(live)) {
-    const { executionCount, latestCreatedExecution } = { ...live, ...job };
-    return { executionCount, latestCreatedExecution };
-  }
-  const execution = about(request, `${request.name}/executions/${request.id}-${token}`, {});
-  if (stored(execution) !== undefined)
-    throw new ApiError('ALREADY_EXISTS', `Resource '${request.id}-${token}' already exists.`);
-  saveNew(execution, {});
-  return executed({ ...live, ...job }, token);
-}
-
 const DOMAIN_MAPPINGS: Habits = {
   operations: '',
   names: 'none',
@@ -151,12 +131,12 @@ export const CLOUD_RUN: Host = {
         ...defaults(job, request),
         template: { taskCount: 1, template: { maxRetries: 3, timeout: '600s' } },
       }),
-      rewrites: (job, request) => ({ ...nextGeneration(job, request), ...startedByToken(job, request) }),
+      rewrites: (job, request) => ({ ...nextGeneration(job, request), ...keptExecutions(job, request) }),
       deploy: deployJob,
       setters: {
         // A job that is run in another way forgets its token.
-        run: (job, { world }) => ({
-          ...executed(job, world.nextOperationNumber()),
+        run: (job, request) => ({
+          ...execute(job, String(request.world.nextOperationNumber()), request),
           startExecutionToken: null,
           runExecutionToken: null,
         }),

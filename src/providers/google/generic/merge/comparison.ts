@@ -19,6 +19,7 @@ import {
   omit,
   textAt,
 } from '../../../../core/values/value.ts';
+import { withReadiness } from '../../../kit/readiness.ts';
 import { found } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
@@ -28,8 +29,9 @@ import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
 import { MODIFIER, REVISION, type Resource } from '../model/resource.ts';
 import { type Copies, deployableSources } from '../read/copies.ts';
-import { failureOf, haltOf, repairFields } from '../read/failed-state.ts';
+import { readExecution } from '../read/execution.ts';
 import { type Lookups, withLookups } from '../read/lookups.ts';
+import { readinessOf, repairFields } from '../read/readiness.ts';
 import { remarksOn } from '../read/remarks.ts';
 import type { DeclaredSecrets } from '../secrets/declared-secrets.ts';
 import { concealer } from '../secrets/live-secrets.ts';
@@ -82,8 +84,12 @@ export async function compareLive(
   mergeHistory: MergeHistory,
   reads: Reads,
 ): Promise<ComparedResource> {
+  const execution = await readExecution(resource, live, reads);
   const { input, merged, former } = await withLookups(resource, reads, (lookupsFor) => {
-    const input = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
+    const read = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
+    // A token that has its execution is spent, also if the playbook has had other tokens since.
+    const isSpent = execution?.exists === true && read.applied !== undefined;
+    const input = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
     return { input, merged: merge(input), former: mergeFormerFields(resource, input) };
   });
   const besides = keysBesideFields(resource, { input, merged }, mergeHistory);
@@ -129,11 +135,11 @@ export async function compareLive(
       ...(hasNewRevision && redeployed.length > 0 ? [] : (unsent?.remarks ?? [])),
     ],
     blockers,
-    ...failureOf(resource, live.body),
-    ...haltOf(resource, live.body),
   });
+  const isStarted = execution !== null && (execution.exists || !(execution.field in diff));
+  const circumstances = { changing: Object.keys(diff), execution: isStarted ? execution.readiness : undefined };
   return {
-    ...seen,
+    ...withReadiness(seen, readinessOf(resource, live.body, circumstances)),
     change,
     insteadOfReplacement: insteadOfReplacement(resource),
     undeclared: (desired) => undeclaredFields(input, desired),

@@ -1,9 +1,11 @@
 import type { Hint } from '../../../../core/advice.ts';
+import type { Readiness } from '../../../../core/steps/readiness.ts';
 import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
+import type { Answer } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor } from './calls.ts';
 import type { IssuedSecret } from './issued-secret.ts';
@@ -180,8 +182,27 @@ interface SecretRules {
   readonly issued?: IssuedSecret;
 }
 
-/** States of a live resource: failed, deleted, not yet readable. */
+/** Both lists have top-level fields: those that the step manages, and those that an update is about to change. */
+export type WaitingRule = (
+  live: JsonObject,
+  step: { readonly declared: readonly string[]; readonly changing: readonly string[] },
+) => Readiness | undefined;
+
+/** A field whose value starts an execution. The step is done only when that execution has succeeded. */
+export interface ExecutionRule {
+  readonly token: string;
+  /** The execution's name, which the kind's own `get` can read. */
+  name(resource: string, token: string): string;
+  readiness(name: string, execution: Answer<JsonObject>, resource: JsonObject): Readiness | undefined;
+}
+
+/** States of a live resource: failed, not ready, deleted, not yet readable. */
 interface HealthRules {
+  /** The states that mean something else here than in `read/states.ts`. `RECONCILING` also covers a pending condition. */
+  readonly states?: Readonly<Record<string, 'ready' | 'in_progress' | 'waiting'>>;
+  /** Describes a wait for somebody that no state shows. */
+  readonly waiting?: WaitingRule;
+  readonly execution?: ExecutionRule;
   /** Describes a failed state that the usual `state`, `status` and conditions don't show. */
   readonly failure?: (live: JsonObject) => string | null;
   /** An update of these top-level fields, with these query options, deploys a failed resource again. */

@@ -7,14 +7,12 @@ import { isFreeText } from '../merge/scalars.ts';
 import type { Field } from '../model/field.ts';
 import type { Resource } from '../model/resource.ts';
 import { type Decided, writeOnlyFields } from '../write/edit.ts';
-import { ailmentIn } from './failed-state.ts';
 
 /** The warnings and notes about a live resource. None of them blocks its step. */
 export function remarksOn(resource: Resource, decided: Decided, comparedSecrets: Iterable<string>): Diagnostic[] {
   const { input } = decided;
   const { findings } = decided.merged;
   return [
-    ...failureWarning(ailmentIn(resource, input.live)),
     ...ofKind(findings, 'dropped').flatMap(droppedWarning),
     ...ofKind(findings, 'yielded').flatMap(movedNote),
     ...unlistedWarning(findings),
@@ -86,8 +84,4 @@ function unknownValueWarning(resource: Resource, decided: Decided): Diagnostic[]
     insteadOfReplacement(resource) ??
     'If it will differ, give this resource another name too, or name its step in --replace.';
   return [diagnostic('FIXED_FIELD_UNKNOWN', detail, { hint })];
-}
-
-function failureWarning(reason: string | null): Diagnostic[] {
-  return reason === null ? [] : [diagnostic('FAILED_STATE', reason, { hint: "Look at the resource's logs." })];
 }

@@ -8,7 +8,7 @@ import type { Field } from '../model/field.ts';
 import { filtered } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
 import type { Source } from '../read/copies.ts';
-import { repairFields } from '../read/failed-state.ts';
+import { repairFields } from '../read/readiness.ts';
 
 /** One update, as the merge decided it. update-requests.ts turns it into requests. */
 export interface Edit {

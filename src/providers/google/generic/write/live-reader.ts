@@ -117,7 +117,7 @@ export class LiveReader {
     const change = this.#operation.change === 'delete' ? 'delete' : 'update';
     const failure = now.kind === 'found' && change === 'update' ? now.seen.failure : undefined;
     // A resource that no update repairs is "not ready" for good.
-    if (then !== null && failure?.isRepairable === false) return stillFailed(failure);
+    if (then !== null && failure !== undefined && !failure.isRepairable) return stillFailed(failure);
     if (now.kind === 'missing' && this.#operation.change !== 'update') return { ...before, holder: now.holder ?? {} };
     const departure = departureFrom({ change, observation: then }, now.kind === 'found' ? now.seen : null);
     if (departure === null) return now.kind === 'found' ? now.live : before;

@@ -4,7 +4,7 @@ import { elementChanges, type Slots } from '../model/calls.ts';
 import type { Field } from '../model/field.ts';
 import { guardsOf, type Live, ownWrite, partWrite, pathOf, standardRequest, type Write } from '../model/requests.ts';
 import type { Resource } from '../model/resource.ts';
-import { repairFields } from '../read/failed-state.ts';
+import { repairFields } from '../read/readiness.ts';
 import { type Edit, narrowed, topLevelKeys } from './edit.ts';
 import { isWithin, methodFor, type Route, routedParts } from './routes.ts';
 

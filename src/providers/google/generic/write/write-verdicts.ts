@@ -1,6 +1,7 @@
 import { type Departure, type OwnEffects, staleBecause } from '../../../../core/changes/as-planned.ts';
 import type { Change } from '../../../../core/changes/change.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../../../core/diagnostics.ts';
+import type { Readiness } from '../../../../core/steps/readiness.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { ApiFailure } from '../../transport/client.ts';
@@ -85,8 +86,8 @@ export function notKept(fields: readonly string[]): Diagnostic {
   return diagnostic('VALUE_NOT_KEPT', detail, { hint });
 }
 
-export function stillFailed({ reason }: { readonly reason: string }): Diagnostic {
-  const hint = "Look at the resource's logs, mend the cause, and plan again.";
+export function stillFailed({ reason, isOfExecution, hint: own }: Readiness): Diagnostic {
+  const hint = (isOfExecution && own) || "Look at the resource's logs, mend the cause, and plan again.";
   return diagnostic('FAILED_STATE', reason, { hint, severity: 'error' });
 }
 

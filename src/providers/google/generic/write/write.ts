@@ -99,8 +99,9 @@ class Writer {
       send: (write) => this.#sender.send(write, { name: this.#reader.name, body: {} }),
       read: () => this.#reader.read().then((now) => (now.kind === 'found' ? now.seen : null)),
     });
-    if (result.kind === 'noop') return result;
-    if (result.kind === 'done') return { ...this.#creation(), ...result };
+    const readiness = this.#operation.change === 'delete' ? undefined : this.#reader.lastSeen?.readiness;
+    if (result.kind === 'noop') return { ...result, readiness };
+    if (result.kind === 'done') return { ...this.#creation(), ...result, readiness };
     const { declaration, change, observation } = this.#operation;
     const { done: succeeded, hasFailedOperation } = this.#sender;
     const left = hasFailedOperation && change !== 'delete' ? await this.#reader.read() : null;

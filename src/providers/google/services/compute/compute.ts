@@ -63,7 +63,11 @@ const sameProjects: Same = (declared, live, _resource, _step, numberOf) => {
 };
 
 export const refinement = [
-  refine('compute.images', { deletion: { holdsData: true }, copies: { from: ['rawDisk.source'], isFinal: true } }),
+  refine('compute.images', {
+    health: { states: { PENDING: 'in_progress' } },
+    deletion: { holdsData: true },
+    copies: { from: ['rawDisk.source'], isFinal: true },
+  }),
   refine('compute.instantSnapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.instantSnapshots', { deletion: { holdsData: true } }),
   refine('compute.interconnects', {

@@ -159,6 +159,7 @@ function includesScope(known: Json, scope: Json): boolean {
 }
 
 const machine = refine('compute.instances', {
+  health: { states: { PENDING: 'in_progress' } },
   input: { check: (desired) => [...surplusElements(desired), ...shortNames(desired)] },
   changes: {
     knownInDepth: true,

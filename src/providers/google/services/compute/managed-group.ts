@@ -42,6 +42,9 @@ const manager = refine('compute.instanceGroupManagers', {
   replacement: { contents: [] },
 });
 
-const autoscaler = refine('compute.autoscalers', { changes: { knownInDepth: true } });
+const autoscaler = refine('compute.autoscalers', {
+  health: { states: { PENDING: 'in_progress' } },
+  changes: { knownInDepth: true },
+});
 
 export const refinement = [manager, autoscaler];

@@ -21,6 +21,8 @@ function mappedService(desired: ValueObject): readonly string[] {
 }
 
 export const refinement = refine('run.domainmappings', {
+  // It is not ready until the domain's DNS records are set.
+  health: { states: { RECONCILING: 'waiting' } },
   noun: 'domain mapping',
   order: { uses: mappedService },
   compare: {

@@ -1,5 +1,6 @@
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import type { Revisions } from '../../definition/define-resource.ts';
+import type { WaitingRule } from '../../generic/model/refine.ts';
 
 /** Cloud Run stores a change at once, and serves the last good revision until the new one works. So do functions. */
 export const REVISIONS: Revisions = {
@@ -30,3 +31,27 @@ function pinsEarlier(desired: JsonObject, live: Json | undefined, isOutdated: bo
     .filter(({ type, percent, tag }) => !String(type).endsWith('_TYPE_LATEST') && (percent || tag))
     .some(({ revision }) => revision && String(revision).split('/').at(-1) !== latest);
 }
+
+const SPLITS = [
+  { field: 'traffic', latest: 'TRAFFIC_TARGET_ALLOCATION_TYPE_LATEST', share: 'traffic' },
+  { field: 'instanceSplits', latest: 'INSTANCE_SPLIT_ALLOCATION_TYPE_LATEST', share: 'instances' },
+];
+
+/** The newest revision serves nothing, because somebody has pinned others. A step that declares the split wants that. */
+export const starvedRevision: WaitingRule = (live, { declared, changing }) => {
+  const split = SPLITS.find(({ field }) => field in live && !declared.includes(field) && !changing.includes(field));
+  if (split === undefined) return undefined;
+  const idOf = (name: string) => name.replace(/.*\//, '');
+  const pinned = listOf(live[split.field])
+    .map(objectOf)
+    .filter(({ percent }) => percent)
+    .map((target) => (target['type'] === split.latest ? '' : idOf(textAt(target, 'revision'))));
+  const newest = changing.includes('template') ? '' : idOf(textAt(live, 'latestCreatedRevision'));
+  if (pinned.length === 0 || pinned.includes('') || pinned.includes(newest)) return undefined;
+  const revision = newest === '' ? 'The newest revision' : `The newest revision, ${newest},`;
+  return {
+    kind: 'waiting',
+    reason: `${revision} gets no ${split.share}, because somebody has pinned ${pinned.join(', ')}.`,
+    hint: `To let it serve, declare ${split.field}: [{ type: ${split.latest}, percent: 100 }].`,
+  };
+};

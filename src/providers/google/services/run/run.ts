@@ -5,7 +5,8 @@ import { allowsEach, loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
-import { PINNABLE_REVISIONS } from './revisions.ts';
+import { EXECUTION } from './executions.ts';
+import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
 export const service = describeService('run', {
   product: 'Cloud Run',
@@ -84,7 +85,7 @@ const runService = refine('run.services', {
       within('spec.template.spec.containers.env', ['value', 'valueFrom']),
     ],
   },
-  health: { repair: NEW_REVISION },
+  health: { repair: NEW_REVISION, waiting: starvedRevision },
   update: {
     ...serviceRules.update,
     // Google refuses a changed template under the name of an existing revision.
@@ -110,7 +111,7 @@ const hasRun = (job: JsonObject) => Number(job['executionCount'] ?? 0) > 0 || 'l
 const job = refine('run.jobs', {
   ...jobRules,
   compare: { ...jobRules.compare, commands: { startExecutionToken: hasRun, runExecutionToken: hasRun } },
-  health: { repair: { fields: ['template'] } },
+  health: { repair: { fields: ['template'] }, execution: EXECUTION },
   dangers: {
     'binaryAuthorization.useDefault': protects(),
     'template.template.encryptionKey': protects(),
@@ -120,7 +121,7 @@ const job = refine('run.jobs', {
 
 const workerPool = refine('run.workerPools', {
   copies: { from: [`template.${SOURCE_CODE}`] },
-  health: { repair: NEW_REVISION },
+  health: { repair: NEW_REVISION, waiting: starvedRevision },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': RUNS_AS },
   order: { revisions: PINNABLE_REVISIONS },
 });

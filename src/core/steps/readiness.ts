@@ -1,0 +1,52 @@
+import type { Hint } from '../advice.ts';
+import { type Code, type Diagnostic, diagnostic } from '../diagnostics.ts';
+
+/** Why a live resource is not ready. A ready resource has no such value. Each cloud has one function that gives it. */
+export interface Readiness {
+  /**
+   * - `in_progress`: the cloud is at work, and ends by itself. It is the only kind that `apply` waits for.
+   * - `waiting`: somebody has to act, for example add a DNS record.
+   * - `unknown`: no rule knows the state.
+   * - `halted`: it is stopped or disabled, and no declared field asks for that.
+   * - `ailing`: it does not work, but that may pass, or the remedy may be another step. So no plan is blocked.
+   * - `failed`: it does not work.
+   */
+  readonly kind: 'in_progress' | 'waiting' | 'unknown' | 'halted' | 'ailing' | 'failed';
+  /** One or more sentences. */
+  readonly reason: string;
+  readonly hint?: Hint;
+  /** For `failed`: an update would deploy it again. */
+  readonly isRepairable?: boolean;
+  /** For `failed`: the resource is sound, and a run that the step has started failed. It holds only steps with work. */
+  readonly isOfExecution?: boolean;
+}
+
+const CODES = {
+  in_progress: 'NOT_READY',
+  waiting: 'ACTION_NEEDED',
+  unknown: 'STATE_UNKNOWN',
+  halted: 'OUT_OF_SERVICE',
+  ailing: 'FAILED_STATE',
+  failed: 'FAILED_STATE',
+} as const satisfies Record<Readiness['kind'], Code>;
+
+/** Only `drift` warns of a halted resource, so this leaves it out. */
+export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
+  if (readiness === undefined || readiness.kind === 'halted') return [];
+  return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null })];
+}
+
+export function isAboutReadiness({ code }: Diagnostic): boolean {
+  return Object.values<string>(CODES).includes(code);
+}
+
+const PENDING_WORDS: Readonly<Partial<Record<string, string>>> = {
+  NOT_READY: 'not ready',
+  ACTION_NEEDED: 'waiting for somebody',
+  STATE_UNKNOWN: 'in an unknown state',
+} satisfies Partial<Record<Code, string>>;
+
+/** A report's words for a warning that a resource is not in effect yet. Undefined for any other diagnostic. */
+export function pendingWords({ code, severity }: Diagnostic): string | undefined {
+  return severity === 'warning' ? PENDING_WORDS[code] : undefined;
+}

@@ -1,0 +1,60 @@
+// A job that runs by `runExecutionToken` is done when the execution of that token has succeeded.
+import type { Readiness } from '../../../../core/steps/readiness.ts';
+import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { ExecutionRule } from '../../generic/model/refine.ts';
+import type { Answer } from '../../reads/reads.ts';
+
+type Progress = 'running' | 'failed' | 'succeeded';
+
+const REFERENCED: Readonly<Partial<Record<string, Progress>>> = {
+  EXECUTION_PENDING: 'running',
+  EXECUTION_RUNNING: 'running',
+  EXECUTION_FAILED: 'failed',
+  EXECUTION_CANCELLED: 'failed',
+  EXECUTION_SUCCEEDED: 'succeeded',
+};
+
+const RUN_AGAIN =
+  "Look at the execution's logs and mend the cause. To run the job again, give runExecutionToken a new value.";
+
+const idOf = (name: string) => name.replace(/.*\//, '');
+
+export const EXECUTION: ExecutionRule = {
+  token: 'runExecutionToken',
+  name: (job, token) => `${job}/executions/${idOf(job)}-${token}`,
+  readiness,
+};
+
+function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): Readiness | undefined {
+  const id = idOf(name);
+  const isGone = answer.kind === 'failed' && answer.status === 404;
+  const progress = answer.kind === 'ok' ? progressOf(answer.value) : progressByJob(id, job);
+  if (progress === 'failed')
+    return { kind: 'failed', reason: `The execution ${id} has failed.`, hint: RUN_AGAIN, isOfExecution: true };
+  if (progress === 'running' && !isGone)
+    return { kind: 'in_progress', reason: `The execution ${id} is still running.` };
+  if (isGone) {
+    const hint = 'infra does not repeat it. To run the job again, give runExecutionToken a new value.';
+    return { kind: 'unknown', reason: `Google no longer has the execution ${id}.`, hint };
+  }
+  if (answer.kind === 'ok' || progress === 'succeeded') return undefined;
+  return { kind: 'unknown', reason: `The execution ${id} can't be read. ${answer.why.detail}` };
+}
+
+function progressOf(execution: JsonObject): Progress {
+  const count = (key: string) => Number(execution[key] ?? 0);
+  const completed = listOf(execution['conditions'])
+    .map(objectOf)
+    .find(({ type }) => type === 'Completed');
+  if (completed?.['state'] === 'CONDITION_SUCCEEDED') return 'succeeded';
+  if (completed?.['state'] === 'CONDITION_FAILED') return 'failed';
+  const hasStarted = completed !== undefined || 'startTime' in execution || count('runningCount') > 0;
+  if (!('completionTime' in execution) && (hasStarted || execution['reconciling'] === true)) return 'running';
+  return count('failedCount') + count('cancelledCount') > 0 ? 'failed' : 'succeeded';
+}
+
+/** The job still tells how its newest execution stands. */
+function progressByJob(id: string, job: JsonObject): Progress | undefined {
+  const newest = objectOf(job['latestCreatedExecution']);
+  return idOf(textAt(newest, 'name')) === id ? REFERENCED[textAt(newest, 'completionStatus')] : undefined;
+}

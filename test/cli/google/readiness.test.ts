@@ -1,0 +1,287 @@
+import { describe, expect, it } from 'vitest';
+import { codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
+import { google, type Step } from '../../support/e2e/playbooks.ts';
+import { openRealisticCloud, type RealisticCloud } from '../../support/realistic-cloud.ts';
+
+const P = 'projects/acme-shop';
+const AT = `${P}/locations/europe-west1`;
+const MINUTE = 60_000;
+
+function open(knobs = {}) {
+  const services = ['run', 'redis', 'pubsub', 'compute'].map((name) => `${name}.googleapis.com`);
+  const project = { projectId: 'acme-shop', parent: ORG, services };
+  const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
+  return openRealisticCloud({ knobs, seed: { projects: [{ ...project, billingAccountName }] } });
+}
+
+const write = (cloud: RealisticCloud, ...steps: Step[]) => cloud.write({ defaults: { stack: 'shop' }, steps });
+const needing = (other: string, step: Step): Step => ({ ...step, depends_on: [other] });
+const containers = (tag: string) => ({ containers: [{ image: `shop/app:${tag}` }] });
+const topic = (name: string, labels = {}) =>
+  google(name, 'pubsub.topics.ensure', { name: `${P}/topics/${name}`, labels });
+const cache = (tool = {}) =>
+  google('cache', 'redis.instances.ensure', { name: `${AT}/instances/cache`, tier: 'BASIC', memorySizeGb: 1 }, tool);
+const web = (tag: string, fields = {}) =>
+  google('web', 'run.services.ensure', { name: `${AT}/services/web`, template: containers(tag), ...fields });
+const migrate = (token: string, tag = token, tool = {}) =>
+  google(
+    'migrate',
+    'run.jobs.ensure',
+    { name: `${AT}/jobs/migrate`, runExecutionToken: token, template: { template: containers(tag) } },
+    tool,
+  );
+
+const drift = (cloud: RealisticCloud) => cloud.run(['drift', '--stack', 'shop', 'playbook.yaml']);
+const flat = ({ stdout }: { readonly stdout: string }) => stdout.replace(/\s+/g, ' ');
+
+async function applyAsText(cloud: RealisticCloud) {
+  const { plan } = await cloud.plan();
+  return cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+}
+
+async function timed<T>(cloud: RealisticCloud, work: () => Promise<T>): Promise<T & { minutes: number }> {
+  const started = cloud.clock.now();
+  return { ...(await work()), minutes: (cloud.clock.now() - started) / MINUTE };
+}
+
+describe('a resource in progress', () => {
+  const SLOW = { readySeconds: 3600 };
+
+  it('is awaited after its write, and so are the steps that need it', async () => {
+    const cloud = await open(SLOW);
+    write(cloud, cache(), needing('cache', topic('events')));
+    const applied = await timed(cloud, () => cloud.converge());
+    expectExit(applied, 0);
+    expect(applied.minutes).toBeGreaterThan(60);
+    expect(stepAt(applied.report, 'cache')).toMatchObject({ resource: { state: 'READY' }, diagnostics: [] });
+    expect(cloud.requests.findLastIndex((one) => one.includes('/cache'))).toBeLessThan(
+      cloud.requests.findIndex((one) => one.startsWith('PUT')),
+    );
+  });
+
+  it('outlasts a timeout, is named by plan and drift, and is awaited by the same apply again', async () => {
+    const cloud = await open(SLOW);
+    write(cloud, cache({ timeout: '45m' }));
+    const { plan } = await cloud.plan();
+    const first = await timed(cloud, () => cloud.apply(plan.digest));
+    expectExit(first, 7);
+    expect(first.minutes).toBeCloseTo(45, 0);
+    expect(codesOf(stepAt(first.report, 'cache').diagnostics)).toEqual(['NOT_READY']);
+
+    const planned = flat(await cloud.run(['plan', 'playbook.yaml']));
+    expect(planned).toContain('Its state is CREATING');
+    expect(planned).not.toContain('everything is as');
+    const drifted = await drift(cloud);
+    expectExit(drifted, 0);
+    expect(flat(drifted)).toContain('1 not known to be ready');
+    const idle = await timed(cloud, () => applyAsText(cloud));
+    expect(idle.minutes).toBe(0);
+    expect(flat(idle)).toContain('Still open: cache (not ready)');
+
+    const resumed = await cloud.apply(plan.digest);
+    expectExit(resumed, 0);
+    expect(stepAt(resumed.report, 'cache')).toMatchObject({ resource: { state: 'READY' }, diagnostics: [] });
+  });
+
+  it('is awaited for a step with work that needs it through an unchanged step', async () => {
+    const cloud = await open();
+    write(cloud, web('1'), needing('web', topic('events')));
+    expectExit(await cloud.converge(), 0);
+    await cloud.outOfBand('POST', '/_emulator/knobs', SLOW);
+    await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=description`, { description: 'x' }, 'run');
+    write(cloud, web('1'), needing('web', topic('events')), needing('events', topic('audit')));
+    const applied = await timed(cloud, () => cloud.converge());
+    expectExit(applied, 0);
+    expect(applied.minutes).toBeGreaterThan(60);
+  });
+
+  it('is named by recover', async () => {
+    const cloud = await open(SLOW);
+    write(cloud, cache({ timeout: '5s' }));
+    expectExit(await cloud.converge(), 7);
+    cloud.clock.advance(30 * MINUTE);
+    const recovered = await cloud.run(['recover', 'playbook.yaml', '--format', 'json']);
+    expect(codesOf(JSON.parse(recovered.stdout).diagnostics), recovered.stdout).toContain('NOT_READY');
+  });
+});
+
+it('reports a state that no rule knows, and does not wait for it', async () => {
+  const cloud = await open();
+  write(cloud, topic('events'));
+  expectExit(await cloud.converge(), 0);
+  const body = { name: `${P}/topics/events`, state: 'PONDERING' };
+  cloud.emulator.addFault({ method: 'GET', path: '/topics/events', action: { kind: 'respond', status: 200, body } });
+  write(cloud, topic('events'), needing('events', topic('audit')));
+  const applied = await timed(cloud, () => applyAsText(cloud));
+  expectExit(applied, 0);
+  expect(applied.minutes).toBeLessThan(1);
+  expect(flat(applied)).toContain('events: Its state is PONDERING.');
+});
+
+it('goes on past a certificate that waits for its DNS record, and names it', async () => {
+  const cloud = await open();
+  const input = { name: `${P}/global/sslCertificates/site`, type: 'MANAGED', managed: { domains: ['acme.example'] } };
+  write(cloud, google('site', 'compute.sslCertificates.ensure', input));
+  const applied = await applyAsText(cloud);
+  expectExit(applied, 0);
+  expect(flat(applied)).toContain('Still open: site (waiting for somebody)');
+  expect(codesOf(stepAt((await cloud.plan()).plan, 'site').diagnostics)).toEqual(['ACTION_NEEDED']);
+});
+
+describe('pinned traffic', () => {
+  const traffic = [{ type: 'TRAFFIC_TARGET_ALLOCATION_TYPE_REVISION', revision: 'web-00001-emu', percent: 100 }];
+  const codes = async (cloud: RealisticCloud) => codesOf(stepAt((await cloud.plan()).plan, 'web').diagnostics);
+
+  it('is named as soon as a newer revision is planned, unless the step declares it', async () => {
+    const cloud = await open();
+    write(cloud, web('1'));
+    expectExit(await cloud.converge(), 0);
+    await cloud.outOfBand('PATCH', `/v2/${AT}/services/web?updateMask=traffic`, { traffic }, 'run');
+    cloud.clock.advance(MINUTE);
+    expect(await codes(cloud)).toEqual([]);
+    write(cloud, web('2'));
+    expect(await codes(cloud)).toEqual(['ACTION_NEEDED']);
+    const applied = await applyAsText(cloud);
+    expectExit(applied, 0);
+    expect(flat(applied)).toContain('gets no traffic, because somebody has pinned web-00001-emu');
+    expect(flat(applied)).toContain('Still open: web (waiting for somebody)');
+    expect(flat(await drift(cloud))).toContain('gets no traffic');
+    write(cloud, web('2', { traffic }));
+    expect(await codes(cloud)).toEqual([]);
+  });
+});
+
+describe('a job with runExecutionToken', () => {
+  const release = (token: string, tag = token) => [migrate(token, tag), needing('migrate', web(tag))];
+  const executions = async (cloud: RealisticCloud) => {
+    const listed = await cloud.outOfBand('GET', `/v2/${AT}/jobs/migrate/executions`, undefined, 'run');
+    return (listed as { executions?: unknown[] }).executions?.length ?? 0;
+  };
+
+  async function withFailedMigration() {
+    const cloud = await open();
+    write(cloud, ...release('1'), needing('migrate', topic('events')));
+    expectExit(await cloud.converge(), 0);
+    const action = { kind: 'lroErrorAfter', error: { code: 9, message: 'Exit code 1.' } } as const;
+    cloud.emulator.addFault({ method: 'PATCH', path: '/jobs/migrate', nth: 1, action });
+    write(cloud, ...release('2'), needing('migrate', topic('events')));
+    expectExit(await cloud.converge(), 7);
+    cloud.resetRequests();
+    return cloud;
+  }
+
+  it('blocks the steps with work that need a failed execution, until the token changes', async () => {
+    const cloud = await withFailedMigration();
+    const { plan } = await cloud.plan();
+    expect(Object.fromEntries(plan.steps.map(({ address, change }) => [address, change]))).toEqual({
+      migrate: 'blocked',
+      web: 'blocked',
+      events: 'none',
+    });
+    expect(stepAt(plan, 'migrate').diagnostics).toMatchObject([
+      { detail: 'The execution migrate-2 has failed.', hint: expect.stringContaining('runExecutionToken') },
+    ]);
+    expectExit(await cloud.apply(plan.digest), 5);
+    expectExit(await drift(cloud), 2);
+    write(cloud, ...release('2', '3'));
+    expectExit(await cloud.converge(), 5);
+    expect(cloud.writes).toEqual([]);
+
+    write(cloud, ...release('3'));
+    expectExit(await cloud.converge(), 0);
+    expect(await executions(cloud)).toBe(3);
+  });
+
+  it('stays blocked after somebody has run the job by hand', async () => {
+    const cloud = await withFailedMigration();
+    await cloud.outOfBand('POST', `/v2/${AT}/jobs/migrate:run`, {}, 'run');
+    expect(stepAt((await cloud.plan()).plan, 'web').change).toBe('blocked');
+  });
+
+  it('goes back to a token that has run, and does not run it again', async () => {
+    const cloud = await withFailedMigration();
+    write(cloud, ...release('1'));
+    expectExit(await cloud.converge(), 0);
+    expect(await executions(cloud)).toBe(2);
+    expectExit(await cloud.plan('--detailed-exitcode'), 0);
+  });
+
+  it('awaits an execution that an earlier apply left running', async () => {
+    const cloud = await open({ readySeconds: 600 });
+    write(cloud, migrate('1', '1', { timeout: '1m' }), needing('migrate', topic('events')));
+    expectExit(await cloud.converge(), 7);
+    write(cloud, migrate('1'), needing('migrate', topic('events')));
+    const { plan } = await cloud.plan();
+    expect(stepAt(plan, 'migrate').diagnostics).toMatchObject([
+      { detail: 'The execution migrate-1 is still running.' },
+    ]);
+    const applied = await timed(cloud, () => cloud.apply(plan.digest));
+    expectExit(applied, 0);
+    expect(applied.minutes).toBeGreaterThan(8);
+    expect(await executions(cloud)).toBe(1);
+  });
+
+  it('only names an execution that Google no longer has', async () => {
+    const cloud = await open();
+    write(cloud, ...release('1'));
+    expectExit(await cloud.converge(), 0);
+    await cloud.outOfBand('DELETE', `/v2/${AT}/jobs/migrate/executions/migrate-1`, undefined, 'run');
+    const planned = await cloud.plan('--detailed-exitcode');
+    expectExit(planned, 0);
+    expect(stepAt(planned.plan, 'migrate').diagnostics).toMatchObject([
+      { code: 'STATE_UNKNOWN', detail: 'Google no longer has the execution migrate-1.' },
+    ]);
+  });
+});
+
+describe('until', () => {
+  const until = "{{ resource.labels.open == 'yes' }}";
+  const gate = (tool = {}) => google('gate', 'pubsub.topics.ensure', { name: `${P}/topics/gate` }, { until, ...tool });
+  const openGate = (cloud: RealisticCloud) =>
+    cloud.outOfBand(
+      'PATCH',
+      `/v1/${P}/topics/gate`,
+      { topic: { labels: { open: 'yes' } }, updateMask: 'labels' },
+      'pubsub',
+    );
+
+  it('waits 30 minutes, fails with the values that it read, and leaves the resource owned', async () => {
+    const cloud = await open();
+    write(cloud, gate(), needing('gate', topic('events')));
+    const applied = await timed(cloud, () => cloud.converge());
+    expectExit(applied, 6);
+    expect(applied.minutes).toBeCloseTo(30, 0);
+    expect(stepAt(applied.report, 'gate')).toMatchObject({
+      outcome: 'failed',
+      provider_fact: { origin: 'created' },
+      diagnostics: [{ code: 'NOT_READY', detail: expect.stringContaining('resource.labels.open is missing') }],
+    });
+    expect(stepAt(applied.report, 'events').outcome).toBe('blocked');
+  });
+
+  it('warns of an unchanged step, and waits again for a step with work', async () => {
+    const cloud = await open();
+    write(cloud, gate({ timeout: '2m' }));
+    expect((await timed(cloud, () => cloud.converge())).minutes).toBeCloseTo(2, 0);
+    expect(codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics)).toEqual(['NOT_READY']);
+    expect(flat(await drift(cloud))).toContain('resource.labels.open is missing');
+    expectExit(await cloud.converge(), 0);
+
+    write(cloud, gate({ timeout: '2m' }), topic('events', { gate: '{{ steps.gate.resource.labels.open }}' }));
+    const { plan } = await cloud.plan();
+    expectExit(await cloud.apply(plan.digest), 6);
+    await openGate(cloud);
+    expectExit(await cloud.converge(), 0);
+    expect(flat(await cloud.run(['plan', 'playbook.yaml']))).toContain('everything is as');
+  });
+
+  it('is covered by the digest', async () => {
+    const cloud = await open();
+    const digests = new Set<string | null>();
+    for (const tool of [{}, { until: 'resource.name' }, { until: undefined }]) {
+      write(cloud, gate(tool));
+      digests.add((await cloud.plan()).plan.digest);
+    }
+    expect(digests.size).toBe(3);
+  });
+});
