@@ -171,6 +171,7 @@ export class StepRun {
   desired: ValueObject;
   /** The steps of `item.dependsOn`, once they are planned. */
   dependencies: readonly StepRun[] = [];
+  emptyValues: Target['emptyValues'];
   /**
    * True if the resource's name waits for a read step that only the apply sends. The plan then can't tell whether the
    * resource exists.
@@ -334,6 +335,7 @@ export class StepRun {
       history: this.history,
       checksUndeclared: this.makesBaseline,
       entries: this.entries,
+      emptyValues: this.emptyValues,
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
       dependencies: () => this.plannedDependencies,

@@ -91,6 +91,11 @@ export interface Target {
   readonly adopts?: boolean | undefined;
   /** This run makes a key whose secret the step stores. So the step writes, whatever is live. */
   readonly storesNewKey?: boolean | undefined;
+  /**
+   * How to judge a declared empty value that the resource lacks, and that the log says nothing about. It is `unsent` if
+   * the resource was there before its step, and was sent if a step has `created` it. `exec` leaves them `untracked`.
+   */
+  readonly emptyValues?: 'unsent' | 'created' | 'untracked' | undefined;
   /** The ensure steps that this one depends on, as they were planned. */
   readonly dependencies?: (() => readonly Dependency[]) | undefined;
 }

@@ -179,6 +179,10 @@ export const GOOGLE = {
     'A fixed field gets a value that is not known yet',
     "A field that can't be changed in place gets its value from a step that has not run yet. That value may turn out to equal the live value, so the plan only warns. If the value differs, `apply` refuses the step.",
   ),
+  EMPTY_NOT_SENT: warn(
+    'An empty value is not sent',
+    'The step declares an empty value that differs from no value, such as `{}` or an optional `false`. The live resource lacks it, and no update can set the field. infra never replaces a resource for an empty value.',
+  ),
   SOURCE_CHANGED: note(
     'New content is deployed',
     'The resource copies a bucket object when it is deployed, as a function copies its archive. A step gives that object new content, so the plan deploys the resource again.',

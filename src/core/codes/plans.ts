@@ -13,6 +13,10 @@ export const PLANS = {
     'Grants are lost with the old resource',
     'The resource that replaces the old resource starts with an empty IAM policy. `apply` grants again only the roles that the playbook declares.',
   ),
+  COVERS_NOTHING: warn(
+    'An authoritative step covers nothing',
+    "The step's loop is empty, so no step is left to read the IAM policy. Whoever has the role keeps it.",
+  ),
   REMOVALS_UNKNOWN: warn(
     "An authoritative step's removals are not known",
     "An authoritative step removes the grants that no step declares. This plan can't list those grants, because it did not read the IAM policy, or the resource does not exist yet. A later plan may remove grants.",

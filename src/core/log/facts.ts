@@ -84,6 +84,8 @@ export type FieldMemory = {
    */
   readonly dropped?: readonly { readonly path: string; readonly prunable: boolean; readonly secret?: true }[];
   readonly spellings?: readonly Spelling[];
+  /** Releases up to 0.5.0 did not write this key. */
+  readonly empty_values?: readonly EmptyValue[];
   /** The objects from which the resource was last deployed. Releases up to 0.5.0 did not write this key. */
   readonly copies?: readonly Copy[];
   /**
@@ -95,6 +97,9 @@ export type FieldMemory = {
   /** Set from the create of a new key until its secret is stored and the step's older keys are deleted. */
   readonly keys?: KeyMemory;
 };
+
+/** A declared empty value that the cloud has, and whether its responses show it. */
+export type EmptyValue = { readonly path: string; readonly is_returned: boolean };
 
 /** The content that a deployment has copied. `checksum` is null for older content that is not known. */
 export type Copy = { readonly object: string; readonly checksum: string | null };

@@ -177,9 +177,7 @@ function isFieldMemory(value: LosslessJson | undefined): value is LosslessObject
   const copies = value['copies'] ?? [];
   if (!Array.isArray(copies) || !copies.every(isLosslessObject)) return false;
   if (value['keys'] !== undefined && !isKeyMemory(value['keys'])) return false;
-  return (
-    isListOfFields(value['dropped']) && isListOfFields(value['spellings']) && isListOfFields(value['open_changes'])
-  );
+  return ['dropped', 'spellings', 'open_changes', 'empty_values'].every((key) => isListOfFields(value[key]));
 }
 
 /** A plain ownership fact of ours, recognised without parsing: it has an origin, and no protection or rename. */

@@ -167,7 +167,8 @@ function sharedWorkspace([first, ...others]: readonly LoadedPlaybook[]): LoadedP
 
 /** The stack of infra.yaml, else the only one that the playbooks name, else `<unscoped>`. */
 function onlyStackOf(playbooks: readonly LoadedPlaybook[]): string {
-  const steps = playbooks.flatMap(({ playbook }) => playbook.steps.filter(({ skip }) => skip === null));
+  const running = playbooks.flatMap(({ playbook }) => playbook.steps.filter(({ skip }) => skip === null));
+  const steps = running.length > 0 ? running : playbooks.flatMap(({ playbook }) => playbook.defaults ?? []);
   const configured = playbooks.flatMap(({ config }) => config.stack ?? []);
   const stacks = [...new Set(configured.length > 0 ? configured : steps.flatMap(({ stack }) => stack ?? []))].sort();
   if (stacks.length <= 1) return stacks[0] ?? UNSCOPED;

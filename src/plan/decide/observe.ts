@@ -2,7 +2,7 @@
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
-import type { Owned } from '../../core/log/fold.ts';
+import { type Owned, originOf } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import { displayObject, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
 import { isEntry, ownedEntries } from '../../ownership/entries.ts';
@@ -76,6 +76,7 @@ export async function observeStep(context: PlanContext, run: StepRun, opened: Op
   const named = targetOf(context, run);
   run.history = named.history;
   run.entries = named.entries;
+  run.emptyValues = named.emptyValues;
   const resolved = await session.resolve(named);
   if (resolved.kind === 'failed' && isRejectedAuth(run, resolved.why))
     return { kind: 'auth_rejected', why: resolved.why };
@@ -152,6 +153,7 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     pending: new Set(pending.map(({ address }) => address)),
     recorded: owned?.lastDesired,
     history: owned ? historyOf(context, run, owned) : undefined,
+    emptyValues: emptyValuesOf(context, run, owned ?? null),
     checksUndeclared: run.makesBaseline,
     wasRestarting: intent?.restarts,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
@@ -164,6 +166,12 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     dependencies: () => run.plannedDependencies,
     entries: () => [...ownedEntries(ownership), ...declaredEntries(context, ownership)],
   };
+}
+
+function emptyValuesOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned | null): Target['emptyValues'] {
+  if (prepared.verb === 'exec') return 'untracked';
+  if (!isConverging(prepared) || run.kind !== 'ensure' || run.item.reconcile === 'adopt') return undefined;
+  return owned !== null && (originOf(owned) ?? 'created') === 'created' ? 'created' : 'unsent';
 }
 
 function declaredEntries({ prepared }: PlanContext, ownership: Ownership): readonly JsonObject[] {

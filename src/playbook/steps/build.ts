@@ -1,4 +1,5 @@
 import { brackets } from '../../core/steps/address.ts';
+import { AUTHORITATIVE } from '../../core/steps/authority.ts';
 import type { ExpandedInput } from '../../core/steps/resource.ts';
 import { BLANK_STEP, type GuardSpec, type Playbook, type Step } from '../../core/steps/step.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
@@ -9,7 +10,7 @@ import { Renderer } from '../render/render.ts';
 import { readUntil } from '../render/until.ts';
 import { SecretInput } from '../secrets/secret-input.ts';
 import { addGuards, readGuard } from '../syntax/guard.ts';
-import { PROVIDERS, withDefaults } from '../syntax/keys.ts';
+import { onlyKeys, PROVIDERS, withDefaults } from '../syntax/keys.ts';
 import { child, entryOf, filled, type MapNode, mapNode, nodeAt, positionOf, scalarOf } from '../yaml/tree.ts';
 import { type FieldReader, fieldReader, readFields, readFlag, readModifiers, renderField } from './fields.ts';
 import type { ChosenTool, PlaybookContext, WorkflowEntry } from './instances.ts';
@@ -68,6 +69,7 @@ export class StepBuilder {
     const { node } = entry.written;
     const before = findings.reports;
     const iterations = entry.iterations() ?? [];
+    if (entry.iterations()?.length === 0) warnOfIdleAuthority(entry);
     const guard = iterations.length === 0 ? null : guardOf(entry);
     const [steps, fieldsOf] = [new Map<string, Step>(), fieldReader(node)];
     for (const iteration of iterations) {
@@ -162,6 +164,22 @@ export class StepBuilder {
       positions: new InstancePositions(rendered, part.input, writtenAs),
     }));
   }
+}
+
+/** An empty loop leaves no step. Whoever empties a list of members may expect that the last one is removed. */
+function warnOfIdleAuthority({ written: { name, node, tool }, context, address, skip }: WorkflowEntry): void {
+  const input = tool.kind === 'provider' && skip === null ? child(tool.node, 'input') : null;
+  const written = input?.kind === 'map' ? child(input, AUTHORITATIVE) : null;
+  if (written === null) return;
+  const renderer = new Renderer(context);
+  // A template that reads the loop's element does not render, and then counts as authoritative.
+  const isOff = context.findings.tentatively(
+    () => renderer.omits(written) || renderer.static(written, AUTHORITATIVE) === null,
+  );
+  if (isOff === true) return;
+  const detail = `Step "${name}" is authoritative, but its loop is empty. So it covers nothing, and removes nobody.`;
+  const hint = 'To remove all members of the role, give the list as "members", without a loop.';
+  context.findings.add('COVERS_NOTHING', detail, child(node, 'loop'), { address, hint });
 }
 
 /** No template of the step can then tell all its instances apart. */
@@ -267,15 +285,37 @@ function blankStep(name: string, node: MapNode): Step {
   return { ...BLANK_STEP, address: name, name, source: positionOf(node), provider: '', action: '', input: {} };
 }
 
+/** A playbook whose loops are all empty has no step. It still reaches its cloud as the first loop with an `auth` would. */
+function idleLender({ results }: PlaybookContext): WorkflowEntry | null {
+  const entries = [...results.own.values()].filter(({ skip }) => skip === null);
+  if (!entries.every((entry) => entry.written.node.entries.has('loop') && entry.iterations()?.length === 0))
+    return null;
+  return entries.find((entry) => child(accessOf(entry), 'auth') !== null) ?? null;
+}
+
+function accessOf({ written: { tool } }: WorkflowEntry): MapNode | null {
+  const keys = ['auth', 'endpoint', 'settings', 'stack', 'reconcile', 'dry_run'];
+  const access = tool.kind === 'provider' ? onlyKeys(tool.node, keys) : null;
+  return access?.kind === 'map' ? access : null;
+}
+
 /** Reads `defaults` on their own, for resources that have no step any more. */
 export function buildDefaults(context: PlaybookContext): Pick<Playbook, 'prune' | 'defaults'> {
   const { defaults, guards, findings } = context;
-  if (defaults === null) return {};
+  const lender = child(defaults, 'auth') === null ? idleLender(context) : null;
+  const lent = lender && accessOf(lender);
+  const place = defaults ?? lent;
+  if (place === null) return {};
   const renderer = new Renderer(context);
   const stepFor = (provider: string): Step => ({
-    ...blankStep('defaults', defaults),
-    ...readFields(withDefaults(mapNode([], defaults), defaults, { provider, inputKeys: [] }), provider, null, renderer),
-    guard: addGuards(guards, 'defaults', defaults, findings),
+    ...blankStep('defaults', place),
+    ...readFields(
+      withDefaults(lent ?? mapNode([], place), defaults, { provider, inputKeys: [] }),
+      provider,
+      null,
+      renderer,
+    ),
+    guard: lender === null ? addGuards(guards, 'defaults', place, findings) : guardOf(lender),
     provider,
   });
   return {

@@ -19,6 +19,7 @@ const REMARKS: readonly string[] = [
   'METADATA_UNCHECKED',
   'NEWER_VERSION',
   'OLDER_SOURCE',
+  'EMPTY_NOT_SENT',
 ] satisfies Code[];
 
 /** Only a note, because some tools make their tables anew every night. */

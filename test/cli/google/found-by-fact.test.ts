@@ -28,3 +28,18 @@ it('its create is not repeated after a lost answer until somebody has looked', a
   expectExit(await cloud.run(['recover', 'playbook.yaml', '--abandon', stepAt(plan, 'team').urn ?? '']), 0);
   await applySteps(cloud, [folder]);
 });
+
+it('drift finds an alert policy by its logged id, after adopt has accepted a new title and another has the old one', async () => {
+  const cloud = await openProject();
+  const fields = { displayName: 'Down', combiner: 'OR' };
+  await applySteps(cloud, [google('alert', 'monitoring.alertPolicies.ensure', { parent: PROJECT, ...fields })]);
+  const id = stepAt((await cloud.plan()).plan, 'alert').resource_id;
+  await cloud.outOfBand('PATCH', `/v3/${id}?updateMask=displayName`, { displayName: 'Down P1' }, 'monitoring');
+  const adopt = ['adopt', 'playbook.yaml', '--write'];
+  const { digest } = JSON.parse((await cloud.run([...adopt, '--format', 'json'])).stdout);
+  expectExit(await cloud.run([...adopt, '--confirm', digest]), 0);
+  await cloud.outOfBand('POST', `/v3/${PROJECT}/alertPolicies`, fields, 'monitoring');
+  expect(await deviations(cloud)).toEqual([]);
+  await cloud.outOfBand('PATCH', `/v3/${id}?updateMask=displayName`, { displayName: 'Down' }, 'monitoring');
+  expect((await cloud.run(['drift', 'playbook.yaml'])).stdout).toContain('1 modified');
+});

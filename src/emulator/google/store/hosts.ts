@@ -18,6 +18,7 @@ import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
+import { FIRESTORE_FIELD } from './services/firestore.ts';
 import { IAP } from './services/iap.ts';
 import { answeringOnce, IAM_KEYS } from './services/keys.ts';
 import { VALKEY } from './services/memorystore.ts';
@@ -244,7 +245,12 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   firestore: {
     ...LONG,
-    collections: { indexes: { operations: 'c' }, backupSchedules: AT_ONCE, userCreds: answeringOnce('securePassword') },
+    collections: {
+      fields: FIRESTORE_FIELD,
+      indexes: { operations: 'c' },
+      backupSchedules: AT_ONCE,
+      userCreds: answeringOnce('securePassword'),
+    },
   },
   managedkafka: { collections: { clusters: LONG } },
   monitoring: MONITORING,

@@ -44,8 +44,8 @@ export interface Habits {
   readonly patchReplaces?: true;
   /** The fields that mark a deleted resource which can still be read. */
   readonly softDelete?: JsonObject;
-  /** Ids that exist without a create. */
-  readonly builtIn?: readonly string[];
+  /** Ids that exist without a create. With `all`, any id does. */
+  readonly builtIn?: readonly string[] | 'all';
   /** Collections whose resources Google or a contract provides. A create may name any of them as its parent. */
   readonly givenParents?: readonly string[];
   /** An absent resource is answered with 403. */

@@ -25,11 +25,15 @@ export function read(request: StoreRequest): JsonObject {
   const { habits, name, id = '' } = request;
   const resource = stored(request);
   if (resource !== undefined) return resource;
-  if (habits.builtIn?.includes(id)) return { ...habits.defaults?.({}, request), ...nameField(request) };
+  if (isBuiltIn(request, id)) return { ...habits.defaults?.({}, request), ...nameField(request) };
   if (habits.hidesAbsence)
     throw new ApiError('PERMISSION_DENIED', `Permission denied on resource '${name}' (or it may not exist).`);
   const legacyReason = habits.legacyErrors ? 'notFound' : undefined;
   throw new ApiError('NOT_FOUND', `The resource '${name}' was not found.`, [], legacyReason);
+}
+
+function isBuiltIn({ habits: { builtIn = [] } }: StoreRequest, id: string): boolean {
+  return builtIn === 'all' || builtIn.includes(id);
 }
 
 /** `-` in the path stands for any id. Collections at an API's root take their parent from the query. */
@@ -70,7 +74,7 @@ export function create(asked: StoreRequest): Json {
   const id = asked.id ?? newId(sent, asked);
   const request = { ...asked, id, name: asked.id === undefined ? `${asked.name}/${id}` : asked.name };
   if (isStrict(request) && request.habits.validId?.test(id) === false) throw refusal(`Invalid name: '${id}'.`);
-  if (stored(request) !== undefined || request.habits.builtIn?.includes(id))
+  if (stored(request) !== undefined || isBuiltIn(request, id))
     throw new ApiError('ALREADY_EXISTS', `The resource '${request.name}' already exists.`);
   const parent = asked.name
     .split('/')
@@ -119,7 +123,7 @@ export function updateSettings(request: StoreRequest): Json {
 /** PATCH writes the fields of its mask, or merges if it has none. PUT replaces all but the server's fields. */
 function updated(request: StoreRequest, live: JsonObject, sent: JsonObject): JsonObject {
   const { habits, query, body } = request;
-  const mask = query['updateMask'] ?? stringAt(body, 'updateMask') ?? '';
+  const mask = query['updateMask'] ?? stringAt(body, 'updateMask') ?? stringAt(body, 'fieldMask') ?? '';
   if (mask !== '' && mask !== '*') {
     const paths = mask.split(',').map((path) => path.split('.').filter((key, at) => at > 0 || key !== habits.wrapper));
     return paths.reduce((resource, path) => copyPath(resource, sent, path), live);

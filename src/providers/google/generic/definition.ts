@@ -122,7 +122,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     places: (desired) => placesOf(Resource.find(api, desired)),
     fromForeign: (urn, desired) => {
       const named =
-        'name' in desired || Resource.find(api, desired)?.urn === urn
+        'name' in desired || isOfKey(Resource.find(api, desired), urn)
           ? desired
           : { ...desired, name: urn.split(':').slice(3).join(':') };
       return Resource.find(api, named) === null ? null : { urn, desired: named };
@@ -151,6 +151,17 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       return explainRefusedDelete(resource, operation.observation?.id ?? resource.name, result, freshReads(writing));
     },
   };
+}
+
+/**
+ * Whether the URN ends in the key that finds the resource, and not in an id. `adopt` records a changed key, such as a
+ * new title, under the URN of the old one.
+ */
+function isOfKey(resource: Resource | null, urn: string): boolean {
+  if (resource === null || resource.urn === urn) return resource !== null;
+  const { collection, collectionName, key } = resource;
+  const isInCollection = urn.startsWith(`google:${collection.service}:${collection.kind}:${collectionName}/`);
+  return isInCollection && key.length > 0 && collection.create?.carries === undefined && !/\/\d+$/.test(urn);
 }
 
 function dangersOf({ deletion: { guard }, dangers }: Rules): DangerRules {

@@ -1,4 +1,4 @@
-import { type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
+import { type Code, type Diagnostic, faultOf, shortList } from '../../../core/diagnostics.ts';
 import {
   hasChanges,
   hasDeferred,
@@ -224,9 +224,32 @@ function idleVerdict(plan: Plan): Verdict | string {
   const doubts = nonZero(countDoubts(plan.steps)).join(', ');
   if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
   const { nothing, partly } = verbWording(plan);
-  return (
-    heldDestroyLine(plan) ?? leftoverLine(plan) ?? { whole: nothing(escapeText(playbookPaths(plan))), partial: partly }
-  );
+  const allClear = { whole: nothing(escapeText(playbookPaths(plan))), partial: partly };
+  return heldDestroyLine(plan) ?? leftoverLine(plan) ?? leftAloneLine(plan) ?? allClear;
+}
+
+/** The diagnostics that name a difference which no apply removes, each with its words for one and for several. */
+const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
+  FIELD_DROPPED: ['field that is no longer declared', 'fields that are no longer declared'],
+  FIELD_MOVED: ['field that the cloud sets', 'fields that the cloud sets'],
+  EMPTY_NOT_SENT: ['empty value that no update can set', 'empty values that no update can set'],
+  OLDER_SOURCE: ['source that is not deployed', 'sources that are not deployed'],
+  NEWER_VERSION: ['secret with a newer version', 'secrets with a newer version'],
+  ADDRESS_LOST: ['lost address', 'lost addresses'],
+  ROLE_REMAINS: ['role that is held under another condition', 'roles that are held under another condition'],
+  BILLING_DISABLED: ['project whose billing is disabled', 'projects whose billing is disabled'],
+  MACHINE_STOPPED: ['stopped machine', 'stopped machines'],
+  COVERS_NOTHING: ['authoritative step that covers nothing', 'authoritative steps that cover nothing'],
+};
+
+function leftAloneLine(plan: Plan): string | null {
+  if (confirmingVerb(plan) !== 'apply') return null;
+  const all = [...plan.diagnostics, ...plan.steps.flatMap(({ diagnostics }) => diagnostics)];
+  const named = Object.entries(LEFT_ALONE).flatMap(([wanted, words]) => {
+    const { length } = all.filter(({ code }) => code === wanted);
+    return length === 0 ? [] : count(length, ...words);
+  });
+  return named.length === 0 ? null : `Nothing to do. Left alone: ${named.join(', ')}.`;
 }
 
 function leftoverLine({ diagnostics, undeclared }: Plan): string | null {

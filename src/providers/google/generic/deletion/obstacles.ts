@@ -10,7 +10,7 @@ import {
   type Value,
   type ValueObject,
 } from '../../../../core/values/value.ts';
-import { type Changed, type FieldNode, isChanged, ofKind } from '../merge/field-node.ts';
+import { type Changed, type FieldNode, isChanged, type Merged, ofKind } from '../merge/field-node.ts';
 import type { Field } from '../model/field.ts';
 import { CHANGE_REVISION } from '../model/issued-secret.ts';
 import { REVISION, type Resource } from '../model/resource.ts';
@@ -28,6 +28,14 @@ export function changeability(resource: Resource, change: Changed, all: readonly
   const { field, keys } = change.node;
   if (field.isUncertain || doubtedFields(change, all).length > 0) return 'unknown';
   return method === 'own' || keys[0] === 'labels' || field.isKnownChangeable ? 'yes' : 'unknown';
+}
+
+/** The paths of the empty values that no update can set. None if another change needs a replacement, which sets them. */
+export function unsendableEmpties(resource: Resource, { findings }: Merged): string[] {
+  const changes = ofKind(findings, 'changed');
+  if (!changes.some(({ isEmpty }) => isEmpty)) return [];
+  const stuck = changes.filter((change) => changeability(resource, change, changes) === 'no');
+  return stuck.every(({ isEmpty }) => isEmpty) ? stuck.map(({ node }) => node.path) : [];
 }
 
 /** The changed fields that Terraform's provider calls immutable. */
@@ -76,9 +84,9 @@ function resentFields(resource: Resource, { isRevised }: Decided): Field[] {
   return keys.flatMap((key) => writeOnlyFields(fields[key] ?? null, schema.at(key))).flatMap(singledOut);
 }
 
-export function canClear(resource: Resource, node: FieldNode): boolean {
+export function canClear(resource: Resource, node: FieldNode, withObject = false): boolean {
   const { field, keys } = node;
-  if (field.isRequired || field.rules.changes.canUpdateTo?.[field.path] !== undefined) return false;
+  if ((field.isRequired && !withObject) || field.rules.changes.canUpdateTo?.[field.path] !== undefined) return false;
   const method = methodFor(resource, pathOfChange({ node }));
   const forbids = (one: Field) => (method === 'own' ? one.isIn('fixed') : one.isFixed);
   return method !== null && !fieldsAlong(resource.schema, keys).some(forbids);

@@ -20,10 +20,17 @@ import {
   textAt,
 } from '../../../../core/values/value.ts';
 import { withReadiness } from '../../../kit/readiness.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
 import { found } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
 import { creationMarkIn } from '../deletion/creation-marks.ts';
-import { canClear, changeability, findObstacles, insteadOfReplacement } from '../deletion/obstacles.ts';
+import {
+  canClear,
+  changeability,
+  findObstacles,
+  insteadOfReplacement,
+  unsendableEmpties,
+} from '../deletion/obstacles.ts';
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import type { Live } from '../model/requests.ts';
@@ -59,6 +66,9 @@ export interface MergeHistory {
   /** The `@sources` that the live resource got. Left out: the declared ones. */
   readonly sources?: Json | undefined;
   readonly copies?: Copies | undefined;
+  readonly emptyValues?: Target['emptyValues'];
+  /** After a create: the top-level fields that it took. */
+  readonly createdWith?: readonly string[] | undefined;
 }
 
 /** The change of a generic kind. The writer builds its requests from the merge that the plan showed. */
@@ -89,8 +99,9 @@ export async function compareLive(
     const read = inputOf(resource, live.body, mergeHistory, lookupsFor(live.body));
     // A token that has its execution is spent, also if the playbook has had other tokens since.
     const isSpent = execution?.exists === true && read.applied !== undefined;
-    const input = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
-    return { input, merged: merge(input), former: mergeFormerFields(resource, input) };
+    const first = isSpent ? { ...read, applied: { ...read.applied, [execution.field]: execution.token } } : read;
+    const { input, merged } = mergeSendable(resource, first);
+    return { input, merged, former: mergeFormerFields(resource, input) };
   });
   const besides = keysBesideFields(resource, { input, merged }, mergeHistory);
   const declaredOrCleared = Object.keys({ ...resource.fields, ...objectOf(merged.normalized) });
@@ -147,6 +158,15 @@ export async function compareLive(
   };
 }
 
+/** An empty value never blocks a step or causes a replacement. One that no update can set is only named. */
+function mergeSendable(resource: Resource, first: MergeInput): Pick<Decided, 'input' | 'merged'> {
+  const merged = merge(first);
+  const unsendable = unsendableEmpties(resource, merged);
+  if (first.emptyValues === null || unsendable.length === 0) return { input: first, merged };
+  const input = { ...first, emptyValues: { ...first.emptyValues, unsendable } };
+  return { input, merged: merge(input) };
+}
+
 /** Whether a listed resource has the declared values of the fields that find it. */
 export function hasDeclaredKey(resource: Resource, live: JsonObject, lookups: Lookups): boolean {
   const keyOf = (values: JsonObject) => Object.fromEntries(resource.searchKey.map((key) => [key, values[key] ?? null]));
@@ -183,7 +203,8 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     isWritten,
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
-    canClear: (node) => canClear(resource, node),
+    emptyValues: emptyValuesOf(resource, mergeHistory),
+    canClear: (node, withObject) => canClear(resource, node, withObject),
     conceal: concealer(live, schema, {
       models: [fields, hideLike(recorded ?? null, [fields])],
       declared: fields,
@@ -194,6 +215,15 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     sameSecret: (keys, value) => mergeHistory.secrets?.matches(keys, value),
     ...lookups,
   };
+}
+
+function emptyValuesOf(resource: Resource, mergeHistory: MergeHistory): MergeInput['emptyValues'] {
+  const { emptyValues, history, unanswered, createdWith } = mergeHistory;
+  if (emptyValues === 'untracked') return null;
+  // No create makes a singleton, so none has sent its values.
+  const mayBeUnsent =
+    emptyValues === 'unsent' ? unanswered !== 'create' : emptyValues === 'created' && resource.isSingleton;
+  return { remembered: history?.memory?.empty_values ?? [], mayBeUnsent, createdWith, unsendable: [] };
 }
 
 type LiveSide = 'seen' | 'normalized';
@@ -207,7 +237,12 @@ function mergeFormerFields({ desired }: Resource, input: MergeInput): ((side: Li
   const former = Object.entries(input.applied ?? {}).filter(([key]) => !(key in desired || key.startsWith(MODIFIER)));
   if (former.length === 0) return null;
   const declared = Object.fromEntries(former);
-  const merged = merge({ ...input, declared, history: null });
+  const merged = merge({
+    ...input,
+    declared,
+    history: null,
+    emptyValues: input.emptyValues && { ...input.emptyValues, mayBeUnsent: false },
+  });
   return (side) => sideOf(Object.keys(declared), merged[side]);
 }
 
@@ -261,10 +296,12 @@ function leavesOf(resource: Resource, { findings }: Merged): readonly Leaf[] {
 
 function memoryOf(findings: readonly Finding[], copies: readonly Copy[] = []): FieldMemory {
   const dropped = ofKind(findings, 'remembered').map(({ kind: _kind, ...field }) => field);
+  const empty = ofKind(findings, 'empty').map(({ value }) => value);
   const pairs = ofKind(findings, 'spelled').map(({ spelling }) => [canonicalJson(spelling), spelling] as const);
   return {
     ...(dropped.length > 0 && { dropped }),
     ...(pairs.length > 0 && { spellings: [...new Map(pairs).values()] }),
+    ...(empty.length > 0 && { empty_values: empty }),
     ...(copies.length > 0 && { copies }),
   };
 }

@@ -1,5 +1,5 @@
 import type { FieldHistory } from '../../../../core/changes/change.ts';
-import type { Spelling } from '../../../../core/log/facts.ts';
+import type { EmptyValue, Spelling } from '../../../../core/log/facts.ts';
 import { hideAt, undeclaredPayloads } from '../../../../core/secrets/named-values.ts';
 import { isJsonObject, type Json, type JsonObject, memberOf } from '../../../../core/values/value.ts';
 import type { Field } from '../model/field.ts';
@@ -24,17 +24,30 @@ export interface MergeInput {
   readonly spellings: readonly Spelling[];
   /** The declared values have just been sent, so they count as applied where Google does not answer them. */
   readonly isWritten: boolean;
+  /** Null where an empty value is judged by the last applied one alone, as under `exec`. */
+  readonly emptyValues: EmptyValues | null;
   numberOf(projectId: string): string | undefined;
   /** Whether a declared reference stands for the live value, as a named address does for its number. */
   resolvesTo(declared: string, live: string, field: Field): boolean;
-  /** Whether an update can take the value at this place away. */
-  canClear(node: FieldNode): boolean;
+  /** Whether an update can take the value at this place away. A required one can go only `withObject`. */
+  canClear(node: FieldNode, withObject?: boolean): boolean;
   /** A live value without its secrets. */
   conceal(live: Json, field: Field): Json;
   /** Compares the secret that is declared at `keys`. Undefined: it can't be compared. */
   sameSecret?(keys: readonly string[], live: Json): boolean | undefined;
   /** The value that a request has for the secret that is declared at `keys`. */
   secretAt?(keys: readonly string[]): Json | undefined;
+}
+
+/** What a merge knows about the empty values of its step. */
+interface EmptyValues {
+  readonly remembered: readonly EmptyValue[];
+  /** No create of the step has sent its values. */
+  readonly mayBeUnsent: boolean;
+  /** After a create: the top-level fields that it took. An update has yet to send the others. */
+  readonly createdWith?: readonly string[] | undefined;
+  /** The paths of those that no update can set. */
+  readonly unsendable: readonly string[];
 }
 
 /** One field or list element, with its last applied and its live value. */
@@ -70,6 +83,8 @@ export interface Changed {
   readonly fixedAt: string | null;
   /** The step does not name the field; the merge clears it. */
   readonly isImplied: boolean;
+  /** It sets an empty value where the resource has none. */
+  readonly isEmpty?: boolean;
   /** See `Leaf`. */
   readonly unsetPath?: string;
 }
@@ -84,6 +99,9 @@ export type Finding =
   | { readonly kind: 'remembered'; readonly path: string; readonly prunable: boolean; readonly secret?: true }
   /** The declared value yields to the live one. `cause` is null under `create_only`. */
   | { readonly kind: 'yielded'; readonly node: FieldNode; readonly actual: Json; readonly cause: string | null }
+  | { readonly kind: 'empty'; readonly value: EmptyValue }
+  /** The resource lacks a declared empty value, and no update can set it. */
+  | { readonly kind: 'unsendable'; readonly path: string; readonly declared: Json }
   /** A live value that no step has declared stays. */
   | { readonly kind: 'carried'; readonly path: string }
   | { readonly kind: 'doubtful'; readonly path: string; readonly carried: readonly string[] }

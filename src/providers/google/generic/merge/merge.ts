@@ -10,6 +10,7 @@ import {
 } from '../../../../core/values/value.ts';
 import { mergePatch } from '../../tables/tables.ts';
 import type { Field } from '../model/field.ts';
+import { isAppliedSwitch, lackedEmpty, returnedEmpty } from './empty-values.ts';
 import {
   changed,
   childNode,
@@ -30,7 +31,7 @@ import {
   isBlockOfSize,
   isEmptyEntry,
   isGuard,
-  isUnsent,
+  isPresentZero,
   isUnspecified,
   respelling,
   sameScalar,
@@ -63,7 +64,7 @@ function mergerOf(input: MergeInput): Merger {
   };
   const withoutHistory: Merger = {
     ...merger,
-    input: { ...input, history: null, droppedLabels: [], sameSecret: () => undefined },
+    input: { ...input, history: null, emptyValues: null, droppedLabels: [], sameSecret: () => undefined },
     value: (node, declared) => mergeValue(withoutHistory, node, declared),
   };
   return merger;
@@ -151,6 +152,8 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
   const merged = { next: declared ?? undefined, managed: declared, seen, normalized: seen, findings: [] };
   // A request that repeated the size would ask for another block.
   if (isBlockOfSize(declared, live, field) && !node.isRewritten) return { ...merged, next: live };
+  if (live === undefined && declared !== null && (isEmptyEntry(declared, field) || isPresentZero(declared, field)))
+    return { ...merged, findings: lackedEmpty(input, node, declared) };
   if (isSameScalar(input, node, declared)) return merged;
   const spelling = input.spellings.find(
     ({ path, sent, answered }) => path === field.path && sent === declared && answered === live,
@@ -165,11 +168,19 @@ function mergeScalar(input: MergeInput, node: FieldNode, declared: Json): Merged
 
 function isSameScalar(input: MergeInput, node: FieldNode, declared: Json): boolean {
   const { field, live } = node;
-  if (declared === null) return isAbsent(live, field) || isDefaultZero(input, node);
-  if (live === undefined) return isEmptyEntry(declared, field) ? !isUnsent(input, node) : isAbsent(declared, field);
+  if (declared === null) return (isAbsent(live, field) && !isSwitchedOn(input, node)) || isDefaultZero(input, node);
+  if (live === undefined) return isAbsent(declared, field);
   if (typeof live === 'object') return false;
   const [ours, theirs] = [String(declared), String(live)];
   return sameScalar(ours, theirs, field, input.numberOf) || input.resolvesTo(ours, theirs, field);
+}
+
+/** Whether `null` has something to clear in an object without settings, such as `ttlConfig: { state: ACTIVE }`. */
+function isSwitchedOn(input: MergeInput, node: FieldNode): boolean {
+  const { field, live, applied } = node;
+  const hasState = Object.keys(objectOf(live)).some((key) => field.at(key).isOutputOnly);
+  const isFound = hasState && applied === undefined && input.emptyValues?.mayBeUnsent === true;
+  return !input.isWritten && (isFound || isAppliedSwitch(input, node)) && input.canClear(node);
 }
 
 /** Some APIs answer `false` or `0` for a cleared field. Such a value is cleared only if a step applied it. */
@@ -207,12 +218,15 @@ function mergeObject(merger: Merger, node: FieldNode, declared: JsonObject): Mer
   const isMerged = (key: string) => Object.hasOwn(declared, key) || !field.at(key).isOutputOnly;
   const keys = Object.keys({ ...declared, ...objectOf(live) }).filter(isMerged);
   const merged = joinMembers(keys.map((key) => [key, member(key)]));
-  if (isJsonObject(live)) return merged;
+  const isEmpty = Object.keys(declared).length === 0;
+  if (isJsonObject(live))
+    return isEmpty ? { ...merged, findings: [...merged.findings, ...returnedEmpty(input, node)] } : merged;
   // Many objects turn a feature on with its defaults, although no table says so.
-  const isNewSwitch = field.type === 'object' && keys.length === 0 && isUnsent(input, node);
-  const hasPresence = field.hasPresence || isNewSwitch;
+  if (isEmpty && (field.type === 'object' || field.hasPresence))
+    return { ...merged, seen: undefined, normalized: undefined, findings: lackedEmpty(input, node, declared) };
+  const { hasPresence } = field;
   const appears = hasPresence && !isChanged(merged);
-  const findings = appears ? [changed(node, null, declared)] : merged.findings;
+  const findings = appears ? lackedEmpty(input, node, declared) : merged.findings;
   const normalized = hasPresence || jsonEquals(merged.normalized, {}) ? undefined : merged.normalized;
   return { ...merged, seen: undefined, normalized, findings };
 }

@@ -3,7 +3,7 @@ import { parseCidr } from '../../../../core/values/cidr.ts';
 import { isJsonObject, type Json } from '../../../../core/values/value.ts';
 import { relativeName } from '../../tables/names.ts';
 import type { Field } from '../model/field.ts';
-import type { FieldNode, Finding, MergeInput } from './field-node.ts';
+import type { Finding, MergeInput } from './field-node.ts';
 import { formOf, isSameAddress } from './meaning.ts';
 
 // The spellings that hold for every kind. docs/reference/editing.md lists them.
@@ -39,9 +39,10 @@ export function isEmptyEntry(value: Json, { isEntry, path }: Field): boolean {
   return !value && (isEntry || LABEL_OR_VARIABLE.test(path)) && !LABEL.test(path);
 }
 
-/** An empty entry or object is sent once. After that, an answer without it is no difference. */
-export function isUnsent({ isWritten }: MergeInput, { applied }: FieldNode): boolean {
-  return applied === null && !isWritten;
+/** Whether the value is the `false` or `0` of a field that tells it from no value. */
+export function isPresentZero(value: Json, field: Field): boolean {
+  const isZero = value === false || value === 0 || (value === '0' && field.type === 'int64');
+  return isZero && field.hasPresence;
 }
 
 export function isUnspecified(value: Json | undefined, field: Field): boolean {

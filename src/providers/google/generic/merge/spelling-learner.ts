@@ -20,7 +20,7 @@ export class SpellingLearner {
 
   created(fields: JsonObject): void {
     this.#written = Object.keys(fields);
-    this.mergeHistory = { ...this.mergeHistory, isWritten: true };
+    this.mergeHistory = { ...this.mergeHistory, isWritten: true, createdWith: this.#written };
   }
 
   /** An earlier run's operation has ended. It may have carried only some of the planned changes. */
@@ -34,7 +34,7 @@ export class SpellingLearner {
     this.#written = writtenPaths(before);
     this.#oldValues = ofKind(before, 'changed').flatMap((change) => oldValuesOf(change, this.mergeHistory));
     this.#before = [...this.#before, ...before];
-    this.mergeHistory = { ...this.mergeHistory, isWritten: true };
+    this.mergeHistory = { ...this.mergeHistory, isWritten: true, createdWith: undefined };
   }
 
   /** Returns whether `mergeHistory` has changed, so that the answer has to be merged again. */

@@ -1,6 +1,7 @@
 import { isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, objectOf } from '../../../../core/values/value.ts';
+import { isAppliedSwitch } from './empty-values.ts';
 import {
   changed,
   childNode,
@@ -31,7 +32,8 @@ export function mergeUndeclared(merger: Merger, node: FieldNode): Merged {
   const [top, label = ''] = keys;
   if (top === 'labels' && field.type === 'map') return byMembers(merger, node);
   if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, node);
-  if (!isSentBack(field) || isGuard(field) || isAbsent(live, field)) return kept(node, []);
+  const isUnset = isAbsent(live, field) && !(isAppliedSwitch(input, node) && wasApplied(input, node));
+  if (!isSentBack(field) || isGuard(field) || isUnset) return kept(node, []);
   if (top === 'labels' || !wasApplied(input, node))
     return kept(node, [{ kind: 'carried', path: node.path }, ...secretLetGo(input, node)]);
   if (field.rules.lists.shared?.[field.path] !== undefined) return droppedElements(merger, node);
@@ -89,15 +91,33 @@ function byMembers(merger: Merger, node: FieldNode): Merged {
 function droppedObject(merger: Merger, node: FieldNode): Merged {
   const { input } = merger;
   const members = byMembers(merger, node);
-  const fates = new Set(ofKind(members.findings, 'dropped').map(({ stays }) => stays));
-  const isWhole = fates.size === 1 && ofKind(members.findings, 'carried').length === 0;
   const ownReason = reasonToKeep(input, node);
+  const together = ownReason === null ? fatesTogether(merger, node, members) : null;
+  const fates = together ?? fatesOf(members);
+  const isWhole = together !== null || (fates.size === 1 && ofKind(members.findings, 'carried').length === 0);
   if (fates.size === 0 || (!isWhole && ownReason === null)) return members;
   // The members are remembered one by one, because somebody may add another.
   const unpruned = { ...input, history: input.history && { ...input.history, prunes: false } };
   const remembered = ofKind(byMembers({ ...merger, input: unpruned }, node).findings, 'remembered');
   const [stays = null] = fates;
   return concluded(input, node, ownReason ?? stays, remembered);
+}
+
+function fatesOf({ findings }: Merged): ReadonlySet<Stay | null> {
+  return new Set(ofKind(findings, 'dropped').map(({ stays }) => stays));
+}
+
+/**
+ * An optional object can't stay without its required members, so it goes whole, with the defaults that Google has added.
+ * Null if it has no such member, or if another member has to stay.
+ */
+function fatesTogether(merger: Merger, node: FieldNode, members: Merged): ReadonlySet<Stay | null> | null {
+  if (!fatesOf(members).has('fixed')) return null;
+  const input = { ...merger.input, canClear: (member: FieldNode) => merger.input.canClear(member, true) };
+  const together = byMembers({ ...merger, input }, node);
+  const fates = fatesOf(together);
+  const guardsData = ofKind(together.findings, 'carried').some(({ path }) => SAFEGUARD.test(path));
+  return fates.size === 1 && !fates.has('fixed') && !guardsData ? fates : null;
 }
 
 /** Of a shared list only the applied elements are dropped. */

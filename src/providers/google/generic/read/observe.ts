@@ -102,7 +102,12 @@ async function isParentGone({ collection: { service, kind }, parent: name }: Res
   return answer.kind === 'failed' && answer.status === 404;
 }
 
-async function findInList(resource: Resource, reads: Reads, recordedName: string | null): Promise<Lookup> {
+async function findInList(
+  resource: Resource,
+  reads: Reads,
+  recordedName: string | null,
+  byId = false,
+): Promise<Lookup> {
   const answer = await listResources(resource, reads);
   if (answer.kind === 'failed') return missingOrFailed(resource, answer, reads);
   const { searchKey, fields } = resource;
@@ -114,7 +119,7 @@ async function findInList(resource: Resource, reads: Reads, recordedName: string
     );
   const matches = await withLookups(resource, reads, (lookupsFor) =>
     listed.filter(({ name, body }) =>
-      resource.name === '' ? hasDeclaredKey(resource, body, lookupsFor(body)) : name === resource.name,
+      resource.name === '' ? !byId && hasDeclaredKey(resource, body, lookupsFor(body)) : name === resource.name,
     ),
   );
   if (matches.length > 1) {
@@ -145,7 +150,8 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
   readSourcesEarly(resource, target, reads);
   const listed = await observeInList(resource, target, reads);
   if (listed !== null) return listed;
-  const lookup = await lookUp(resource, reads, resource.name, target.resourceId);
+  const lookup =
+    (await byLoggedId(resource, target, reads)) ?? (await lookUp(resource, reads, resource.name, target.resourceId));
   switch (lookup.kind) {
     case 'missing':
       return absent(resource, target);
@@ -157,6 +163,16 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
     case 'found':
       return observeLive(resource, lookup.live, target, reads);
   }
+}
+
+/** A fact is about the resource with its id, even if another one has taken the title. Null: the id finds nothing. */
+async function byLoggedId(resource: Resource, target: Target, reads: Reads): Promise<Lookup | null> {
+  const { resourceId, history, recorded } = target;
+  const isOfFact = history !== undefined && recorded === undefined && resourceId !== null;
+  if (!isOfFact || resource.name !== '' || isFoundByFact(resource.collection)) return null;
+  const listed = await listResources(resource, reads);
+  const isListed = listed.kind === 'ok' && listed.value.some((body) => resource.nameOf(body) === resourceId);
+  return isListed ? findInList(resource, reads, resourceId, true) : null;
 }
 
 /** Null if the parent's list can't stand in for a read of the resource. */
@@ -205,6 +221,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
     unanswered: unansweredWrite(target),
+    emptyValues: target.emptyValues,
     copies: await compareCopies(resource, live.body, target, reads),
   };
   const seen = await compareLive(resource, live, mergeHistory, reads);

@@ -15,6 +15,7 @@ export function remarksOn(resource: Resource, decided: Decided, comparedSecrets:
   return [
     ...ofKind(findings, 'dropped').flatMap(droppedWarning),
     ...ofKind(findings, 'yielded').flatMap(movedNote),
+    ...ofKind(findings, 'unsendable').map(unsendableWarning),
     ...unlistedWarning(findings),
     ...mayBeFixedWarning(sentDespiteProvider(resource, decided)),
     ...unknownValueWarning(resource, decided),
@@ -60,6 +61,12 @@ function movedNote({ node, actual, cause }: Extract<Finding, { kind: 'yielded' }
   // Either side may have moved, and after the next apply no fact tells which. So the note blames neither.
   const detail = `${node.path} stays ${JSON.stringify(actual)}, and the declared value is not sent: Google sets it (${cause}).`;
   return [diagnostic('FIELD_MOVED', detail)];
+}
+
+function unsendableWarning({ path, declared }: Extract<Finding, { kind: 'unsendable' }>): Diagnostic {
+  const detail = `${path} is declared as ${JSON.stringify(declared)}. The live resource lacks it, and no update can set it.`;
+  const hint = 'If it matters, name the step in --replace. Otherwise remove the field, or list it under create_only.';
+  return diagnostic('EMPTY_NOT_SENT', detail, { hint });
 }
 
 function unlistedWarning(findings: readonly Finding[]): Diagnostic[] {

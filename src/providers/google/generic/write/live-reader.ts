@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Keys } from '../../../../core/paths.ts';
 import type { CreationMark } from '../../../../core/steps/creation-mark.ts';
 import type { ComparedResource } from '../../../../core/steps/resource.ts';
-import type { WriteOperation } from '../../../lifecycle-provider.ts';
+import type { Target, WriteOperation } from '../../../lifecycle-provider.ts';
 import type { Writing } from '../../definition/define-resource.ts';
 import { looksWithin } from '../../reads/observing.ts';
 import type { Reads } from '../../reads/reads.ts';
@@ -21,6 +21,11 @@ import { stillFailed } from './write-verdicts.ts';
 
 export type Found = { readonly kind: 'found'; readonly live: Live; readonly seen: ComparedResource };
 export type Read = Exclude<Lookup, { live: Live }> | { readonly kind: 'deleted'; readonly live: Live } | Found;
+
+function emptyValuesOfCreate({ reportsAtOnce, isBuiltInPart }: WriteOperation): Target['emptyValues'] {
+  if (reportsAtOnce === true) return 'untracked';
+  return isBuiltInPart === true ? 'unsent' : 'created';
+}
 
 /** Reads the resource of one write, and compares it with its step. */
 export class LiveReader {
@@ -42,7 +47,7 @@ export class LiveReader {
     this.#hasWritten = hasWritten;
     this.spellings = new SpellingLearner(
       operation.observation === null
-        ? { secrets: new DeclaredSecrets(resource, operation) }
+        ? { secrets: new DeclaredSecrets(resource, operation), emptyValues: emptyValuesOfCreate(operation) }
         : mergeBehind(operation.observation).mergeHistory,
     );
     this.name = operation.observation?.id ?? resource.name;

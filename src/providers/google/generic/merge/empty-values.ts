@@ -1,0 +1,39 @@
+import { isJsonObject, type Json } from '../../../../core/values/value.ts';
+import { changed, type FieldNode, type Finding, type MergeInput } from './field-node.ts';
+
+// An empty value that differs from no value, such as `ttlConfig: {}` or an optional `false`. Google leaves some of them
+// out of its responses, so only the log can tell whether one that a resource lacks was ever sent.
+
+/** The findings for a declared empty value that the live resource lacks. It is a change unless it was sent before. */
+export function lackedEmpty(input: MergeInput, node: FieldNode, declared: Json): Finding[] {
+  const { field, path, keys, applied } = node;
+  const { emptyValues: known, isWritten } = input;
+  // Google answers a map's entry or not as it likes. Any other field with presence differs until it is known to be sent.
+  const hasPresence = field.hasPresence && (!field.isEntry || isJsonObject(declared));
+  const change = [changed(node, null, declared)];
+  if (known === null) return hasPresence || (applied === null && !isWritten) ? change : [];
+  const earlier = known.remembered.find((one) => one.path === path);
+  const wasSent = isWritten ? (known.createdWith?.includes(keys[0] ?? '') ?? true) : earlier?.is_returned === false;
+  if (wasSent) return [{ kind: 'empty', value: { path, is_returned: false } }];
+  if (!(isWritten || hasPresence || earlier !== undefined || applied === null || known.mayBeUnsent)) return [];
+  if (known.unsendable.includes(path)) return [{ kind: 'unsendable', path, declared }];
+  // An entry that is an object, such as a column family, is more than an empty value. So it may block its step.
+  const remembered: Finding[] = earlier === undefined ? [] : [{ kind: 'empty', value: earlier }];
+  return [...change.map((one) => ({ ...one, isEmpty: !(hasPresence && field.isEntry) })), ...remembered];
+}
+
+/** Remembers that Google returns an empty object, so that its absence will mean that somebody has removed it. */
+export function returnedEmpty({ emptyValues }: MergeInput, { field, path, isAssumed }: FieldNode): Finding[] {
+  const isSwitch = field.type === 'object' && !field.hasPresence && path !== '' && isAssumed !== true;
+  return isSwitch && emptyValues !== null ? [{ kind: 'empty', value: { path, is_returned: true } }] : [];
+}
+
+/** Whether a live object without settings is there because a step has declared it, and so can be turned off. */
+export function isAppliedSwitch(
+  { emptyValues, history }: MergeInput,
+  { field, path, live, applied }: FieldNode,
+): boolean {
+  if (emptyValues === null || field.type !== 'object' || !isJsonObject(live)) return false;
+  const wasEmpty = isJsonObject(applied) && Object.keys(applied).length === 0;
+  return wasEmpty || history?.memory?.dropped?.some((one) => one.path === path) === true;
+}
