@@ -1,5 +1,5 @@
-// Plans an edit of each field in the provider's facts, replays recorded traffic of Google's APIs, checks yc's command
-// lines, and loads Google's policies; see CONTRIBUTING.md.
+// Plans an edit of each field in the provider's facts, and an empty value for each field of the API tables. Replays
+// recorded traffic of Google's APIs, checks yc's command lines, and loads Google's policies; see CONTRIBUTING.md.
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join, resolve } from 'node:path';
@@ -18,13 +18,14 @@ const recordings = given === undefined ? [] : recordingsIn(root);
 if (given !== undefined && recordings.length === 0) refuse(`${given} has no recordings (*.json, *.log).`);
 const checksAll = given !== undefined && prefixes.length === 0;
 const checksFacts = prefixes.length === 0 || prefixes.includes('facts');
+const checksEmpty = prefixes.length === 0 || prefixes.includes('empty');
 const ycReference = join(root, 'reference/examples/yc-commands.json');
 const checksYc = checksAll ? existsSync(ycReference) : prefixes.includes('yc');
 if (checksYc && !existsSync(ycReference)) refuse(`There is no ${ycReference}.`);
 const policies = join(root, 'policies');
 const checksPolicies = checksAll ? isFolder(policies) : prefixes.includes('policies');
 if (checksPolicies && !isFolder(policies)) refuse(`There is no ${policies}.`);
-const google = prefixes.filter((prefix) => !['yc', 'policies', 'facts'].includes(prefix));
+const google = prefixes.filter((prefix) => !['yc', 'policies', 'facts', 'empty'].includes(prefix));
 const chosen = checksAll ? recordings : [...new Set(google.flatMap(startingWith))];
 const facts = { recordings, services: values.service ?? [] };
 
@@ -36,6 +37,7 @@ await startVitest('test', [], {
   // Projects start in the order of their names. The facts can't be split, so they come first.
   projects: [
     ...(checksFacts ? [project('facts', 'provider-facts', { facts })] : []),
+    ...(checksEmpty ? [project('empty values', 'empty-values', { services: facts.services })] : []),
     ...sharesOf(chosen).map((share, at) => project(`recordings ${at + 1}`, 'recordings', { recordings: share })),
     ...(checksPolicies ? [project('policies', 'policies', { policies })] : []),
     ...(checksYc ? [project('yc', 'yc-commands', { ycReference })] : []),
@@ -82,7 +84,7 @@ function isFolder(path) {
 
 function refuse(reason) {
   console.error(
-    `${reason}\nUsage: npm run conformance -- [<folder> [facts | yc | policies | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
+    `${reason}\nUsage: npm run conformance -- [<folder> [facts | empty | yc | policies | <start of a kind's name>...]] [--service <name>] [--report <file>]`,
   );
   process.exit(2);
 }

@@ -104,7 +104,7 @@ function fieldsTo(holder: Field, path: string): readonly Field[] {
 }
 
 /** The way on to one value that can be edited. A key would make another element of its list, so it comes last. */
-function wayInto(field: Field, depth = 0): readonly Field[] {
+export function wayInto(field: Field, depth = 0): readonly Field[] {
   if (field.type === 'list') return [field.item, ...wayInto(field.item, depth)];
   if (field.type === 'map') return [field.at('key'), ...wayInto(field.at('key'), depth)];
   const rank = (member: Field) =>
@@ -124,7 +124,7 @@ const EDITS: Readonly<Record<string, readonly [Json, Json]>> = {
 };
 
 /** A value and its edit. */
-function valuesOf({ path, type, values, zero }: Field): readonly [Json | undefined, Json] {
+export function valuesOf({ path, type, values, zero }: Field): readonly [Json | undefined, Json] {
   const named = type === 'enum' ? values.filter((value) => value !== '' && value !== zero) : [];
   const pairs: Partial<Record<Field['type'], readonly [Json | undefined, Json]>> = {
     boolean: [false, true],
@@ -141,7 +141,7 @@ function valuesOf({ path, type, values, zero }: Field): readonly [Json | undefin
 }
 
 /** A resource with one value. Without a value it has only the objects around the last field. */
-function holding(fields: readonly Field[], value: Json | undefined): JsonObject {
+export function holding(fields: readonly Field[], value: Json | undefined): JsonObject {
   if (value === undefined) return holding(fields.slice(0, -1), fields.at(-2)?.type === 'list' ? [] : {});
   const wrap = (inner: Json, field: Field, at: number) =>
     fields[at - 1]?.type === 'list' ? [inner] : { [field.path.replace(/.*\./, '')]: inner };
