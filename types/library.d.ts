@@ -2381,6 +2381,8 @@ type Call =
   | GoogleFileInstancesListCall
   | GoogleFirestoreDatabasesEnsureCall
   | GoogleFirestoreDatabasesListCall
+  | GoogleFirestoreDatabasesCollectionGroupsFieldsEnsureCall
+  | GoogleFirestoreDatabasesCollectionGroupsFieldsListCall
   | GoogleFirestoreDatabasesCollectionGroupsIndexesEnsureCall
   | GoogleFirestoreDatabasesCollectionGroupsIndexesListCall
   | GoogleIamPrincipalAccessBoundaryPoliciesEnsureCall
@@ -2573,7 +2575,7 @@ type Call =
   | GenericCall<'dns', WithVerb<'managedZones.dnsKeys' | 'policies' | 'responsePolicies' | 'projects' | 'outboundEndpoints'>>
   | GenericCall<'eventarc', WithVerb<'channelConnections' | 'channels' | 'enrollments' | 'googleApiSources' | 'googleChannelConfig' | 'messageBuses' | 'pipelines' | 'providers'>>
   | GenericCall<'file', WithVerb<'backups' | 'instances.snapshots' | 'volumePools' | 'volumePools.volumes' | 'instances.shares'>>
-  | GenericCall<'firestore', WithVerb<'databases.backupSchedules' | 'databases.changeStreams' | 'databases.collectionGroups.fields' | 'databases.documents' | 'databases.userCreds' | 'backups' | 'databases.indexes'>>
+  | GenericCall<'firestore', WithVerb<'databases.backupSchedules' | 'databases.changeStreams' | 'databases.documents' | 'databases.userCreds' | 'backups' | 'databases.indexes'>>
   | GenericCall<'iam', WithVerb<'accessPolicies' | 'policyBindings' | 'policies.denypolicies' | 'workforcePools' | 'workforcePools.providers' | 'workforcePools.providers.keys' | 'workforcePools.providers.scimTenants' | 'workforcePools.providers.scimTenants.tokens' | 'oauthClients' | 'oauthClients.credentials' | 'workloadIdentityPools.namespaces' | 'workloadIdentityPools.namespaces.managedIdentities' | 'workloadIdentityPools.providers.keys'>>
   | GenericCall<'iap', WithVerb<'brands' | 'brands.identityAwareProxyClients' | 'iap_tunnel.destGroups'> | 'iapSettings.list' | 'iap_web.iapSettings.list' | 'iap_web.services.iapSettings.list' | 'iap_web.services.versions.iapSettings.list'>
   | GenericCall<'logging', WithVerb<'cmekSettings' | 'exclusions' | 'buckets.links' | 'buckets.views' | 'settings' | 'savedQueries' | 'logScopes' | 'metrics'>>
@@ -3648,6 +3650,18 @@ interface GoogleFirestoreDatabasesEnsureCall {
 interface GoogleFirestoreDatabasesListCall {
   action: 'google.firestore.databases.list' | 'databases.list';
   input?: GoogleFirestoreDatabasesListInput | Open;
+  service?: Service<'firestore'>;
+}
+
+interface GoogleFirestoreDatabasesCollectionGroupsFieldsEnsureCall {
+  action: 'google.firestore.databases.collectionGroups.fields.ensure' | 'google.firestore.databases.collectionGroups.fields.delete' | 'google.firestore.databases.collectionGroups.fields.describe' | 'databases.collectionGroups.fields.ensure' | 'databases.collectionGroups.fields.delete' | 'databases.collectionGroups.fields.describe';
+  input?: GoogleFirestoreDatabasesCollectionGroupsFields | Open;
+  service?: Service<'firestore'>;
+}
+
+interface GoogleFirestoreDatabasesCollectionGroupsFieldsListCall {
+  action: 'google.firestore.databases.collectionGroups.fields.list' | 'databases.collectionGroups.fields.list';
+  input?: GoogleFirestoreDatabasesCollectionGroupsFieldsListInput | Open;
   service?: Service<'firestore'>;
 }
 
@@ -7139,6 +7153,18 @@ interface GoogleFirestoreDatabases {
 }
 
 interface GoogleFirestoreDatabasesListInput {
+  parent?: Scalar;
+}
+
+interface GoogleFirestoreDatabasesCollectionGroupsFields {
+  /** Required. */
+  name?: Scalar;
+  indexConfig?: FirestoreV1IndexConfig | Open;
+  ttlConfig?: FirestoreV1TtlConfig | Open;
+  parent?: Scalar;
+}
+
+interface GoogleFirestoreDatabasesCollectionGroupsFieldsListInput {
   parent?: Scalar;
 }
 
@@ -11274,6 +11300,15 @@ interface FirestoreV1CmekConfig {
   kmsKeyName?: Scalar;
 }
 
+interface FirestoreV1IndexConfig {
+  indexes?: List<FirestoreV1Index>;
+  reverting?: Flag;
+}
+
+interface FirestoreV1TtlConfig {
+  expirationOffset?: Seconds;
+}
+
 interface FirestoreV1IndexField {
   arrayConfig?: 'CONTAINS' | Unspecified | Open;
   fieldPath?: Scalar;
@@ -14074,6 +14109,18 @@ interface FileV1IOPSPerTB {
 
 interface FileV1ReplicaConfig {
   peerInstance?: Scalar;
+}
+
+interface FirestoreV1Index {
+  apiScope?: 'ANY_API' | 'DATASTORE_MODE_API' | 'MONGODB_COMPATIBLE_API' | Open;
+  density?: 'SPARSE_ALL' | 'SPARSE_ANY' | 'DENSE' | Unspecified | Open;
+  fields?: List<FirestoreV1IndexField>;
+  multikey?: Flag;
+  name?: Scalar;
+  queryScope?: 'COLLECTION' | 'COLLECTION_GROUP' | 'COLLECTION_RECURSIVE' | Unspecified | Open;
+  searchIndexOptions?: FirestoreV1SearchIndexOptions | Open;
+  shardCount?: Numeric;
+  unique?: Flag;
 }
 
 interface FirestoreV1SearchConfig {

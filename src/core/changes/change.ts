@@ -93,6 +93,7 @@ export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;
   readonly spellings?: readonly Spelling[] | undefined;
+  readonly emptyValues?: FieldMemory['empty_values'];
   /**
    * The undeclared fields that changed since the baseline. Only in a drift report, or an adoption that accepts them.
    */

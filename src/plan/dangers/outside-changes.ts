@@ -23,6 +23,7 @@ export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger
     const isDeclaredAsBefore = jsonEquals(applied, memberOf(desired, field) ?? null);
     return differencesOf({ diff: { [field]: sides }, leaves })
       .filter(({ path }) => !dropped.some((one) => one.path === path))
+      .filter((difference) => !isSentFirst(step, difference))
       .filter(
         (difference) => difference.desired !== REDACTED && (isDeclaredAsBefore || changedOutside(step, difference)),
       )
@@ -30,6 +31,11 @@ export function outsideChanges(step: Omit<PlanStep, 'dangers'>): readonly Danger
         undone(one.path, `${one.path}: ${text(one.actual, '(not set)')} → ${text(one.desired, '(removed)')}`),
       );
   });
+}
+
+/** The log may have an empty object that was never sent. Nobody has removed it, unless the cloud once returned it. */
+function isSentFirst({ emptyValues = [] }: Omit<PlanStep, 'dangers'>, { path, desired, actual }: Difference): boolean {
+  return actual === null && jsonEquals(desired, {}) && !emptyValues.some((one) => one.path === path && one.is_returned);
 }
 
 function undone(path: string | null, text: string): Danger {

@@ -75,6 +75,8 @@ export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: Plan
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
   if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
   if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
+  if (diagnostics.some(({ code }) => code === 'OLDER_SOURCE')) return 'deployed from older content';
+  if (diagnostics.some(({ code }) => code === 'EMPTY_NOT_SENT')) return 'without a declared empty value';
   if (diagnostics.some(isAboutIdleEdit)) return 'edited without effect';
   return diagnostics.map(pendingWords).find((words) => words !== undefined) ?? null;
 }

@@ -222,10 +222,11 @@ function idleVerdict(plan: Plan): Verdict | string {
   if (plan.undeclared.length > 0 && plan.command !== 'destroy')
     return 'An apply would leave the undeclared resources in place, and no step needs a change.';
   const doubts = nonZero(countDoubts(plan.steps)).join(', ');
-  if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.`;
+  const leftAlone = leftAloneText(plan);
+  if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.${leftAlone}`;
   const { nothing, partly } = verbWording(plan);
   const allClear = { whole: nothing(escapeText(playbookPaths(plan))), partial: partly };
-  return heldDestroyLine(plan) ?? leftoverLine(plan) ?? leftAloneLine(plan) ?? allClear;
+  return heldDestroyLine(plan) ?? leftoverLine(plan) ?? (leftAlone === '' ? allClear : `Nothing to do.${leftAlone}`);
 }
 
 /** The diagnostics that name a difference which no apply removes, each with its words for one and for several. */
@@ -242,14 +243,15 @@ const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
   COVERS_NOTHING: ['authoritative step that covers nothing', 'authoritative steps that cover nothing'],
 };
 
-function leftAloneLine(plan: Plan): string | null {
-  if (confirmingVerb(plan) !== 'apply') return null;
+/** A further sentence for the verdict, or ''. */
+function leftAloneText(plan: Plan): string {
+  if (confirmingVerb(plan) !== 'apply') return '';
   const all = [...plan.diagnostics, ...plan.steps.flatMap(({ diagnostics }) => diagnostics)];
   const named = Object.entries(LEFT_ALONE).flatMap(([wanted, words]) => {
     const { length } = all.filter(({ code }) => code === wanted);
     return length === 0 ? [] : count(length, ...words);
   });
-  return named.length === 0 ? null : `Nothing to do. Left alone: ${named.join(', ')}.`;
+  return named.length === 0 ? '' : ` Left alone: ${named.join(', ')}.`;
 }
 
 function leftoverLine({ diagnostics, undeclared }: Plan): string | null {

@@ -39,6 +39,7 @@ describe('an empty object', () => {
     await applySteps(cloud, field({ ttlConfig: {} }));
     await cloud.outOfBand('PATCH', `/v1/${FIELD}?updateMask=ttlConfig`, {}, 'firestore');
     expect((await cloud.run(['drift', 'playbook.yaml'])).code).toBe(2);
+    expect((await cloud.run(['plan', 'playbook.yaml'])).stdout).toContain('Outside changes undone');
     await applySteps(cloud, field({ ttlConfig: {} }));
     expect(await ttlIn(cloud)).toBeDefined();
   });
