@@ -1,6 +1,6 @@
 import type { Hint } from '../../../../core/advice.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
-import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
+import type { Json, JsonObject, Value, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
@@ -213,10 +213,20 @@ interface HealthRules {
   readonly waitUntilReadable?: { readonly reads: number };
 }
 
+/** How the objects that other kinds copy are named and read. */
+export interface ObjectStore {
+  /** The object that a field's value names. Null if it names none, or one version of it. */
+  objectIn(value: Value | undefined): string | null;
+  /** The `name` of the step that declares it. */
+  stepName(object: string): string;
+  read(object: string): Pick<ApiRequest, 'service' | 'method' | 'path'>;
+}
+
 /** A kind that copies a bucket object when it is deployed. */
 interface CopyRules {
-  /** The fields that name such an object, by a link or by `bucket` and `object`. */
+  /** The fields that name such an object. */
   readonly from?: Paths;
+  readonly store?: ObjectStore;
   /** Only a create copies it. */
   readonly isFinal?: true;
 }

@@ -18,17 +18,16 @@ import {
   scalarText,
   textAt,
   type Value,
-  type ValueObject,
 } from '../../../../core/values/value.ts';
 import type { Dependency, Target } from '../../../lifecycle-provider.ts';
-import { segment } from '../../names.ts';
 import type { Reads } from '../../reads/reads.ts';
+import type { ObjectStore } from '../model/refine.ts';
 import type { Resource } from '../model/resource.ts';
 
 /** An object that a step names as its source. */
 export interface Source {
-  /** `gs://bucket/name`. */
   readonly object: string;
+  readonly store: ObjectStore;
   /** The field that a request sends to deploy it again. */
   readonly sentAs: Keys;
 }
@@ -46,25 +45,31 @@ export interface Copies {
 
 /** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
 const SOURCE_CONTENT = '@source_content';
-const LINK = /^(?:gs:\/|https:\/\/storage\.(?:googleapis|cloud\.google)\.com)\/([^/]+\/[^#?]+)$/;
 const TIMES = ['updateTime', 'createTime', 'creationTimestamp'];
 
 /** The sources that the resource follows. One that is pinned to a generation, or is under `create_only`, is not. */
 export function sourcesOf({ rules, createOnly, desired }: Resource): readonly Source[] {
   const isFollowed = (path: string) => !createOnly.some((outer) => `${path}.`.startsWith(`${outer}.`));
-  return (rules.copies.from ?? []).filter(isFollowed).flatMap((path) => sourcesAt(desired, path.split('.'), []));
+  const { from = [], store } = rules.copies;
+  if (store === undefined) return [];
+  return from.filter(isFollowed).flatMap((path) =>
+    valuesAt(desired, path.split('.'), []).flatMap(({ value, sentAs }) => {
+      const object = store.objectIn(value);
+      return object === null ? [] : { object, sentAs, store };
+    }),
+  );
 }
 
 /** A request sends a list whole, so `sentAs` ends at the first one. */
-function sourcesAt(value: Value | undefined, [key, ...rest]: Keys, sentAs: Keys): readonly Source[] {
-  if (Array.isArray(value))
-    return value.flatMap((item) => sourcesAt(item, [key ?? '', ...rest], [])).map((one) => ({ ...one, sentAs }));
-  if (key !== undefined) return isMap(value) ? sourcesAt(value[key], rest, [...sentAs, key]) : [];
-  const { bucket, object, generation = null } = isMap(value) ? value : ({} as ValueObject);
-  const isPinned = !isKnown(generation) || Number(generation) > 0;
-  const link = typeof bucket === 'string' && typeof object === 'string' ? `gs://${bucket}/${object}` : value;
-  const name = typeof link === 'string' && !isPinned ? LINK.exec(link)?.[1] : undefined;
-  return name === undefined ? [] : [{ object: `gs://${name}`, sentAs }];
+function valuesAt(
+  value: Value | undefined,
+  keys: Keys,
+  sentAs: Keys,
+): readonly { value?: Value | undefined; sentAs: Keys }[] {
+  const [key, ...rest] = keys;
+  if (key === undefined) return [{ value, sentAs }];
+  if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, keys, [])).map((one) => ({ ...one, sentAs }));
+  return isMap(value) ? valuesAt(value[key], rest, [...sentAs, key]) : [];
 }
 
 /** The sources that an update deploys again. */
@@ -73,10 +78,8 @@ export function deployableSources(resource: Resource): readonly Source[] {
 }
 
 /** Null if it is gone or can't be read: the resource works without it. */
-async function readObject({ object }: Source, reads: Reads): Promise<JsonObject | null> {
-  const [bucket = '', ...name] = object.slice('gs://'.length).split('/');
-  const path = `storage/v1/b/${segment(bucket)}/o/${segment(name.join('/'))}`;
-  const answer = await reads.get({ service: 'storage.googleapis.com', method: 'GET', path, hasFallback: true });
+async function readObject({ object, store }: Source, reads: Reads): Promise<JsonObject | null> {
+  const answer = await reads.get({ ...store.read(object), hasFallback: true });
   return answer.kind === 'ok' ? answer.value : null;
 }
 
@@ -92,8 +95,8 @@ function declaredChecksum({ desired: { content = null } }: Dependency): string |
   return createHash('md5').update(scalarText(content)).digest('base64');
 }
 
-function uploaderOf({ object }: Source, { dependencies }: Pick<Target, 'dependencies'>): Dependency | undefined {
-  const name = object.replace(/^gs:\/\/([^/]+)\//, 'b/$1/o/');
+function uploaderOf({ object, store }: Source, { dependencies }: Pick<Target, 'dependencies'>): Dependency | undefined {
+  const name = store.stepName(object);
   return dependencies?.().find(({ desired }) => desired['name'] === name && 'content' in desired);
 }
 

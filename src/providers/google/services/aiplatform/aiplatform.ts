@@ -1,6 +1,7 @@
 import { within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { copiesObjects } from '../storage/object-sources.ts';
 
 export const service = describeService('aiplatform', { product: 'Vertex AI' });
 
@@ -26,7 +27,9 @@ export const refinement = [
   refine('aiplatform.agents', { deletion: { refused: { contents: ['tasks'], option: 'force' } } }),
   refine('aiplatform.featureGroups', { deletion: { refused: { contents: ['features'], option: 'force' } } }),
   refine('aiplatform.reasoningEngines', {
-    copies: { from: within('spec.packageSpec', ['pickleObjectGcsUri', 'dependencyFilesGcsUri', 'requirementsGcsUri']) },
+    copies: copiesObjects(
+      ...within('spec.packageSpec', ['pickleObjectGcsUri', 'dependencyFilesGcsUri', 'requirementsGcsUri']),
+    ),
     deletion: { refused: { contents: ['memories', 'sessions'], option: 'force' } },
   }),
 ];

@@ -2,6 +2,7 @@ import { protects, restricts } from '../../../kit/dangers.ts';
 import { guardsUntilDeleted, loosens, runsAs } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
+import { copiesObjectsOnce } from '../storage/object-sources.ts';
 
 export const service = describeService('appengine', {
   product: 'App Engine',
@@ -29,6 +30,6 @@ export const refinement = [
   }),
   refine('appengine.apps.services.versions', {
     lock: { per: 'apps', with: 'apps' },
-    copies: { from: ['deployment.zip.sourceUrl'], isFinal: true },
+    copies: copiesObjectsOnce('deployment.zip.sourceUrl'),
   }),
 ];

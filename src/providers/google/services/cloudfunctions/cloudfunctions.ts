@@ -4,6 +4,7 @@ import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { REVISIONS } from '../run/revisions.ts';
+import { copiesObjects } from '../storage/object-sources.ts';
 
 export const service = describeService('cloudfunctions', {
   product: 'Cloud Run',
@@ -24,7 +25,7 @@ export const refinement = refine('cloudfunctions.functions', {
     serverRewritten: ['buildConfig.source.storageSource'],
     same: { 'serviceConfig.availableCpu': sameQuantity, 'serviceConfig.availableMemory': sameQuantity },
   },
-  copies: { from: ['buildConfig.source.storageSource', 'sourceArchiveUrl'] },
+  copies: copiesObjects('buildConfig.source.storageSource', 'sourceArchiveUrl'),
   lists: { sets: ['eventTrigger.eventFilters'], keyed: { 'eventTrigger.eventFilters': 'attribute' } },
   health: { repair: { fields: ['buildConfig', 'serviceConfig'] } },
   dangers: {

@@ -3,6 +3,7 @@ import { loosens } from '../../../kit/widening.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
 import { refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, MAX_RESULTS } from '../../generic/model/service-rules.ts';
+import { copiesObjectsOnce } from '../storage/object-sources.ts';
 import { liveUsers, usersAmong } from './users.ts';
 
 export const service = describeService('compute', {
@@ -66,7 +67,7 @@ export const refinement = [
   refine('compute.images', {
     health: { states: { PENDING: 'in_progress' } },
     deletion: { holdsData: true },
-    copies: { from: ['rawDisk.source'], isFinal: true },
+    copies: copiesObjectsOnce('rawDisk.source'),
   }),
   refine('compute.instantSnapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.instantSnapshots', { deletion: { holdsData: true } }),

@@ -5,6 +5,7 @@ import { allowsEach, loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
 import { type Rules, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { copiesObjects, copiesObjectsOnce } from '../storage/object-sources.ts';
 import { EXECUTION } from './executions.ts';
 import { PINNABLE_REVISIONS, starvedRevision } from './revisions.ts';
 
@@ -77,7 +78,7 @@ const RUNS_AS = runsAs({ hasDefault: true });
 
 const runService = refine('run.services', {
   ...serviceRules,
-  copies: { from: [`template.${SOURCE_CODE}`] },
+  copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {
     // The first version of the API does not mark these as a choice.
     alternatives: [
@@ -120,7 +121,7 @@ const job = refine('run.jobs', {
 });
 
 const workerPool = refine('run.workerPools', {
-  copies: { from: [`template.${SOURCE_CODE}`] },
+  copies: copiesObjects(`template.${SOURCE_CODE}`),
   health: { repair: NEW_REVISION, waiting: starvedRevision },
   dangers: { 'scaling.manualInstanceCount': stopsAt(0), 'template.serviceAccount': RUNS_AS },
   order: { revisions: PINNABLE_REVISIONS },
@@ -131,7 +132,7 @@ export const refinement = [
   job,
   workerPool,
   refine('run.instances', {
-    copies: { from: [SOURCE_CODE], isFinal: true },
+    copies: copiesObjectsOnce(SOURCE_CODE),
     dangers: { invokerIamDisabled: opensWith(true), ingress: INGRESS, serviceAccount: RUNS_AS },
   }),
 ];
