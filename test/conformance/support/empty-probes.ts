@@ -43,6 +43,8 @@ const EMPTY: Partial<Record<Field['type'], Json>> = {
 
 /** An empty value leaves the choice to Google. */
 const MEANS_ANY = ['container.clusters nodePools.version'];
+/** A kind's rule says that it turns nothing on. */
+const MEANS_UNSET = ['sqladmin.instances replicationCluster'];
 
 /** No probe depends on another resource. */
 const NO_READS = new Reads({
@@ -101,7 +103,7 @@ async function tryField(collection: Collection, fields: readonly Field[]): Promi
   if (empty === undefined) return [];
   if (other !== undefined && !MEANS_ANY.includes(place))
     await attempt('emptied', holding(fields, empty), withOther, applied(false));
-  if (field.type === 'object' || field.hasPresence)
+  if ((field.type === 'object' || field.hasPresence) && !MEANS_UNSET.includes(place))
     await attempt('lacking', holding(fields, empty), without, { emptyValues: 'unsent' });
   if (field.type === 'object' && !field.isRequired) {
     const live = holding(fields, other ?? {});

@@ -34,7 +34,8 @@ export function mergeUndeclared(merger: Merger, node: FieldNode): Merged {
   if (top === 'labels' && input.droppedLabels.includes(label)) return cleared(input, node);
   const isUnset = isAbsent(live, field) && !(isAppliedSwitch(input, node) && wasApplied(input, node));
   if (!isSentBack(field) || isGuard(field) || isUnset) return kept(node, []);
-  if (top === 'labels' || !wasApplied(input, node))
+  const isLabel = top === 'labels' && input.schema.at(top).type !== 'object';
+  if (isLabel || !wasApplied(input, node))
     return kept(node, [{ kind: 'carried', path: node.path }, ...secretLetGo(input, node)]);
   if (field.rules.lists.shared?.[field.path] !== undefined) return droppedElements(merger, node);
   const hasAppliedMembers = Object.keys(objectOf(node.applied)).length > 0 || isRememberedBelow(input, node);

@@ -1,6 +1,6 @@
 import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
-import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
 import { allowsEach, loosens } from '../../../kit/widening.ts';
 import { isUpgrade, maintained, within } from '../../generic/model/common-rules.ts';
@@ -91,6 +91,8 @@ const instance = refine('sqladmin.instances', {
         objectOf(objectOf(settings)['readPoolAutoScaleConfig'])['enabled'] === true ? 'readPoolAutoScaleConfig' : null,
     },
     same: {
+      // An empty one turns nothing on. Terraform's state has it for every instance.
+      replicationCluster: (declared, live) => live === undefined && jsonEquals(declared, {}),
       masterInstanceName: sameInstance,
       'replicationCluster.failoverDrReplicaName': sameInstance,
       // MYSQL_8_0 leaves the minor version to Google.
