@@ -110,8 +110,7 @@ export const PROVIDERS = {
   NOT_READY: entry(
     'provider',
     'The resource is not ready',
-    "The cloud is still at work on the resource, or the step's `until` is false. `plan`, `drift` and `recover` warn. `apply` waits if it makes or resumes the step's write, or if a step with work needs the resource. When the time is up, this is an error. The stack still owns the resource, and no rollback starts.",
-    'warning',
+    "The cloud is still at work on the resource, or the step's `until` is false. `plan`, `drift` and `recover` only warn. `apply` waits if it makes or resumes the step's write, or if a step with work needs the resource. When the time is up, this is an error. The stack still owns the resource, and no rollback starts.",
   ),
   ACTION_NEEDED: warn(
     'The resource waits for somebody',

@@ -33,7 +33,7 @@ const CODES = {
 /** Only `drift` warns of a halted resource, so this leaves it out. */
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
   if (readiness === undefined || readiness.kind === 'halted') return [];
-  return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null })];
+  return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null, severity: 'warning' })];
 }
 
 export function isAboutReadiness({ code }: Diagnostic): boolean {

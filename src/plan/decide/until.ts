@@ -12,7 +12,7 @@ export function unmetCondition(step: Step, resource: Json, results: Results): Di
   const source = positionOf(step, 'until');
   try {
     const why = step.until.whyFalse(resource, (reference) => lookUp(results(reference.address), reference));
-    return why === null ? null : diagnostic('NOT_READY', why, { source });
+    return why === null ? null : diagnostic('NOT_READY', why, { source, severity: 'warning' });
   } catch (error) {
     return { ...causeOf(error), source };
   }
