@@ -53,7 +53,7 @@ async function changesIn(cloud: Cloud) {
 }
 
 const BOOKKEEPING =
-  /^(etag|uid|id|kind|revision|\w*[fF]ingerprint|\w+Time(stamp)?|timeCreated|updated|goog-terraform-provisioned)$/;
+  /^(etag|uid|id|kind|revision|latest\w+Revision|\w*[fF]ingerprint|\w+Time(stamp)?|timeCreated|updated|goog-terraform-provisioned)$/;
 
 /** Every value of a world as a line, without the numbers and addresses that Google gives, and without empty values. */
 function factsOf({ state: { resources, policies, projects, folders } }: Cloud): string[] {
