@@ -143,6 +143,16 @@ export interface PlanRequest {
   readonly settings: RunSettings;
   /** The reads that the run has made already, which a plan need not repeat. An apply does not rely on them. */
   readonly sessionOf?: Sessions;
+  /** Folds the log once for all the planning of a run. An apply reads the log again under its lock. */
+  readonly readLog?: (target: string) => Promise<LogState>;
+}
+
+export function readLog(
+  { log }: EnginePorts,
+  request: Pick<PlanRequest, 'readLog'>,
+  target: string,
+): Promise<LogState> {
+  return request.readLog?.(target) ?? log.read(target);
 }
 
 /**

@@ -19,7 +19,7 @@ import {
 import { startPlanning } from './context.ts';
 import { prepareWithReads } from './decide/early-reads.ts';
 import { PlanDraft } from './draft.ts';
-import type { EnginePorts, PlanRequest } from './ports.ts';
+import { type EnginePorts, type PlanRequest, readLog } from './ports.ts';
 import { resolveOutput } from './prepare/outputs.ts';
 import { positionOf, type Results } from './prepare/references.ts';
 import type { StepRun } from './step-run.ts';
@@ -29,7 +29,7 @@ async function planAhead(given: EnginePorts, request: PlanRequest, targets: read
   const ports = { ...given, emit: () => undefined, policies: undefined };
   const options = { ...request.options, targets: [...new Set(targets)], excludes: [] };
   const prepared = await prepareWithReads(ports, { ...request, options });
-  const planning = await startPlanning(ports, prepared, await ports.log.read(prepared.target));
+  const planning = await startPlanning(ports, prepared, await readLog(ports, request, prepared.target));
   const draft = new PlanDraft({ ...planning, sessionOf: request.sessionOf ?? planning.sessionOf });
   const order = targets.length === 0 ? [] : prepared.order;
   await draft.planOwn(order.flatMap((address) => prepared.steps.get(address) ?? []));

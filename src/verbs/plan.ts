@@ -16,7 +16,7 @@ import { guardPlan, newPlaces } from '../plan/guard.ts';
 import { earlierRequest, runningNotes } from '../plan/intents/messages.ts';
 import type { PlanRun } from '../plan/plan-run.ts';
 import { runPlan } from '../plan/planner.ts';
-import type { EnginePorts, PlanRequest, PlanResult } from '../plan/ports.ts';
+import { type EnginePorts, type PlanRequest, type PlanResult, readLog } from '../plan/ports.ts';
 import { checkLocally, isConverging, type Prepared } from '../plan/prepare/prepare.ts';
 import { unknownTargets } from '../plan/prepare/selection.ts';
 import type { StepRun } from '../plan/step-run.ts';
@@ -27,7 +27,7 @@ import { intendDestroy } from './destroy.ts';
 export async function planPlaybook(ports: EnginePorts, request: PlanRequest): Promise<PlanResult> {
   const prepared = await prepareWithReads(ports, request);
   const local = await checkLocally(ports, prepared);
-  const log = await ports.log.read(prepared.target);
+  const log = await readLog(ports, request, prepared.target);
   ports.onLogRead?.(prepared.target, log);
   const started = await startPlanning(ports, prepared, log);
   const planning = { ...started, sessionOf: request.sessionOf ?? started.sessionOf };

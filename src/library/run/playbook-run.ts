@@ -3,7 +3,7 @@ import { type Diagnostic, DiagnosticError, diagnosticsOf, failure } from '../../
 import type { EngineEvent } from '../../core/documents/events.ts';
 import type { Plan } from '../../core/documents/plan.ts';
 import { stackName } from '../../core/log/fold.ts';
-import { lazily } from '../../core/values/value.ts';
+import { lazily, once } from '../../core/values/value.ts';
 import type { HasHistory } from '../../eventlog/history.ts';
 import type { SharedPlans } from '../../eventlog/shared/plans.ts';
 import { readSessions } from '../../ownership/readers.ts';
@@ -61,18 +61,20 @@ export async function withPlaybookRun<T>(
   const access = { mayWrite, readOnly: verb === 'adopt', signal: settings.abort };
   return withPorts({ call, workspace: opened, playbooks: [opened], ...access }, async (ports, sharedPlans, use) => {
     let loaded = opened;
+    const readLog = once((target) => ports.log.read(target));
     try {
       if (opened.withOtherStacks !== undefined) {
         const { confirm } = call.flags;
         const reviewed = confirm === null ? null : await reviewedPlan({ ...call, loaded, sharedPlans }, confirm);
-        const requestFor = (next: LoadedPlaybook) => use(next).then(() => requestOf(next));
+        const requestFor = (next: LoadedPlaybook) => use(next).then(() => ({ ...requestOf(next), readLog }));
         loaded = await opened.withOtherStacks({ ports, requestFor, reviewed: reviewed?.plan ?? null });
         await use(loaded);
       }
       loaded = { ...loaded, notices: [...loaded.notices, ...notices] };
       // The last step of a provider may have left the playbook.
       if (options.prune ?? loaded.playbook.prune) await call.catalogues.loadAll();
-      const run = { ...call, loaded, request: requestOf(loaded), interruptedBy: interrupts.received };
+      const request = { ...requestOf(loaded), ...(!mayWrite && { readLog }) };
+      const run = { ...call, loaded, request, interruptedBy: interrupts.received };
       const emit = (event: EngineEvent): void => {
         if (event.type === 'step_start') inFlight.add(event.address);
         else if (event.type === 'step_outcome') inFlight.delete(event.step.address);

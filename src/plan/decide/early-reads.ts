@@ -9,7 +9,7 @@ import type { Playbook, Step } from '../../core/steps/step.ts';
 import { isKnown, lazily, type Value, type ValueObject } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type CloudAccess, openReader, readSessions, type Sessions } from '../../ownership/readers.ts';
-import type { EnginePorts, PlanRequest } from '../ports.ts';
+import { type EnginePorts, type PlanRequest, readLog } from '../ports.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { type Prepared, prepare, withKeysOf } from '../prepare/prepare.ts';
 import { resolveReferences, type StepResult } from '../prepare/references.ts';
@@ -28,11 +28,14 @@ interface Resolving {
 /** Like `prepare`, but with the steps' references resolved. Offline it sends nothing. Throws DiagnosticError. */
 export async function prepareWithReads(
   ports: EnginePorts,
-  { playbook, options, verb }: Pick<PlanRequest, 'playbook' | 'options' | 'verb'>,
+  request: Pick<PlanRequest, 'playbook' | 'options' | 'verb' | 'readLog'>,
 ): Promise<Prepared> {
+  const { playbook, options, verb } = request;
   const prepared = prepare(ports, playbook, options, verb);
   const access = { ...accessOfSteps(ports), catalogues: ports.catalogues };
-  const ownership = lazily(async () => new Ownership(ports.catalogues, (await ports.log.read(prepared.target)).model));
+  const ownership = lazily(
+    async () => new Ownership(ports.catalogues, (await readLog(ports, request, prepared.target)).model),
+  );
   return await resolve({ access, ownership, sessionOf: readSessions() }, prepared);
 }
 

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { JsonlLog } from '../../../../src/eventlog/file/jsonl-file.ts';
 import { ended } from '../../../support/ci/pull.ts';
 import { openOrganisation, PROJECT, topic } from './support.ts';
 
@@ -48,4 +49,13 @@ test.each(['drift', 'orphans', 'destroy', 'graph'])('%s --all refuses the flags 
   const stacks = await openOrganisation();
   for (const flag of ['--stack dev', '--set a=1', '--workload envs/dev.yaml'])
     expect(await stacks.run(`${verb} --all ${flag}`)).toMatchObject(ended(3, "can't be used with --all"));
+});
+
+test('a plan folds the log once, although it plans the outputs of a needed stack ahead', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  const read = vi.spyOn(JsonlLog.prototype, 'read');
+  onTestFinished(() => read.mockRestore());
+  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(read).toHaveBeenCalledTimes(1);
 });
