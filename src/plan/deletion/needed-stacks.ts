@@ -76,8 +76,9 @@ function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
 function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   const steps = new Map(prepared.steps);
   const diagnostics = [...prepared.diagnostics];
+  const own = stacksOfPlaybooks([prepared.playbook], prepared.options);
   for (const publisher of prepared.playbook.publishers ?? []) {
-    const why = whyNeeded(publisher.stack, usersOf(publisher, { ...planning, prepared }));
+    const why = whyNeeded(publisher.stack, usersOf(publisher, { ...planning, prepared }), own);
     if (why === null) continue;
     const going = [...steps.values()].filter(
       ({ stack, held, verdict }) =>
@@ -90,12 +91,17 @@ function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   return { ...prepared, steps, diagnostics };
 }
 
-function whyNeeded(stack: string, users: readonly string[]): Diagnostic | null {
+/** `own` are the stacks of the run. */
+function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<string | null>): Diagnostic | null {
   const [first] = users;
   if (first === undefined) return null;
   const who =
     users.length === 1 ? `stack ${first}, which still owns` : `the stacks ${shortList(users)}, which still own`;
-  const hint = advice`Destroy ${first} first: ${infra('destroy', '--stack', first)}`;
+  const outside = users.find((user) => !own.has(user));
+  const hint =
+    outside === undefined
+      ? 'This plan keeps those resources, and says why. For a protected one, first apply protect: false.'
+      : advice`Destroy ${outside} first: ${infra('destroy', '--stack', outside)}`;
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
 }
 

@@ -45,6 +45,8 @@ test('a needed stack stays while a delete has failed, or a resource is protected
       'dev:events': 'delete',
       'org:audit': 'blocked',
     });
+  expect((await stacks.run('destroy --all')).output).toContain('hint: This plan keeps those resources');
+  expect((await stacks.run('destroy --stacks org,dev')).output).toContain('hint: Destroy prod first');
   stacks.write([topic('events', 'events', {}, { protect: false })]);
   await stacks.confirm('apply --all');
   refuse(stacks, 'DELETE', '/v1/projects/acme-prod/topics/events');
