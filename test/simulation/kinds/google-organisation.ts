@@ -1,5 +1,5 @@
 import { BILLING_ACCOUNT, google, LOCATION, ORGANIZATION, PROJECT, PROJECT_ID, REGION } from './google-kind.ts';
-import { DESCRIPTION, dial, type Kind, labels, type Names, text } from './kind.ts';
+import { DESCRIPTION, dial, type Kind, labels, type Names, type Traits, text } from './kind.ts';
 
 const SINGLE = { loop: 'Google: SingleWrite' } as const;
 const GRANT = { type: 'grant', loop: 'Google: IAM' } as const;
@@ -12,6 +12,26 @@ const nameOf = (names: Names, kind: string) => `{{ steps.${names.step(kind)}.res
 function grantOn(id: string, kind: string, role: string, resource: (name: string) => string): Kind {
   const input = (names: Names) => ({ resource: resource(names.of(kind)), role, member: member(names) });
   return google(id, 'iam.bindings', input, { ...GRANT, needs: [kind] });
+}
+
+/** An element of one of a perimeter's lists. */
+function element(id: string, list: string, fields: Kind['input'], traits: Traits = {}): Kind {
+  const input = (names: Names) => ({ perimeter: nameOf(names, 'perimeter'), ...fields(names) });
+  const words = `accesscontextmanager.accessPolicies.servicePerimeters.${list}`;
+  return google(id, words, input, { loop: 'Google: CheckedWrite', needs: ['perimeter'], ...traits });
+}
+
+function perimeterRule(way: 'ingress' | 'egress'): Kind {
+  const fields = ({ name }: Names) => ({
+    title: name,
+    [`${way}From`]: { identityType: 'ANY_IDENTITY' },
+    [`${way}To`]: { resources: ['*'] },
+  });
+  const dials = [
+    dial(`${way}From.identityType`, 'ANY_IDENTITY', 'ANY_USER_ACCOUNT', 'ANY_SERVICE_ACCOUNT'),
+    dial(`${way}To.resources`, ['*'], ['projects/555'], ['projects/555', 'projects/777']),
+  ];
+  return element(way, `${way}Policies`, fields, { dials });
 }
 
 /** The hierarchy, access, and the rules of an organisation. */
@@ -153,6 +173,13 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
     (names) => ({ policy: nameOf(names, 'access'), name: names.name, title: names.name }),
     { needs: ['access'], dials: [DESCRIPTION] },
   ),
+  element('inside', 'resources', ({ name }) => ({ resource: `projects/tenant-${name}` })),
+  element('guarded', 'resources', (names) => ({ resource: nameOf(names, 'project') }), {
+    needs: ['perimeter', 'project'],
+    namedAfter: 'project',
+  }),
+  perimeterRule('ingress'),
+  perimeterRule('egress'),
 
   google('account', 'iam.serviceAccounts', ({ name }) => ({ project, account_id: name }), {
     dials: [text('displayName'), DESCRIPTION],

@@ -17,6 +17,7 @@ const NAMING_FIELDS = [
   'quotaId',
   'preferredMemberKey.id',
 ];
+const PART_NAMES = ['name', 'key', 'title', 'groupByEmail'];
 const GUARDS = ['etag', 'fingerprint', 'labelFingerprint', 'tags.fingerprint', 'commonInstanceMetadata.fingerprint'];
 const COUNTERS = ['settings.settingsVersion', 'metageneration'];
 
@@ -37,6 +38,11 @@ const PARTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'compute.firewallPolicies': { rules: 'compute.rules', associations: 'compute.associations' },
   'compute.projects': { 'commonInstanceMetadata.items': 'compute.items' },
   'bigquery.datasets': { access: 'grant' },
+  'accesscontextmanager.servicePerimeters': {
+    'status.resources': 'accesscontextmanager.resources',
+    'status.ingressPolicies': 'accesscontextmanager.ingressPolicies',
+    'status.egressPolicies': 'accesscontextmanager.egressPolicies',
+  },
 };
 
 /** The things of Google's emulator that have a name of the life. */
@@ -102,8 +108,10 @@ function stored(world: World, key: string, fields: JsonObject): Handle[] {
     },
   };
   const parts = Object.entries(PARTS[type] ?? {}).flatMap(([list, partType]) =>
-    listAt(fields, list).map((part, index): Handle => {
-      const partName = nameIn(part['name'], part['key'], part['groupByEmail'], part['priority'] === 1000 && name);
+    listAt(fields, list).map((element: Fields | string, index): Handle => {
+      // A perimeter lists its projects by their numbers.
+      const part: Fields = typeof element === 'string' ? { name: world.projectNamed(element)?.projectId } : element;
+      const partName = nameIn(...PART_NAMES.map((path) => part[path]), part['priority'] === 1000 && name);
       return {
         key: `${key} ${list} ${partName}`,
         type: partType,
