@@ -20,7 +20,8 @@ export async function graph(given: Call): Promise<GraphReport> {
     playbooks: [...new Set(source.files.map(({ path }) => path))],
     steps,
     ...(options.stacks && { stacks: options.stacks.map((stack) => graphStack(loaded, stack)) }),
-    diagnostics: [...notices, ...diagnostics],
+    // No output changes the drawing of stacks.
+    diagnostics: [...notices.filter(({ code }) => !options.stacks || code !== 'NEEDS_UNKNOWN'), ...diagnostics],
   };
 }
 

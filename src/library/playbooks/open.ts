@@ -6,6 +6,7 @@ import type { VerbOptions } from '../../plan/ports.ts';
 import { unreadFileNotes, withInputFiles } from '../../playbook/files/input-files.ts';
 import {
   hasTexts,
+  NO_SOURCE,
   type PlanSource,
   readNonEmptyFile,
   readPlaybookFiles,
@@ -96,7 +97,8 @@ export async function openStoredPlan(
   const config = selectStack(unselected, stored.options.stack);
   const { verb, source } = stored;
   await warnOfUnusedConfigs(call, config, source.files);
-  const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config } };
+  const typed = stored.options.stacks && { typedSource: NO_SOURCE };
+  const planned = { ...asPlanned(call, { options: stored.options, config }), loaded: { source, config, ...typed } };
   const confirmation = `${applyCommandFor(verb, planned, false)} --confirm ${digest}`;
   if (verb === 'adopt' || verb === 'destroy') {
     const detail = `The digest ${digest} belongs to infra ${verb}, and only that command can confirm it. Nothing was sent.`;

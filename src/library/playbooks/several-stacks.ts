@@ -19,7 +19,7 @@ import {
   withPublished,
   withResults,
 } from '../../plan/stack-outputs.ts';
-import { type PlanSource, withoutTexts } from '../../playbook/files/playbook-files.ts';
+import { NO_SOURCE, type PlanSource, withoutTexts } from '../../playbook/files/playbook-files.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
 import { selectStack, settingsOfStack } from '../workspace/configuration.ts';
@@ -190,7 +190,7 @@ class StackLoader {
     const call = { ...this.#call, flags: { ...this.#call.flags, stack } };
     const inputs = {
       config: selectStack(config, stack),
-      source: sources.get(stack) ?? { files: [], sets: [], workloads: [] },
+      source: sources.get(stack) ?? NO_SOURCE,
       options: { ...options, stack },
       needed: new Map(this.#selectedNeeds(stack).map((need) => [need, neededFromPlan(this.#outputsOf(need))])),
       addressPrefix: stackPrefix(stack),
@@ -222,7 +222,10 @@ class StackLoader {
   #defer(stack: string, { detail, source }: Diagnostic): void {
     const place = source === null ? '' : ` At ${source.file}:${source.line}:${source.column}: ${detail}`;
     const needs = shortList(this.#selectedNeeds(stack));
-    this.#deferred.set(stack, `It can be planned only after the apply of ${needs}.${place}`);
+    const when = this.#options.offline
+      ? `with outputs of ${needs} that are unknown offline`
+      : `after the apply of ${needs}`;
+    this.#deferred.set(stack, `It can be planned only ${when}.${place}`);
     this.#loaded.delete(stack);
   }
 
@@ -263,7 +266,7 @@ class StackLoader {
       options,
       fullSource,
       source: secretAt === undefined ? fullSource : withoutTexts(fullSource, secretAt),
-      typedSource: { files: [], sets: [], workloads: [] },
+      typedSource: NO_SOURCE,
       notices: [...new Map(notices.map((one) => [JSON.stringify(one), one])).values(), ...idle],
     };
   }

@@ -49,7 +49,10 @@ export function prepare(
   const request = { catalogues, options, verb };
   const runnable = playbook.steps.filter((step) => step.skip === null);
   const linked = linkSteps(request, runnable, playbook.name);
-  const declared = withPlaybookStacks(linked.items, playbook, options);
+  const declared =
+    playbook.selectedStacks === undefined
+      ? withPlaybookStacks(linked.items, playbook, options)
+      : withoutStrangersGrants(linked.items, playbook, request);
   const addresses = new Set(runnable.map(({ address }) => address));
   const unlinked = (step: Step) => ({
     ...nodeOf(step, undefined, addresses),
@@ -207,8 +210,27 @@ export function targetsOfStep({ endpoint }: Step): readonly string[] {
   return endpoint === null ? ['cloud'] : namedUrls(endpoint).map(originOf);
 }
 
+/**
+ * A provider makes a step depend on the earlier grants above it, which the caller may need. A grant of a stack that the
+ * step's stack does not need still runs first, but its failure stops nothing.
+ */
+function withoutStrangersGrants(items: Prepared['steps'], { dependants = [] }: Playbook, request: LinkRequest) {
+  if (!isConverging(request)) return items;
+  const needs = new Map<string | undefined, readonly string[]>(dependants.map(({ stack, needs }) => [stack, needs]));
+  const loosened = (item: PreparedStep): PreparedStep => {
+    const stack = item.step.selectedStack;
+    const loose = item.dependsOn.filter((address) => {
+      const { spec, step } = items.get(address) ?? item;
+      return spec.isGrant && step.selectedStack !== stack && !needs.get(stack)?.includes(step.selectedStack ?? '');
+    });
+    if (loose.length === 0) return item;
+    const dependsOn = item.dependsOn.filter((address) => !loose.includes(address));
+    return { ...item, dependsOn, after: [...item.after, ...loose].sort() };
+  };
+  return new Map([...items].map(([address, item]) => [address, loosened(item)]));
+}
+
 function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: Playbook, options: VerbOptions) {
-  if (playbook.selectedStacks !== undefined) return items;
   const stacks = new Map(playbooksIn(playbook).map((one) => [one.name, usualStackOf(one, options)]));
   const withStack = (item: PreparedStep): PreparedStep => {
     const playbookStack = stacks.get(item.playbook);

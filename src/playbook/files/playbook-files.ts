@@ -52,6 +52,8 @@ export interface PlanSource {
   readonly secretAt?: SecretPlace | undefined;
 }
 
+export const NO_SOURCE: PlanSource = { files: [], sets: [], workloads: [] };
+
 /** Stands for the path of a playbook that a program gave as an object. It counts as a file in the current folder. */
 export function objectPath(index: number): string {
   return `<playbooks[${index}]>`;

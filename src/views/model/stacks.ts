@@ -1,5 +1,5 @@
 // The parts of a view that only `--all` and `--stacks` have.
-import type { Plan, PlanStep } from '../../core/documents/plan.ts';
+import { hasDeferred, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
 import { escapeText } from '../text.ts';
 import { type EntrySection, entry, type Line, list } from './view.ts';
@@ -42,6 +42,11 @@ export function deferredSection({ deferred = [] }: Pick<Plan, 'deferred'>): Entr
     entry(escapeText(stack), { status: 'doubtful', rule: 'deferred', text: 'deferred', remarks: [escapeText(reason)] }),
   );
   return list('Deferred stacks', 'warning', entries);
+}
+
+/** Ends the summary, which is all that some formats show. */
+export function deferredSentence(plan: Pick<Plan, 'deferred'>): string {
+  return hasDeferred(plan) ? ` Deferred: ${deferredNames(plan)}.` : '';
 }
 
 export function deferredNames({ deferred = [] }: Pick<Plan, 'deferred'>): string {

@@ -13,7 +13,7 @@ import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeCl
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, stackLines } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -70,7 +70,8 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     diagnostics: report.diagnostics,
     summary:
       verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps) +
-      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed'),
+      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed') +
+      deferredSentence(report),
     closing: [
       ...stackLines(report, (own) => outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) })),
       ...preflightSummary(report.steps),

@@ -21,7 +21,7 @@ import { keptLines, keptSections } from '../kept.ts';
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, stackLines } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -82,7 +82,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
     diagnostics: plan.diagnostics,
-    summary: `Plan: ${changeCounts(plan)}.${otherStacksSentence(plan.steps, 'changes')}`,
+    summary: `Plan: ${changeCounts(plan)}.${otherStacksSentence(plan.steps, 'changes')}${deferredSentence(plan)}`,
     closing: [
       ...stackLines(plan, (own) => changeCounts({ ...plan, ...own, summary: summarize(own.steps) })),
       ...keptLines(plan, options.verbose),

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openInstance } from '../../../../src/library/instance.ts';
 import { ended } from '../../../support/ci/pull.ts';
 import { fakeHost } from '../../../support/cli-host.ts';
+import { ORG } from '../../../support/e2e/cloud.ts';
 import {
   changes,
   FOLDER,
@@ -258,4 +259,36 @@ test('the library takes all and stacks as options', async () => {
   expect((await infra.apply({ all: true, confirm: digest ?? '' })).summary.changed).toBe(5);
   expect((await infra.drift({ stacks: ['org', 'dev'] })).stacks).toEqual(['dev', 'org']);
   await expect(infra.destroy({ stacks: [] })).rejects.toThrow('empty');
+});
+
+test('a failed grant stops no step of a stack that does not need its stack', async () => {
+  const grant = {
+    step: 'grant',
+    action: 'google.cloudresourcemanager.organizations.iam.ensure_binding',
+    input: { organization: ORG, role: 'roles/viewer', member: 'user:ann@acme.example' },
+  };
+  const stacks = await openOrganisation([grant]);
+  stacks.cloud.writeText(
+    'infra.yaml',
+    'stacks:\n  access: { playbooks: [app.yaml] }\n  org: { playbooks: [org.yaml] }\n',
+  );
+  const { digest } = await stacks.json('plan --all');
+  refuse(stacks, 'POST', `/v3/${ORG}:setIamPolicy`);
+  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+    'access:grant': 'failed',
+    'org:folder': 'changed',
+  });
+});
+
+test('the playbooks of one stack refer to each other, and their namesakes get both prefixes', async () => {
+  const stacks = await openOrganisation([topic('events')]);
+  stacks.write([topic('events', 'more', {}, { depends_on: ['app.yaml/events'] })], {}, 'more.yaml');
+  stacks.cloud.writeText(
+    'infra.yaml',
+    ORGANISATION.replace('dev: { playbooks: [app.yaml]', 'dev: { playbooks: [app.yaml, more.yaml]'),
+  );
+  const plan = await stacks.json('plan --all --target dev:more.yaml/events');
+  expect(Object.keys(changes(plan))).toEqual(['dev:app.yaml/events', 'dev:more.yaml/events']);
+  await stacks.confirm('apply --all');
+  expect(await stacks.run('plan --stack dev --detailed-exitcode')).toMatchObject({ code: 0 });
 });

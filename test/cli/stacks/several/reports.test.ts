@@ -59,3 +59,23 @@ test('a plan folds the log once, although it plans the outputs of a needed stack
   expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
   expect(read).toHaveBeenCalledTimes(1);
 });
+
+test('completion offers the lasting stacks, and addresses with their stack', async () => {
+  const { cloud } = await openOrganisation();
+  const offered = async (line: string) => (await cloud.run(['completion', 'bash', '--', ...line.split(' ')])).stdout;
+  expect(await offered('plan --stacks org,')).toMatch(/^org,dev\b.*\norg,prod\b/m);
+  expect(await offered('plan --stacks org,prod --target ')).toMatch(/org:folder.*prod:events/s);
+});
+
+test('a plan that is not stored whole names the flag that confirms it', async () => {
+  const stacks = await openOrganisation([topic('events')]);
+  stacks.cloud.writeText('envs/dev.yaml', 'project: acme-dev\ndb_password: correct-horse-battery\n');
+  for (const [line, next] of [
+    ['plan --all', 'apply --all'],
+    ['destroy --stacks org,dev', 'destroy --stacks org,dev'],
+  ]) {
+    const { digest } = await stacks.json(line ?? '');
+    expect((await stacks.run(`apply --confirm ${digest}`)).output).toContain(`infra ${next} --confirm ${digest}`);
+    expect(stacks.cloud.readText(`.infra/plans/${digest}.json`)).not.toContain('correct-horse');
+  }
+});
