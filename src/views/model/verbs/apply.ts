@@ -13,7 +13,7 @@ import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeCl
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -63,7 +63,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
       undeclaredSection({ ...report, undeclared: stillUndeclared(report) }),
       deferredSection(report),
-      outputsSection(report.outputs),
+      outputsSection(unlistedOutputs(report)),
       ...outputChangeSections(report),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],

@@ -21,7 +21,7 @@ import { keptLines, keptSections } from '../kept.ts';
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, deferredSentence, stackLines } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -77,7 +77,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
       undeclaredSection(plan),
       deferredSection(plan),
       ...keptSections(plan, options.verbose),
-      outputsSection(plan.outputs),
+      outputsSection(unlistedOutputs(plan)),
       ...outputChangeSections(plan),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
