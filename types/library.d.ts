@@ -578,6 +578,7 @@ export interface Fact {
   resource_id?: string;
   origin?: 'created' | 'adopted' | 'found';
   protect?: boolean;
+  default_protection?: boolean;
   step?: string;
   playbook?: string;
   playbook_stack?: string;

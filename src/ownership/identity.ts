@@ -127,9 +127,9 @@ export class Ownership {
       this.#urnsById.set(id, id === newId ? [...others, urn] : others);
     }
     this.#reindex(urn, before, entries());
-    const protect = [urn, ...spellings].map((one) => model.protection.get(one)).find((value) => value !== undefined);
+    const stated = [urn, ...spellings].find((one) => model.protection.has(one));
     for (const one of spellings.filter((other) => model.owned.has(other) || model.protection.has(other)))
-      if (protect !== undefined) model.protection.set(one, protect);
+      if (stated !== undefined) model.protection.set(one, model.protection.get(stated));
     return this;
   }
 
@@ -264,6 +264,12 @@ export class Ownership {
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
   }
 
+  /** Whether the log has a `protect` under any spelling of `urn`, also one of a resource that is gone. */
+  hasStatedProtection(urn: string): boolean {
+    const { protection } = this.model;
+    return protection.size > 0 && this.#addSpelling(urn).some((one) => protection.get(one) !== undefined);
+  }
+
   /**
    * Whether the resource is disposable, and so has no default protection: an ephemeral stack created it, that stack is
    * still ephemeral, and no other stack has claimed the resource since.
@@ -377,8 +383,8 @@ export class Ownership {
     const newest = new Map([...protection].map(([urn, value]) => [this.canonicalUrn(urn), value]));
     const shared = new Map(protection);
     for (const urn of [...owned.keys(), ...protection.keys()]) {
-      const value = newest.get(this.canonicalUrn(urn));
-      if (value !== undefined) shared.set(urn, value);
+      const canonical = this.canonicalUrn(urn);
+      if (newest.has(canonical)) shared.set(urn, newest.get(canonical));
     }
     return shared;
   }

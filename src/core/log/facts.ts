@@ -32,6 +32,11 @@ export interface ProviderFact {
   readonly resource_id?: string;
   readonly origin?: Origin;
   readonly protect?: boolean;
+  /**
+   * Set on the fact of a create without `protect`, if the log has the `protect` of an earlier resource under this URN.
+   * That value ends here. Releases up to 0.5.0 did not write this key.
+   */
+  readonly default_protection?: boolean;
   /** The address of the step that wrote this fact, such as `queue[dev]/topic`. */
   readonly step?: string;
   /** The `metadata.name` of the step's playbook. The facts of early releases lack it. */

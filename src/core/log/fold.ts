@@ -195,8 +195,11 @@ export interface OwnershipModel {
   readonly owned: ReadonlyMap<string, Owned>;
   /** The URNs whose resources were deleted or given up, each with the fact that recorded that. */
   readonly tombstones: ReadonlyMap<string, ProviderFact>;
-  /** The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. */
-  readonly protection: ReadonlyMap<string, boolean>;
+  /**
+   * The last applied `protect` of each URN, newest last. It stays after the step is removed or the ownership ends. A
+   * create with `default_protection` sets it to undefined, which overrides the URN's other spellings and older logs too.
+   */
+  readonly protection: ReadonlyMap<string, boolean | undefined>;
   /** The URNs for each cloud id, as reads of the cloud showed them in this run. They override the ids in the facts. */
   readonly learned?: ReadonlyMap<string, readonly string[]>;
   /** Whether infra.yaml currently marks a stack as ephemeral. A plan knows that only for its own stack. */
@@ -207,7 +210,7 @@ export interface OwnershipModel {
 export interface MutableModel extends OwnershipModel {
   readonly owned: Map<string, Owned>;
   readonly tombstones: Map<string, ProviderFact>;
-  readonly protection: Map<string, boolean>;
+  readonly protection: Map<string, boolean | undefined>;
 }
 
 export interface OwnershipFold {
@@ -252,16 +255,22 @@ export function foldFact(model: MutableModel, fact: ProviderFact): void {
   if (fact.outcome === 'planned') return;
   const { owned, protection } = model;
   let { protect } = fact;
+  const isReset = resetsProtection(fact);
   if (assertsOwnership(fact)) {
     assertOwnership(model, fact);
     // A renamed resource keeps the protection that it had under its old URN.
-    if (fact.renamed_from !== undefined) protect ??= protection.get(fact.renamed_from);
+    if (fact.renamed_from !== undefined && !isReset) protect ??= protection.get(fact.renamed_from);
   } else if (endsOwnership(fact)) endOwnership(model, fact);
   const shared = fact.shared === true ? owned.get(fact.urn) : undefined;
   if (shared?.sharing !== undefined) protect = jointProtection(claimsOn(shared));
-  else if (protect === undefined) return;
+  else if (protect === undefined && !isReset) return;
   protection.delete(fact.urn);
-  if (protect !== undefined) protection.set(fact.urn, protect);
+  if (protect !== undefined || isReset) protection.set(fact.urn, protect);
+}
+
+/** Whether the fact ends the `protect` of an earlier resource under its URN. */
+export function resetsProtection(fact: ProviderFact): boolean {
+  return fact.default_protection === true && assertsOwnership(fact);
 }
 
 function endOwnership(model: MutableModel, fact: ProviderFact): void {
@@ -287,8 +296,8 @@ function sharedEntry(model: OwnershipModel, fact: ProviderFact): Owned {
   const before = known && fact.remade === true ? withoutMakers(known) : known;
   const own = claimsOn(before).find(({ stack }) => stack === fact.stack);
   const claim = fact.shared === true ? sharedClaimOf(fact, own, before) : claimOf(fact, before);
-  const protect =
-    fact.protect ?? (before === undefined ? model.protection.get(fact.renamed_from ?? fact.urn) : own?.protect);
+  const earlier = before === undefined ? model.protection.get(fact.renamed_from ?? fact.urn) : own?.protect;
+  const protect = fact.protect ?? (resetsProtection(fact) ? undefined : earlier);
   const entry = { ...claim, protect };
   return before === undefined ? entry : withClaims(before, entry, fact.origin !== undefined);
 }

@@ -4,7 +4,7 @@ import type { Mark } from '../event-log.ts';
 import type { Checkpoint } from './fold-log.ts';
 
 /** Raise this when the stored fields or the reading of rows change. */
-export const CHECKPOINT_FORMAT = 15;
+export const CHECKPOINT_FORMAT = 16;
 const BATCH = 512;
 
 type Resources = Pick<Checkpoint, 'model' | 'marks'>;
@@ -14,7 +14,7 @@ type Item = readonly [
   urn: string,
   owned: ReturnType<typeof packEntry> | null,
   tombstone: ProviderFact | null,
-  protection: boolean | null,
+  protection: boolean | 'default' | null,
   mark: ReturnType<typeof packMark> | null,
 ];
 
@@ -27,7 +27,7 @@ export function* encodeResources({ model: { owned, tombstones, protection }, mar
       urn,
       resource ? packEntry(resource) : null,
       tombstones.get(urn) ?? null,
-      protection.get(urn) ?? null,
+      protection.has(urn) ? (protection.get(urn) ?? 'default') : null,
       mark ? packMark(mark) : null,
     ];
   };
@@ -44,7 +44,7 @@ export function decodeResources(lines: Iterable<string>): Resources {
   const add = ({ 0: urn, 1: owned, 2: tombstone, 3: isProtected, 4: mark }: Item): void => {
     if (owned !== null) model.owned.set(urn, unpackEntry(urn, owned));
     if (tombstone !== null) model.tombstones.set(urn, tombstone);
-    if (isProtected !== null) model.protection.set(urn, isProtected);
+    if (isProtected !== null) model.protection.set(urn, isProtected === 'default' ? undefined : isProtected);
     if (mark !== null) marks.set(urn, unpackMark(mark));
   };
   for (const line of lines) (JSON.parse(line) as readonly Item[]).forEach(add);

@@ -162,8 +162,8 @@ function inheriting(newer: Owned, older: Owned): Owned {
 
 /** The newest `protect` value of each URN. Sorted by time if every value has one, else in the order of the logs. */
 function combineProtection(logs: readonly MarkedModel[]) {
-  const newest = new Map<string, { readonly isProtected: boolean; readonly at: number | null }>();
-  const record = (urn: string, isProtected: boolean, at: number | null): void => {
+  const newest = new Map<string, { readonly isProtected: boolean | undefined; readonly at: number | null }>();
+  const record = (urn: string, isProtected: boolean | undefined, at: number | null): void => {
     if (isNewer(newest.get(urn)?.at ?? null, at)) return;
     newest.delete(urn);
     newest.set(urn, { isProtected, at });

@@ -8,6 +8,7 @@ import {
   foldFact,
   type MutableModel,
   NO_CLAIMS,
+  resetsProtection,
   startFold,
 } from '../../core/log/fold.ts';
 import type { LogState, Mark } from '../event-log.ts';
@@ -255,7 +256,7 @@ export function startMarkedFold(model = startFold().model, marks = new Map<strin
     marks.set(fact.urn, withProtection(mark, fact, at));
   };
   const withProtection = (mark: Mark, fact: ProviderFact, at: number | null): Mark => {
-    if (fact.protect !== undefined) return { ...mark, protectedAt: at, protectedLike: [] };
+    if (fact.protect !== undefined || resetsProtection(fact)) return { ...mark, protectedAt: at, protectedLike: [] };
     const from = fact.renamed_from;
     if (from === undefined || !assertsOwnership(fact)) return mark;
     const like = marks.get(from)?.protectedLike ?? [];

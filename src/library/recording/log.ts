@@ -12,7 +12,7 @@ export interface LogSnapshot {
   readonly owned: readonly Owned[];
   readonly tombstones: readonly (readonly [urn: string, fact: ProviderFact])[];
   /** Newest last. */
-  readonly protection: readonly (readonly [urn: string, isProtected: boolean])[];
+  readonly protection: readonly (readonly [urn: string, isProtected: boolean | null])[];
   readonly open_intents: readonly OpenIntent[];
   readonly targets: readonly string[];
   readonly diagnostics: readonly Diagnostic[];
@@ -22,23 +22,25 @@ const text = z.string();
 export const LOG_SNAPSHOT = z.object({
   owned: z.array(z.object({ urn: text, stack: text, provider: text, resourceType: text })),
   tombstones: z.array(z.tuple([text, z.object({ urn: text })])),
-  protection: z.array(z.tuple([text, z.boolean()])),
+  protection: z.array(z.tuple([text, z.nullable(z.boolean())])),
   open_intents: z.array(z.object({ intent: z.object({ urn: text, address: text }) })),
   targets: z.array(text),
   diagnostics: z.array(RECORDED_DIAGNOSTIC),
 });
 
 export function snapshotOf({ model, openIntents, targets, diagnostics }: LogState): LogSnapshot {
-  const { owned, tombstones, protection } = model;
-  const resources = { owned: [...owned.values()], tombstones: [...tombstones], protection: [...protection] };
+  const { owned, tombstones } = model;
+  const protection = [...model.protection].map(([urn, value]) => [urn, value ?? null] as const);
+  const resources = { owned: [...owned.values()], tombstones: [...tombstones], protection };
   return { ...resources, open_intents: openIntents, targets, diagnostics };
 }
 
 /** A log that answers the snapshot for any target, and takes no rows. */
 export function snapshotLog(url: string, snapshot: LogSnapshot): InspectableLog {
   const owned = new Map(snapshot.owned.map((one) => [one.urn, one]));
+  const protection = new Map(snapshot.protection.map(([urn, value]) => [urn, value ?? undefined]));
   const read = async (): Promise<LogState> => ({
-    model: { owned, tombstones: new Map(snapshot.tombstones), protection: new Map(snapshot.protection) },
+    model: { owned, tombstones: new Map(snapshot.tombstones), protection },
     openIntents: snapshot.open_intents,
     targets: snapshot.targets,
     diagnostics: snapshot.diagnostics,

@@ -20,6 +20,7 @@ import { hideLike } from '../../core/secrets/secret-places.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import type { ComparedResource, FieldRule } from '../../core/steps/resource.ts';
 import { displayObject, jsonEquals } from '../../core/values/value.ts';
+import { isCreate } from '../facts/creation.ts';
 import { newestEntry } from '../facts/log-entries.ts';
 import { withDroppedLabels } from '../facts/step-facts.ts';
 import { positionOf } from '../prepare/references.ts';
@@ -48,7 +49,7 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   const claim = claims.find(({ stack }) => stack === run.stack);
   if (claim !== undefined)
     return [...unsentInputs(run, claim), ...keptLabels(run), ...unchangedProtection(run, claim.protect, entry)];
-  // The log keeps a URN's `protect` after the resource is deleted, and applies it to the next resource with that URN.
+  // The log keeps a URN's `protect` after its claim ends, and applies it to a resource that a step finds or adopts.
   const isNew = entry === null && run.item.held === null;
   return isNew ? unchangedProtection(run, run.ownership.model.protection.get(run.urn), null) : [];
 }
@@ -142,7 +143,7 @@ function hintFor({ address, item, live }: PlannedStep, { remedy }: Unsent): stri
  */
 function unchangedProtection(run: PlannedStep, applied: boolean | undefined, entry: Owned | null): Diagnostic[] {
   const { step, held } = run.item;
-  if (step.protect === (applied ?? null)) return [];
+  if (step.protect === (applied ?? null) || (step.protect === null && isCreate(run))) return [];
   if (step.protect !== null) {
     if (held === null) return [];
     const detail = `protect: ${step.protect} is not recorded, because the step is held (${reasonText(held)}).`;

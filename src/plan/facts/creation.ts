@@ -9,7 +9,7 @@ import { hasOtherId, namesakeOf } from '../../ownership/identity.ts';
 import type { Creation } from '../../providers/lifecycle-provider.ts';
 import type { DecidedStep } from '../step-run.ts';
 
-type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade'>;
+type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade' | 'default_protection'>;
 
 /**
  * The keys of the step's fact that tell how its resource was created:
@@ -18,6 +18,7 @@ type Making = Pick<ProviderFact, 'creation_mark' | 'ephemeral' | 'remade'>;
  *   the mark of `entries`, the log's entries for the resource, or records the live mark if they have none.
  * - `ephemeral` says that an ephemeral stack created the resource, and is still ephemeral.
  * - `remade` is set for a create of a resource that other stacks claim or once claimed (`isShared`).
+ * - `default_protection` keeps a new resource from inheriting the `protect` of an earlier one.
  */
 export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared: boolean): Making {
   if (!isCreate(run)) {
@@ -29,7 +30,14 @@ export function creationOf(run: DecidedStep, entries: readonly Owned[], isShared
     ...marked(markInside(containersMark(run))),
     ...(isInEphemeralStack(run) && { ephemeral: true }),
     ...(isShared && { remade: true }),
+    ...(endsEarlierProtection(run, entries) && { default_protection: true }),
   };
+}
+
+function endsEarlierProtection({ item, ownership, urn }: DecidedStep, entries: readonly Owned[]): boolean {
+  if (item.step.protect !== null || urn === null) return false;
+  const isOfClaim = entries.flatMap(claimsOn).some(({ protect }) => protect !== undefined);
+  return isOfClaim || [{ urn }, ...entries].some((one) => ownership.hasStatedProtection(one.urn));
 }
 
 export function isCreate({ change }: DecidedStep): boolean {
@@ -90,11 +98,11 @@ export function asCreated(fact: ProviderFact, { creationMark, isUnproven }: Crea
 }
 
 /**
- * Corrects the fact of a create that found its resource already there: removes `ephemeral` and `remade`, which say that
+ * Corrects the fact of a create that found its resource already there: removes the keys which say that
  * the step made the resource. A mark in the log's `entries` wins over the `live` one, so that a namesake stays one.
  */
 export function asNotCreated(fact: ProviderFact, entries: readonly Owned[] = [], live?: CreationMark): ProviderFact {
-  const { ephemeral: _ephemeral, remade: _remade, ...found } = fact;
+  const { ephemeral: _ephemeral, remade: _remade, default_protection: _default, ...found } = fact;
   return { ...found, ...marked(entries.flatMap((one) => one.creationMark ?? [])[0] ?? live) };
 }
 

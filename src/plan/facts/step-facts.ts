@@ -395,7 +395,8 @@ export function withRename(author: Author, fact: ProviderFact): readonly Provide
   // If the log already owns the new URN, keep that entry's protection and origin instead of those of the former URN.
   const { model } = author.ownership;
   const own = model.owned.get(fact.urn);
-  const protect = fact.protect ?? (own === undefined ? undefined : model.protection.get(fact.urn));
+  const protect =
+    fact.protect ?? (own === undefined || fact.default_protection ? undefined : model.protection.get(fact.urn));
   const origin =
     (own?.stack === fact.stack ? originOf(own) : null) ??
     (first.sharing?.wasMade ? madeOrigin(first) : originOf(first));

@@ -252,3 +252,9 @@ test("a create in a newer log ends the claim of an older log's maker to have mad
     { stack: 'prod', origin: 'created', creationMark: 'uid=2' },
   ]);
 });
+
+test("a create with the default protection ends an older log's protect", () => {
+  const older = folded([[factOf('a', { protect: false }), EARLY]]);
+  const newer = folded([[factOf('a', { default_protection: true }), LATE]]);
+  expect([...combineModels([newer, older]).model.protection.values()]).toEqual([undefined]);
+});
