@@ -6,6 +6,7 @@ import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
 import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
+import { claimsOn } from '../../core/log/fold.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
 import { displayObject, isJsonObject, jsonEquals } from '../../core/values/value.ts';
 import { rivalsOf, twoOwnersWarning } from '../../ownership/claims.ts';
@@ -437,12 +438,20 @@ function leaveNamesake(run: Deciding): void {
   decide(run, 'none', diagnostic('NAMESAKE', detail, { severity: 'warning' }));
 }
 
+/** One `forget` ends one stack's claim. */
+function forgetByAll({ owned, urn }: Deciding): Hint {
+  const claims = claimsOn(owned);
+  const flags = claims.length > 1 ? claims.map(({ stack }) => ['--stack', stack]) : [[]];
+  const commands = flags.map((words) => advice`${infra('forget', urn ?? SOME_URN, ...words)}`);
+  return joinHints(commands, ', then ');
+}
+
 function decideDelete({ verb, options }: Prepared, run: Deciding, seen: ComparedObservation): void {
   // Under `exec`, the digest that confirms a delete covers the live id. So whoever confirmed it has seen a namesake
   // with another id, and only a different creation mark stops the delete.
   const namesake = verb === 'exec' && !hasOtherMark(run.owned, seen) ? null : namesakeWarning(run);
   if (namesake !== null) {
-    const hint = advice`To delete the new resource, give up the old one first: ${infra('forget', run.urn ?? SOME_URN)}`;
+    const hint = advice`To delete the new resource, give up the old one first: ${forgetByAll(run)}`;
     run.present = verb !== 'destroy' && !run.item.isPruned;
     if (run.present) block(run, { ...namesake, severity: 'error', ...hinted(hint) });
     else decide(run, 'none', namesake);

@@ -4,7 +4,7 @@
 import { advice, infra, quoteArgument } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
-import { originOf } from '../../core/log/fold.ts';
+import { type Owned, originOf } from '../../core/log/fold.ts';
 import { keysUsedBy } from '../../core/secrets/secret-sources.ts';
 import { objectOf, omit } from '../../core/values/value.ts';
 import { otherClaims, ownEntry } from '../facts/log-entries.ts';
@@ -95,14 +95,16 @@ export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepR
 function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
   if (run.live === null) return [];
   const other = otherClaims(run).find((claim) => !run.takenClaims.includes(claim));
+  const adopt = (claim: Owned | undefined) =>
+    advice`Adopt it first: ${infra('adopt', '--target', run.address, ...(claim ? ['--take-over', claim.stack] : []))}`;
   if (other !== undefined) {
     const detail = `A new key would delete the old one, which stack ${JSON.stringify(other.stack)} owns.`;
-    return [diagnostic('NOT_OURS', detail, { hint: `Apply with --take-over ${quoteArgument(other.stack)} first.` })];
+    return [diagnostic('NOT_OURS', detail, { hint: adopt(other) })];
   }
   const ours = ownEntry(run);
   if (ours !== null && originOf(ours) !== 'found') return [];
   const detail = 'A new key would delete the old one, and the log does not show that this stack created or adopted it.';
-  return [diagnostic('NOT_OURS', detail, { hint: advice`Adopt it first: ${infra('adopt', '--target', run.address)}` })];
+  return [diagnostic('NOT_OURS', detail, { hint: adopt(run.takenClaims[0]) })];
 }
 
 function secretIsGone(key: string): Diagnostic {

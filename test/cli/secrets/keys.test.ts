@@ -175,6 +175,20 @@ describe('a key that exists', () => {
     expect(await refusalOf(cloud, 'key')).toMatchObject({ code: 'NOT_OURS' });
   });
 
+  it('of another stack is rotated after the command that the hint names', async () => {
+    const cloud = await openProject();
+    cloud.write({ steps: storedKey(1), defaults: { stack: 'prod' } });
+    expectExit(await cloud.converge(), 0);
+    const old = keyInSecret(cloud);
+    cloud.write({ steps: storedKey(2), defaults: { stack: 'dev' } });
+    const [, line = ''] = /infra (.*)/.exec((await refusalOf(cloud, 'key'))?.hint ?? '') ?? [];
+    expect(line).toMatch(/^adopt .*--take-over prod/);
+    const argv = [...line.split(' '), '--format', 'json'];
+    await cloud.run([...argv, '--confirm', JSON.parse((await cloud.run(argv)).stdout).digest]);
+    expectExit(await cloud.converge(), 0);
+    expect(keyInSecret(cloud)).not.toBe(old);
+  });
+
   it('is made and stored again after somebody has deleted it', async () => {
     const cloud = await withStoredKey();
     await cloud.outOfBand('DELETE', `/v1/${KEYS}/${keyInSecret(cloud)}`, undefined, 'iam');

@@ -1,6 +1,6 @@
 // A claim is on one incarnation of a resource, also if the resource holds no data or was only found.
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { openStacks, type Stacks, topic } from '../../support/stacks.ts';
+import { bucket, openStacks, type Stacks, topic } from '../../support/stacks.ts';
 
 const PARENT = 'projects/acme-dev/locations/europe-west1';
 const template = (tag: string) => ({ containers: [{ image: `acme/web:${tag}` }] });
@@ -205,4 +205,54 @@ describe('a resource that an interrupted create may have made again, and that so
       expect(await deletesOf(stacks, 'apply --stack dev --prune', 2)).toBe(0);
     });
   });
+});
+
+test('a delete step that meets a namesake names the forget of each stack that claims the old resource', async () => {
+  const stacks = await applied();
+  await stacks.confirm('apply --stack prod');
+  await makeAgain(stacks);
+  stacks.write([{ step: 'web', action: 'google.run.services.delete', input: { name: web().input.name } }]);
+  const [{ hint }] = (await stacks.json('plan --stack dev')).steps[0].diagnostics;
+  for (const [, line] of hint.matchAll(/infra (forget [^,]*)/g)) await stacks.confirm(line);
+  expect(await deletesOf(stacks, 'apply --stack dev')).toBe(1);
+});
+
+describe('a bucket that is created anew by a step without protect', () => {
+  const deleteByHand = ({ cloud }: Stacks) => cloud.outOfBand('DELETE', '/storage/v1/b/acme-dev');
+
+  test.each([
+    ['a destroy', (stacks: Stacks) => stacks.confirm('destroy --stack dev'), ''],
+    ['a delete by hand', deleteByHand, ''],
+    ['--replace', async () => undefined, ' --replace bucket'],
+  ])('has its default protection after %s', async (_way, end, flags) => {
+    const stacks = await openStacks();
+    stacks.write([bucket(undefined, { protect: false })]);
+    await stacks.confirm('apply --stack dev');
+    await end(stacks);
+    stacks.write([bucket()]);
+    expect(await stacks.confirm(`apply --stack dev${flags}`)).not.toContain('PROTECTION_UNCHANGED');
+    expect((await stacks.json('plan --stack dev')).steps).toMatchObject([{ record: null, diagnostics: [] }]);
+    expect(await deletesOf(stacks, 'destroy --stack dev', 2)).toBe(0);
+  });
+
+  test('keeps the earlier protect: false if an earlier release has created it', async () => {
+    const stacks = await openStacks();
+    stacks.write([bucket(undefined, { protect: false })]);
+    await stacks.confirm('apply --stack dev');
+    await deleteByHand(stacks);
+    stacks.write([bucket()]);
+    await stacks.confirm('apply --stack dev');
+    stacks.rewriteFacts(({ default_protection: _reset, ...fact }) => fact);
+    expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
+  });
+});
+
+test('a topic that is created anew does not inherit protect: true', async () => {
+  const stacks = await openStacks();
+  stacks.write([topic('news', { protect: true })]);
+  await stacks.confirm('apply --stack dev');
+  await stacks.cloud.outOfBand('DELETE', '/v1/projects/acme-dev/topics/news', undefined, 'pubsub');
+  stacks.write([topic('news')]);
+  await stacks.confirm('apply --stack dev');
+  expect(await deletesOf(stacks, 'destroy --stack dev')).toBe(1);
 });
