@@ -267,11 +267,12 @@ function endingRows(outcome: OutcomeBody, facts: readonly ProviderFact[]): reado
 }
 
 /**
- * The log row for a write's outcome. If the cloud refuses the repeat of an unanswered create, the row says `uncertain`
+ * The log row for a write's outcome. If the repeat of an unanswered create is refused or stale, the row says `uncertain`
  * and not `failed`: the first request may still succeed, so the intent stays open for the next run.
  */
 function outcomeRow({ sequence, result, facts, isRepeat }: Conclusion): OutcomeBody {
-  const refusal = isRepeat && result.kind === 'failed' && facts.length === 0 ? result.why.code : undefined;
+  const isRefused = result.kind === 'failed' || result.kind === 'stale';
+  const refusal = isRepeat && isRefused && facts.length === 0 ? result.why.code : undefined;
   const status = refusal === undefined ? STATUS[result.kind] : 'uncertain';
   const code = 'why' in result ? result.why.code : null;
   const answer = result.kind === 'uncertain' ? result.why.answer : refusal;

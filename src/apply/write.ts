@@ -4,7 +4,12 @@ import { isJsonObject, lazily } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import { comesWithContainer } from '../plan/decide/built-in-parts.ts';
 import { factsOfWrite, intendedFact, ownFact } from '../plan/facts/step-facts.ts';
-import { awaitsRepeat, repeatsUnansweredCreate, unansweredAttempts } from '../plan/intents/unanswered-creates.ts';
+import {
+  awaitsRepeat,
+  nonceToRepeat,
+  repeatsUnansweredCreate,
+  unansweredAttempts,
+} from '../plan/intents/unanswered-creates.ts';
 import type { LoggedIntent, StepEnd, StepRun } from '../plan/step-run.ts';
 import type { WriteOperation, WriteResult } from '../providers/lifecycle-provider.ts';
 import {
@@ -120,7 +125,9 @@ async function send(execution: Execution, runs: readonly StepRun[]): Promise<voi
 
   for (const { address, item, change, urn } of runs)
     ports.emit({ type: 'step_start', address, action: item.step.action, change, urn, words: item.spec.words });
-  const operations = runs.map((run) => operationOf(execution, run, resumed(run)?.intent.operation_id));
+  const operations = runs.map((run) =>
+    operationOf(execution, run, resumed(run)?.intent.operation_id ?? nonceToRepeat(run)),
+  );
   const results = await provider.write(operations, {
     ...execution.hooks,
     beforeSend: () => logged().then(() => undefined),
@@ -244,7 +251,7 @@ async function logIntents({ journal, nonce }: Execution, runs: readonly StepRun[
       run,
       address: run.address,
       operation: run.write,
-      nonce,
+      nonce: nonceToRepeat(run) ?? nonce,
       fact: journal.stamp(intendedFact(run)),
       restarts: run.write === 'update' && run.live?.restart !== undefined,
       alsoDeletes: run.write === 'delete' ? takenAlong(run) : [],

@@ -7,6 +7,7 @@ import type { RecoverEntry, RecoverReport } from '../core/documents/reports.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn } from '../core/log/fold.ts';
 import { isPolicyError, type Policies } from '../core/policies/findings.ts';
+import { LANDING_MINUTES } from '../core/steps/creation-mark.ts';
 import type { IntentBody, LogState, OpenIntent } from '../eventlog/event-log.ts';
 import type { HasHistory } from '../eventlog/history.ts';
 import { Containment } from '../ownership/containment.ts';
@@ -14,9 +15,11 @@ import { Ownership } from '../ownership/identity.ts';
 import { type OwnAuthority, providerRequest, recordedTarget, unknownKind } from '../ownership/readers.ts';
 import { type IntentEvidence, readEvidence } from '../plan/intents/evidence.ts';
 import { isCertain, settleIntent } from '../plan/intents/settlement.ts';
+import { isOnItsWay } from '../plan/intents/unanswered-creates.ts';
 import { forbiddenRollback } from '../plan/policies.ts';
 import type { EnginePorts, RunSettings } from '../plan/ports.ts';
 import type { Settlement } from '../plan/step-run.ts';
+import type { LifecycleProvider } from '../providers/lifecycle-provider.ts';
 
 export interface RecoverRequest {
   readonly target: string;
@@ -46,6 +49,8 @@ interface Recovering {
 interface Inspection extends Settlement {
   readonly entry: RecoverEntry;
   readonly why: Diagnostic | null;
+  /** No read shows the create's resource, but it may still appear. */
+  readonly staysOpen?: boolean;
 }
 
 /**
@@ -87,7 +92,7 @@ async function recoverLocked(ports: EnginePorts, request: RecoverRequest, journa
         found.entry.verdict === 'found' ? advice`The resource exists: ${infra('plan')} shows its state.` : null;
       abandoned.push({ ...found.entry, happened: null, ...hinted(hint) });
     } else {
-      await journal.resolveIntents([found]);
+      if (!found.staysOpen) await journal.resolveIntents([found]);
       inspected.push(found);
     }
   }
@@ -121,17 +126,21 @@ function nothingToRollBack({ stack }: RecoverRequest): Diagnostic {
   return diagnostic('NOTHING_TO_ROLL_BACK', detail, { hint: advice`${infra('destroy')} removes what a stack owns.` });
 }
 
+const MAY_STILL_LAND = `It was not created so far. You can apply again. The request may still take effect, so it stays open until it is ${LANDING_MINUTES} minutes old.`;
+
 async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspection> {
   const { urn, address, operation_id, operation } = open.intent;
-  const [settlement, evidence] = await settleByReading(recovering, open);
+  const [settlement, evidence, provider] = await settleByReading(recovering, open);
   const head = { urn, address, operation_id, ...lastSeen(settlement, evidence) };
   const hints = open.answer === undefined ? [] : [`The cloud answered ${open.answer}.`];
   if (isCertain(settlement)) {
-    const next = settledHint(settlement, recovering.request);
+    const staysOpen = isOnItsWay({ settlement, provider }, recovering.ports.clock.now());
+    const next = staysOpen ? MAY_STILL_LAND : settledHint(settlement, recovering.request);
     const hint = next && joinHints([...hints, next], ' ');
     return {
       ...settlement,
       why: null,
+      staysOpen,
       entry: { ...head, ...hinted(hint), operation, happened: settlement.verdict === 'done' },
     };
   }
@@ -147,18 +156,21 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
 }
 
 /** Reads the resource of an open intent, going by the log alone. */
-async function settleByReading(recovering: Recovering, open: OpenIntent): Promise<[Settlement, IntentEvidence]> {
+async function settleByReading(
+  recovering: Recovering,
+  open: OpenIntent,
+): Promise<[Settlement, IntentEvidence, LifecycleProvider | null]> {
   const { ownership } = recovering;
   const { stack, provider_fact: fact } = open.intent;
   const access = await accessTo(recovering, fact);
   if ('code' in access) {
     const evidence: IntentEvidence = { seen: { kind: 'unreadable', why: access }, finding: null };
-    return [{ open, verdict: 'unresolved', facts: [] }, evidence];
+    return [{ open, verdict: 'unresolved', facts: [] }, evidence, null];
   }
   const target = { ...access.target, wasRestarting: open.intent.restarts };
   const author = { item: { declaration: target.declaration, stack }, ownership };
   const evidence = await readEvidence(open, access.provider, target, author);
-  return [settleIntent(author, open, evidence), evidence];
+  return [settleIntent(author, open, evidence), evidence, access.provider];
 }
 
 /** The provider and the target for a fact's resource, or why there are none. */

@@ -6,6 +6,8 @@ import type { StepRun } from '../step-run.ts';
 // A create without an answer may make its resource after a read has found nothing. This file says how long its intent
 // stays open, and which resource it can have made.
 
+type Settled = Pick<StepRun, 'settlement' | 'provider'>;
+
 /** A create that the cloud accepted may have waited, and its operation may date the resource from a later stage. */
 const LONGEST_ACCEPTED_MS = 60 * 60_000;
 
@@ -55,11 +57,20 @@ export function repeatsUnansweredCreate(run: StepRun, now: number): boolean {
 }
 
 /**
+ * The nonce of the unanswered create that the step repeats, if the provider finds resources by their nonce. The repeat
+ * carries it too, so that the resource counts as created whichever request makes it.
+ */
+export function nonceToRepeat(run: StepRun): string | undefined {
+  const isShared = run.provider?.recovery !== undefined && mayStillLand(run) && awaitsRepeat(run);
+  return isShared ? run.settlement?.open.intent.operation_id : undefined;
+}
+
+/**
  * Whether the step's interrupted create may yet make its resource, which no read shows so far. True if the cloud never
  * answered the create, or answered `ALREADY_EXISTS`, and false after any other error. A provider with `recovery` follows
  * an accepted create to its end, so there a create that has an operation is over.
  */
-export function mayStillLand({ settlement, provider }: StepRun): boolean {
+export function mayStillLand({ settlement, provider }: Settled): boolean {
   if (settlement === null || (provider?.recovery !== undefined && wasAnswered(settlement.open))) return false;
   const { verdict, exists, facts, open } = settlement;
   const isUnseen = verdict === 'hidden' || (verdict === 'not_applied' && !exists && facts.length === 0);
@@ -74,10 +85,15 @@ export function mayStillLand({ settlement, provider }: StepRun): boolean {
  * destroy of it.
  */
 export function staysOpen(run: StepRun, now: number): boolean {
-  return awaitsRepeat(run) || (mayStillLand(run) && isRecent(run, now));
+  return awaitsRepeat(run) || isOnItsWay(run, now);
 }
 
-function isRecent({ settlement }: StepRun, now: number): boolean {
+/** Whether an interrupted create that no read shows is so recent that it may still take effect. */
+export function isOnItsWay(settled: Settled, now: number): boolean {
+  return mayStillLand(settled) && isRecent(settled, now);
+}
+
+function isRecent({ settlement }: Settled, now: number): boolean {
   const sentAt = settlement?.open.loggedAt;
   return sentAt != null && now - sentAt < LANDING_MINUTES * 60_000;
 }
