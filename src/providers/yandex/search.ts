@@ -111,6 +111,14 @@ export class Search {
     return holder === undefined ? [] : [{ ...nameConflict(holder, this.#owner), urn: urnOfLive(holder) }];
   }
 
+  /** `resource_id` may name a successor of the logged resource. While that one exists, the log would lose it. */
+  async #checkGone(logged: string, given: string): Promise<void> {
+    if ((await this.#reads.get(this.#definition, logged).catch(nullIfGone)) === null) return;
+    const forget = infra('forget', this.#wanted.declaration.urn ?? SOME_URN);
+    const hint = advice`Correct resource_id, or remove it. To give up ${logged} instead: ${forget}`;
+    throw failure('CONFLICT', `resource_id is ${given}, but the log knows this resource as ${logged}.`, hint);
+  }
+
   /** The resource may be renamed or have lost its labels, but must not have another owner's. */
   async #byId(): Promise<Live | null> {
     const { declaration, resourceId, recorded } = this.#wanted;
@@ -118,8 +126,7 @@ export class Search {
     const given = textAt(declaration.options, 'resource_id') || null;
     const id = given ?? resourceId;
     if (id === null) return null;
-    if (resourceId !== null && id !== resourceId)
-      throw failure('CONFLICT', `resource_id is ${id}, but the log knows this resource as ${resourceId}.`);
+    if (resourceId !== null && id !== resourceId) await this.#checkGone(resourceId, id);
     const { found } = await this.#reads.list(this.#definition);
     const live =
       found.find((item) => item.id === id && this.#definition.getFlags === undefined) ??
@@ -135,7 +142,7 @@ export class Search {
       const detail = `The ${kind} ${id} has labels of another owner (infra-resource: ${live.labels[RESOURCE_LABEL] ?? 'nothing'}), not those of ${this.#owner.logicalId} in stack ${this.#owner.stack}.`;
       // A bucket's id is its name, so the logged id may name a later bucket.
       const giveUp = advice` If it is no longer this stack's: ${infra('forget', declaration.urn ?? SOME_URN)}`;
-      const hint = advice`Check who manages it. infra leaves it alone.${given === null ? giveUp : ''}`;
+      const hint = advice`Check who manages it. infra leaves it alone.${given === null ? giveUp : ' Correct resource_id, or remove it.'}`;
       throw failure('CONFLICT', detail, hint);
     }
     this.#atMostOne([live, ...this.#ours(found).filter((item) => item.id !== id)]);

@@ -289,9 +289,9 @@ export async function findCreatedChild(
 }
 
 /** The children that would go with a deleted parent. The engine drops those that the plan deletes first. */
-export async function childrenOfDeleted(live: Live, reads: Reads): Promise<readonly Diagnostic[]> {
+export async function childrenOfDeleted(live: Live, reads: Reads, kinds = CHILD_KINDS): Promise<readonly Diagnostic[]> {
   const found: Diagnostic[] = [];
-  for (const definition of CHILD_KINDS) {
+  for (const definition of kinds) {
     const severity = definition.child.inDeletedParent;
     const place = parentsOf(definition).find(({ kind }) => kind.kind === live.kind);
     if (severity === undefined || place === undefined) continue;

@@ -1,6 +1,8 @@
 import { whyNamesake } from '../../../core/changes/as-planned.ts';
 import { causeOf, DiagnosticError, failure, throwErrors } from '../../../core/diagnostics.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
+import { CHILD_KINDS } from '../actions.ts';
+import { childrenOfDeleted } from '../children/observe.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import { emptyingWords } from '../emptying.ts';
 import type { Live } from '../live.ts';
@@ -36,6 +38,7 @@ export async function remove(write: Write): Promise<WriteResult> {
   if (isRollback) await checkUnused(write, live);
   else if (write.hasWaited && !write.isResumed) await checkAfterWait(write);
   if (definition.scope === 'cloud') throwErrors(await folderContents(yc, live.id));
+  if (!write.isResumed) await checkEmpty(write, live);
 
   // An empty bucket can go even if this fails, as it does with an older yc. The cloud refuses to delete any other.
   for (const words of emptyingWords(write.operation.declaration, live.id)) await write.send(words).catch(causeOf);
@@ -43,6 +46,12 @@ export async function remove(write: Write): Promise<WriteResult> {
   const after = await write.confirm(read(), 'the read that should confirm the deletion failed.');
   if (after !== null) throw write.uncertain('it can still be read.');
   return { kind: 'done', id, resource: null, warnings: [] };
+}
+
+/** The cloud deletes a zone with its record sets, and a read of the zone shows none of them. */
+async function checkEmpty({ yc }: Write, live: Live): Promise<void> {
+  const blocking = CHILD_KINDS.filter(({ child }) => child.inDeletedParent === 'error');
+  throwErrors(await childrenOfDeleted(live, openReads(yc), blocking));
 }
 
 /** The operation that kept the resource busy may have changed it, or added to its contents. */
