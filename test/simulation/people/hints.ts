@@ -7,7 +7,7 @@ import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabel
 import type { Story } from '../story.ts';
 import { labelOf, nameIn, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
-import { declare, isTiedToNeeds, takeOut } from './editor.ts';
+import { copyInto, declare, isTiedToNeeds, takeOut } from './editor.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Team {
@@ -48,6 +48,8 @@ const REMEDIES: readonly (readonly [RegExp, (block: BlockedStep) => unknown])[] 
   [/set logical_id: ([\w-]+)/, ({ resource, words }) => Object.assign(resource.edits, { logical_id: words[0] })],
   [/Correct resource_id, or remove it/, setting('resource_id', undefined)],
   [/Remove its delete step/, removeDeleteStep],
+  [/Remove its step from that playbook/, removeElsewhere],
+  [/Delete its peerings and its private services connection/, disconnect],
   [/Add a step that ensures a secret version/, storeKey],
   [/(Delete|Remove|Empty) [^.]*first|the resource is in use, not empty/, deleteObstacles],
   [/give it up there/, forgetThere],
@@ -119,6 +121,26 @@ function removeDeleteStep({ playbook, resource }: BlockedStep): void {
   playbook.deletions = playbook.deletions.filter((one) => one !== resource);
 }
 
+function removeElsewhere(block: BlockedStep): void {
+  const { terminal, stack, playbook, resource, followed } = block;
+  for (const other of terminal.playbooksOf(stack).filter((one) => one !== playbook)) {
+    for (const copy of other.resources.filter(({ number }) => number === resource.number)) takeOut(other, copy);
+    // A playbook needs a step.
+    if (other.resources.length === 0) declare({ ...block, playbook: other }, resource.kind, false, {});
+    terminal.save(other);
+  }
+  // The hint says "first", so the team tries the blocked replacement again.
+  for (const attempt of followed)
+    if (attempt.includes(`with --replace ${addressOf(resource)}`)) followed.delete(attempt);
+}
+
+/** The connection ends with its peering, which is no thing of the life. */
+function disconnect(block: BlockedStep): void {
+  const { world, error } = block;
+  deleteObstacles(block);
+  world.byHand('deletes a private services connection', () => world.google.disconnect(nameIn(error.detail) ?? ''));
+}
+
 function storeKey(block: BlockedStep): void {
   const { kind, isShared } = block.resource;
   for (const version of KINDS.filter(({ stores }) => stores === kind.id))
@@ -141,7 +163,8 @@ function setting(path: string, value: unknown) {
   return ({ resource }: BlockedStep) => Object.assign(resource.edits, { [path]: value });
 }
 
-function keepLiveValue({ playbook, resource: blocked, step, error }: BlockedStep): void {
+function keepLiveValue(block: BlockedStep): void {
+  const { playbook, resource: blocked, step, error } = block;
   const resource = blocked.form === 'loop' ? outOfLoop(playbook, blocked) : blocked;
   const leaves = step?.leaves.length
     ? step.leaves
@@ -151,8 +174,18 @@ function keepLiveValue({ playbook, resource: blocked, step, error }: BlockedStep
       /^(.*)(dev|prod|pr1|all)$/.exec(nameIn(String(actual).replace(/^userAccount:aje0*/, '')) ?? '') ?? [];
     if ((path === 'name' || path === 'subject') && name !== undefined)
       Object.assign(resource, { name, isShared: stack === 'all' });
+    else if (path === 'network_id') useNetwork(block, resource, String(actual));
     else resource.edits[`input.${path}`] = actual ?? undefined;
   }
+}
+
+/** A Yandex step names its network by that network's step, so the playbook needs one. */
+function useNetwork({ terminal, stack, world, playbook }: BlockedStep, resource: Resource, id: string): void {
+  const isLive = ({ name, isShared }: Resource) =>
+    world.things().get(id)?.name === `${name}${isShared ? 'all' : stack}`;
+  const known = terminal.playbooksOf(stack).flatMap(({ resources, removed }) => [...resources, ...removed]);
+  const network = known.find(isLive);
+  if (network !== undefined) Object.assign(resource.needs, { vpc: copyInto(playbook, network) });
 }
 
 /** The other elements keep their values. */

@@ -1,8 +1,8 @@
 // Rule 8: once the faults stop, the team does what infra tells it.
 import type { Diagnostic, Plan } from '../../../types/library.d.ts';
-import type { Stack } from '../playbooks.ts';
+import type { Playbook, Stack } from '../playbooks.ts';
 import { pendingStep } from '../referee/plans.ts';
-import { Breach, type Command, diagnosticsOf, errorsOf, type Scope } from '../referee/seen.ts';
+import { Breach, type Command, diagnosticsOf, errorsOf } from '../referee/seen.ts';
 import { followHint, type Team } from './hints.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -42,14 +42,13 @@ export async function getOn(team: Team): Promise<void> {
     terminal.save(playbook);
   }
   for (const playbook of playbooks) {
-    const scope = terminal.scopeOf(stack, playbook, false);
-    await reachCleanPlan(team, scope);
-    if (scope.files.length === 0) return;
+    await reachCleanPlan(team, playbook);
+    if (terminal.scopeOf(stack, playbook, false).files.length === 0) return;
   }
 }
 
 /** A block is no end: the team runs the command that it prints, or makes the edit that it names, and plans again. */
-async function reachCleanPlan(team: Team, scope: Scope): Promise<void> {
+async function reachCleanPlan(team: Team, playbook: Playbook): Promise<void> {
   const { terminal, stack } = team;
   const obeyed = new Set<string>();
   const followed = new Set<string>();
@@ -58,6 +57,8 @@ async function reachCleanPlan(team: Team, scope: Scope): Promise<void> {
   let idleRounds = 0;
   for (let round = 0; round < MOST_ROUNDS && idleRounds < 3; round += 1) {
     await terminal.waitMinutes(15);
+    // A remedy may make the stack's playbooks overlap, or end that.
+    const scope = terminal.scopeOf(stack, playbook, false);
     const plan = await terminal.plan(scope);
     if (plan.exitCode === 0 && pendingStep(plan.document) === undefined) return;
     const latest = plan.document?.digest ? await terminal.confirm(plan) : plan;

@@ -207,9 +207,7 @@ export class Ledger {
   #bear(thing: Thing, maker: Stack | 'console', exchange: Exchange, command: Command | undefined): void {
     const label = labelOf(thing);
     const born = new Biography(maker, exchange.request, this.#goneUnnoticed.get(label), exchange.at);
-    // An undelete brings back the contents, which no step has asked for.
-    born.wasGivenUp =
-      exchange.request.includes(':undelete') && thing.parent !== null && !exchange.before.has(thing.parent);
+    born.wasGivenUp = followsItsContainer(thing, exchange);
     born.cameDuringCreate = maker === 'console' && meetsCreate(born, thing, exchange, command?.exchanges ?? []);
     // A baseline passes to a namesake that the cloud knows only by its name.
     for (const seen of born.predecessor?.valuesSeen ?? []) born.valuesSeen.add(seen);
@@ -312,6 +310,15 @@ export class Ledger {
     biography.claims.clear();
     for (const [key, applied] of this.applied) if (applied.biography === biography) this.applied.delete(key);
   }
+}
+
+/**
+ * An undelete of a container brings back the contents, which no step has asked for. A provider that is undeleted in a
+ * deleted pool counts as deleted with that pool.
+ */
+function followsItsContainer({ parent, type }: Thing, { request, before, after }: Exchange): boolean {
+  if (!request.includes(':undelete') || parent === null || before.has(parent)) return false;
+  return after.has(parent) || type === 'iam.providers';
 }
 
 /** Whether the console's `act` has made the thing after the command's create of it, or beside one that proves nothing. */

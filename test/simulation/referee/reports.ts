@@ -38,8 +38,9 @@ export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, hist
     judgeOutcome(ledger, step, run, isOwn, history);
     if (!isUndisturbed) continue;
     judgeWorld(ledger, step, run, present);
-    const thing =
-      present.find(({ key }) => key === step.resource_id) ?? present.find(({ name }) => name === declared?.name);
+    const named = present.filter(({ name }) => name === declared?.name);
+    // All versions of a secret have its name, and a step stands for the newest.
+    const thing = present.find(({ key }) => key === step.resource_id) ?? named.at(declared?.kind.rotates ? -1 : 0);
     if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
   }
   if (

@@ -113,7 +113,7 @@ export function judgeLateCreate(ledger: Ledger, exchange: Exchange, sender: Comm
     const wasRepeated = [...since, ...later.flatMap(({ exchanges }) => exchanges)].some(makesIt);
     const biography = ledger.biographyOf(thing);
     biography.landedAfterRepeat = wasRepeated;
-    biography.wasGivenUp = later.some(({ argv }) => argv.some((word) => ledger.labelsOf(word).has(labelOf(thing))));
+    biography.wasGivenUp ||= later.some(({ argv }) => argv.some((word) => ledger.labelsOf(word).has(labelOf(thing))));
     if (twins.length > 0) ledger.tally.excuse('creates', 'a create that lands after its repeat');
   }
 }

@@ -181,6 +181,14 @@ export class GoogleCloud implements Cloud {
         this.#world.put('resources', key, { ...version, state: 'ENABLED' });
   }
 
+  disconnect(network: string): void {
+    const { state } = this.#world;
+    for (const key of Object.keys(state.resources).filter((one) => one.includes(`/networks/${network}/connections/`)))
+      this.#world.remove('resources', key);
+    for (const [key, fields] of Object.entries(state.resources).filter(([one]) => one.endsWith(`/networks/${network}`)))
+      this.#world.put('resources', key, { ...fields, peerings: [] });
+  }
+
   fill(bucket: Thing, name: string): void {
     const path = `/upload/storage/v1/b/${bucket.name}/o?uploadType=media&name=${name}`;
     const headers = { ...BY_HAND, 'content-type': 'text/plain' };
