@@ -39,7 +39,9 @@ test('recover leaves a recent create open, so the stack owns a record set that a
   const { cloud, land } = await withLostCreate();
   const recovered = await cloud.recover('--credential', 'sandbox');
   expectExit(recovered, 0);
-  expect(recovered.document.resolved).toMatchObject([{ verdict: 'not_found', hint: expect.stringContaining('stays open') }]);
+  expect(recovered.document.resolved).toMatchObject([
+    { verdict: 'not_found', hint: expect.stringContaining('stays open') },
+  ]);
   land();
   await applied(cloud);
   await expectDestroyed(cloud);
