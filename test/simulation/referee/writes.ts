@@ -29,6 +29,9 @@ const WITH_ETAG = [
   'iam.principalAccessBoundaryPolicies',
   'privilegedaccessmanager.entitlements',
   'cloudquotas.quotaPreferences',
+  'accesscontextmanager.servicePerimeters',
+  'accesscontextmanager.ingressPolicies',
+  'accesscontextmanager.egressPolicies',
 ];
 
 const OVERWRITTEN = 'a field was overwritten that somebody changed after the plan';

@@ -68,6 +68,8 @@ const STATES: Readonly<Record<string, States>> = {
       return new ApiError('ABORTED', text, [], 'invalidState');
     },
   },
+  // A perimeter has no state.
+  'accesscontextmanager.servicePerimeters': { ...GENERIC, failed: () => ({}) },
   // Redis has no state FAILED.
   'redis.instances': {
     creating: { state: 'CREATING' },
