@@ -2,7 +2,9 @@
 // steps behind those outputs ahead of the whole plan, which then repeats none of their reads.
 
 import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { hasPendingWrite } from '../core/documents/plan.ts';
 import { mapLeaves, memberAt } from '../core/paths.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
 import { isSecretOutput } from '../core/steps/needs.ts';
 import type { Output, Playbook, Step } from '../core/steps/step.ts';
 import {
@@ -73,17 +75,50 @@ export function needsKnownValue({ code }: Diagnostic): boolean {
   return code === 'STATIC_REQUIRED' || code === 'TEMPLATE_DECIDES';
 }
 
-/** The steps whose input waits for a result of another stack, by itself or through a read step of its own stack. */
-export function awaitingOtherStacks({ steps }: Playbook, isRead: (step: Step) => boolean): readonly Step[] {
+/** The steps whose input refers to a step that passes `test`. */
+function referringTo({ steps }: Playbook, test: (source: Step, step: Step) => boolean): readonly Step[] {
   const byAddress = new Map(steps.map((step) => [step.address, step]));
-  const isOfOther = (step: Step, address: string) => byAddress.get(address)?.selectedStack !== step.selectedStack;
-  const readsOther = (step: Step | undefined) =>
-    step !== undefined && isRead(step) && step.dependsOn.some((address) => isOfOther(step, address));
   return steps.filter((step) =>
-    referencesIn({ input: step.input, ...step.modifiers }).some(
-      ({ address }) => isOfOther(step, address) || readsOther(byAddress.get(address)),
-    ),
+    referencesIn({ input: step.input, ...step.modifiers }).some(({ address }) => {
+      const source = byAddress.get(address);
+      return source !== undefined && test(source, step);
+    }),
   );
+}
+
+/** The steps whose input waits for a result of another stack. */
+export function awaitingOtherStacks(playbook: Playbook): readonly Step[] {
+  return referringTo(playbook, (source, step) => source.selectedStack !== step.selectedStack);
+}
+
+export function usersOfReads(playbook: Playbook, catalogues: Catalogues): readonly Step[] {
+  const isRead = ({ provider, action }: Step) => catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
+  return referringTo(playbook, isRead);
+}
+
+/**
+ * Plans the steps of `usersOfReads`, and returns those that can't be planned until a read step has answered. `awaited`
+ * has the stacks for whose writes that read waits. Throws DiagnosticError.
+ */
+export async function unreadIdentities(ports: EnginePorts, request: PlanRequest, steps: readonly Step[]) {
+  const addresses = new Set(steps.map(({ address }) => address));
+  const { own } = await planAhead(ports, request, [...addresses]);
+  const stackOf = ({ item }: StepRun) => item.step.selectedStack ?? '';
+  return own.flatMap((run) => {
+    const why = addresses.has(run.address) ? [...run.diagnostics, ...lateName(run)].find(needsKnownValue) : undefined;
+    if (why === undefined) return [];
+    const awaited = run.dependencies.filter(({ kind }) => kind === 'read').flatMap(writesBefore);
+    return { stack: stackOf(run), why, awaited: [...new Set(awaited.map(stackOf))] };
+  });
+}
+
+/** The writes that keep a read step from answering, also through other read steps. */
+function writesBefore({ result, dependencies }: StepRun): readonly StepRun[] {
+  if (result.complete) return [];
+  return dependencies.flatMap((one) => {
+    if (one.kind === 'read') return writesBefore(one);
+    return hasPendingWrite(one) || !one.result.complete ? one : [];
+  });
 }
 
 /**

@@ -16,9 +16,12 @@ import {
   needsKnownValue,
   resultsFor,
   unplannable,
+  unreadIdentities,
+  usersOfReads,
   withPublished,
   withResults,
 } from '../../plan/stack-outputs.ts';
+import { allNeedsOf } from '../../playbook/config/stacks.ts';
 import { NO_SOURCE, type PlanSource, withoutTexts } from '../../playbook/files/playbook-files.ts';
 import { hasSeveralStacks } from '../flags.ts';
 import type { Call } from '../run/call.ts';
@@ -101,7 +104,12 @@ class StackLoader {
       await this.#loadWave(wave);
       if (run !== null) await this.#deferUnplannable(run, wave);
     }
-    return this.#joined();
+    const loaded = this.#joined();
+    const readers =
+      this.#isPlanning && this.#loaded.size > 1 ? usersOfReads(loaded.playbook, this.#call.catalogues) : [];
+    if (readers.length === 0) return loaded;
+    if (run === null) return { ...loaded, withOtherStacks: (opened) => this.#goOn(opened) };
+    return (await this.#deferReader(run, loaded, readers)) ? this.load(run) : loaded;
   }
 
   each(): ReadonlyMap<string, LoadedPlaybook> {
@@ -135,9 +143,13 @@ class StackLoader {
   }
 
   /** Only `plan` and `apply` compute outputs. Under any other verb, each stack reads the log, as it would alone. */
+  get #isPlanning(): boolean {
+    return this.#call.command === 'plan' || this.#call.command === 'apply';
+  }
+
   #selectedNeeds(stack: string): readonly string[] {
     const { config, sources } = this.#selected;
-    if (this.#call.command !== 'plan' && this.#call.command !== 'apply') return [];
+    if (!this.#isPlanning) return [];
     return [...new Set(settingsOfStack(config, stack)?.needs.values())].filter((one) => sources.has(one));
   }
 
@@ -207,11 +219,9 @@ class StackLoader {
   }
 
   async #deferUnplannable({ ports, requestFor }: StacksRun, wave: readonly string[]): Promise<void> {
-    const isRead = ({ provider, action }: Step) =>
-      ports.catalogues.get(provider)?.findAction(action, null)?.kind === 'read';
     for (;;) {
       const loaded = this.#joined();
-      const steps = awaitingOtherStacks(loaded.playbook, isRead).filter(({ stack }) => wave.includes(stack ?? ''));
+      const steps = awaitingOtherStacks(loaded.playbook).filter(({ stack }) => wave.includes(stack ?? ''));
       const found = steps.length === 0 ? [] : await unplannable(ports, await requestFor(loaded), steps);
       if (found.length === 0) return;
       const stackAt = new Map<string | null, string | null>(steps.map(({ address, stack }) => [address, stack]));
@@ -219,9 +229,24 @@ class StackLoader {
     }
   }
 
-  #defer(stack: string, { detail, source }: Diagnostic): void {
+  /** Defers one stack with a step that is identified by a read of what another stack writes. False if there is none. */
+  async #deferReader({ ports, requestFor }: StacksRun, loaded: LoadedPlaybook, readers: readonly Step[]) {
+    const stacks = this.#selected.config.project?.stacks ?? new Map();
+    for (const { stack, why, awaited } of await unreadIdentities(ports, await requestFor(loaded), readers)) {
+      // These are deferred with it, so it can't wait for them.
+      const dependants = [...this.#loaded.keys()].filter((one) => allNeedsOf(stacks, one).has(stack));
+      const others = awaited.filter((one) => one !== stack && !dependants.includes(one));
+      if (others.length === 0) continue;
+      this.#defer(stack, why, others);
+      for (const one of dependants) this.#loaded.delete(one);
+      return true;
+    }
+    return false;
+  }
+
+  #defer(stack: string, { detail, source }: Diagnostic, awaited = this.#selectedNeeds(stack)): void {
     const place = source === null ? '' : ` At ${source.file}:${source.line}:${source.column}: ${detail}`;
-    const needs = shortList(this.#selectedNeeds(stack));
+    const needs = shortList(awaited);
     const when = this.#options.offline
       ? `with outputs of ${needs} that are unknown offline`
       : `after the apply of ${needs}`;
