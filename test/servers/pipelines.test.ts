@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FakeForge, FORGES } from '../support/ci/forge.ts';
@@ -7,6 +7,14 @@ import { initialised, succeed } from '../support/ci/repository.ts';
 import { jobFor } from '../support/ci/runner.ts';
 import { environment, ROOT } from '../support/cli-process.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+
+const JOINED_STACKS = `playbooks: [app.yaml]
+stacks:
+  sandbox: {}
+  org: {}
+  prod: { needs: [org] }
+  "pr-*": { needs: [sandbox], ephemeral: true }
+`;
 
 function expectNoFindings(linter: string, args: readonly string[], cwd: string, input = ''): void {
   const { error, status, stdout, stderr } = spawnSync(linter, args, { cwd, input, encoding: 'utf8' });
@@ -22,6 +30,16 @@ test('the workflow passes actionlint, and the scripts of the Action pass shellch
   expectNoFindings('actionlint', [], cwd);
   const { install, script } = jobFor(cwd, new FakeForge('github'), { name: 'schedule' });
   expectNoFindings('shellcheck', ['--shell=bash', '--exclude=SC2153', '-'], cwd, `${install}\n${script}`);
+});
+
+test('the workflow for stacks that need each other passes actionlint', async () => {
+  const cwd = temporaryFolder();
+  writeFileSync(join(cwd, 'app.yaml'), 'apiVersion: infra/v1\nmetadata: { name: app }\nworkflow: [{ step: end }]\n');
+  writeFileSync(join(cwd, 'infra.yaml'), JOINED_STACKS);
+  await succeed('init --ci github --previews', { cwd });
+  expect(readFileSync(join(cwd, '.github/workflows/infra.yml'), 'utf8')).toContain('--stacks org,prod');
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  expectNoFindings('actionlint', [], cwd);
 });
 
 test('both pipelines install the packed infra without a registry, and it has the templates', {

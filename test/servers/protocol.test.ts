@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -11,13 +12,14 @@ import { fakeHost } from '../support/cli-host.ts';
 import { ensureBuilt, environment } from '../support/cli-process.ts';
 import { startRace } from '../support/race.ts';
 import { machine, startCloud, topicWrites, type Variables } from '../support/team.ts';
-import { topic } from '../support/team-project.ts';
+import { playbookOf, topic } from '../support/team-project.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { PATIENT, type StoreServer, startCloudStorage, startMinio, startPostgres } from './support/servers.ts';
 
 const EIGHT = [...'abcdefgh'];
 const CHAIN = [topic('one'), { ...topic('two'), depends_on: ['one'] }];
 const THROTTLED = { kind: 'respond', status: 429, headers: { 'retry-after': '2' } } as const;
+const TWO_STACKS = 'stacks: { org: { playbooks: [p.yaml] }, app: { playbooks: [app.yaml], needs: [org] } }';
 const appender = join(temporaryFolder(), 'appender.mjs');
 
 beforeAll(async () => {
@@ -106,6 +108,33 @@ describe.each([
     held.open();
     expect(claim).toMatchObject({ code: 5, text: expect.stringContaining('is deleting this resource') });
     expect((await destroying).code).toBe(0);
+  });
+
+  test('a fresh machine reads the outputs that another has published, until a destroy withdraws them', async () => {
+    const [cloud, log] = [await startCloud(), await server.newLog('outputs')];
+    /** Runs a verb on a fresh machine, and confirms its plan. The output of `org` names the topic of `app`. */
+    const confirm = async (verb: string, stack: string, name = 'first') => {
+      const { cwd, run } = machine(cloud, log);
+      const org = { ...JSON.parse(playbookOf(cloud.url, 'org', [topic('base')])), outputs: { name } };
+      writeFileSync(join(cwd, 'p.yaml'), JSON.stringify(org));
+      const named = { ...topic('{{ needs.org.outputs.name }}'), step: 'named' };
+      writeFileSync(join(cwd, 'app.yaml'), playbookOf(cloud.url, 'app', [named]));
+      writeFileSync(join(cwd, 'infra.yaml'), TWO_STACKS);
+      const flags = ['--stack', stack, ...(verb === 'apply' ? ['--prune'] : [])];
+      const plan = await run(verb === 'apply' ? 'plan' : verb, ...flags);
+      return plan.code === 0 ? await run(verb, ...flags, '--confirm', plan.json.digest) : plan;
+    };
+    const unpublished = { code: 3, text: expect.stringContaining('OUTPUT_NOT_PUBLISHED') };
+    expect(await confirm('apply', 'app')).toMatchObject(unpublished);
+    for (const name of ['first', 'second']) {
+      expect(await confirm('apply', 'org', name)).toMatchObject({ code: 0 });
+      expect(await confirm('apply', 'app', 'unapplied')).toMatchObject({ code: 0 });
+    }
+    expect(topicWrites(cloud)).toEqual(['base', 'first', 'second']);
+    expect((await confirm('destroy', 'org')).text).toContain('STACK_NEEDED');
+    for (const stack of ['app', 'org']) expect(await confirm('destroy', stack)).toMatchObject({ code: 0 });
+    expect(await confirm('apply', 'app')).toMatchObject(unpublished);
+    expect((await machine(cloud, log).run('log', 'verify')).json).toMatchObject({ ok: true });
   });
 
   test('killing a writer or the server loses no confirmed fact', async () => {
