@@ -1,4 +1,5 @@
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
+import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
 import type { Attributes, Block, TranslatedStep } from './terraform-attributes.ts';
 
@@ -19,7 +20,12 @@ export interface TypeRule {
   /** Attributes that are inputs of the action, and no fields of the API. */
   readonly ownInputs?: readonly string[];
   /** The lists that resources of other types add elements to. */
-  readonly addedTo?: { readonly by: RegExp; readonly paths: readonly string[] };
+  readonly addedTo?: {
+    readonly by: RegExp;
+    readonly paths: readonly string[];
+    /** Takes the elements of those resources out of the step's input. */
+    readonly without?: (input: JsonObject, instances: readonly Instance[]) => JsonObject;
+  };
   /** Its attributes differ too much from the API's fields. */
   readonly needsLive?: true;
   /** What `infra explain` can't derive from the other rules. */

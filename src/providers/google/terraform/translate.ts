@@ -124,6 +124,7 @@ function translateAll(
       );
     const steps = withSwitches(type, drafts, attributes, found !== undefined)
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
+      .map((step) => ({ ...step, input: TYPES.get(type)?.addedTo?.without?.(step.input, instances) ?? step.input }))
       .map((step) => withCreateOnly(step, type, types))
       .filter(({ suffix }) => {
         const problem = refusals.get(stepKey(instance, suffix));

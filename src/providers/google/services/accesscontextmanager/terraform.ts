@@ -1,16 +1,7 @@
 import { named, type TerraformRules, within } from '../../definition/terraform-rules.ts';
+import { ELEMENT_TYPES, withoutElements } from './terraform-elements.ts';
 
 const ACCESS = 'accesscontextmanager.accessPolicies';
-
-const LISTS = { resource: 'resources', ingress_policy: 'ingressPolicies', egress_policy: 'egressPolicies' };
-
-const ELEMENT_TYPES = Object.entries(LISTS).flatMap(([type, list]) => {
-  const step = `write a google.${ACCESS}.servicePerimeters.${list}.ensure step`;
-  return [
-    [`access_context_manager_service_perimeter_${type}`, step],
-    [`access_context_manager_service_perimeter_dry_run_${type}`, `${step} with config: spec`],
-  ];
-});
 
 export const terraform: TerraformRules = {
   types: {
@@ -20,11 +11,11 @@ export const terraform: TerraformRules = {
       `${ACCESS}.servicePerimeters`,
       '{parent}/servicePerimeters/{name}',
       {
-        addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'] },
+        addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'], without: withoutElements },
       },
     ),
   },
-  instead: Object.fromEntries(ELEMENT_TYPES),
+  writtenTypes: ELEMENT_TYPES,
   restricting: /^(spec|status|basic)$/,
   givenIds: /\baccessPolicies\/\d+\b/,
 };
