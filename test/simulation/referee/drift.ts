@@ -26,7 +26,7 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
       throw new Breach(5, 'drift does not see a deleted resource', label);
     if (thing === undefined) continue;
     judgeFields(applied, thing, entry, document);
-    if (isUntouched(applied)) untouched.add(entry);
+    if (isUntouched(applied) && !hasUnownedElement(ledger, thing, things)) untouched.add(entry);
   }
   const noisy = [...untouched].find((entry) => entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
   if (noisy !== undefined) throw new Breach(5, 'an untouched resource has drift', JSON.stringify(noisy).slice(0, 700));
@@ -45,6 +45,12 @@ export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
 /** Another stack's record of a deleted thing stays in the log, and its successor differs from that record. */
 function isUntouched({ biography: { wasTouched, writers, predecessor }, stack }: Applied): boolean {
   return !wasTouched && [...writers, ...(predecessor?.claims ?? [])].every((other) => other === stack);
+}
+
+/** An element that its stack has forgotten is an undeclared field of its perimeter. */
+function hasUnownedElement(ledger: Ledger, { type, key }: Thing, things: Things): boolean {
+  if (type !== 'accesscontextmanager.servicePerimeters') return false;
+  return [...things.values()].some((one) => one.parent === key && ledger.biographyOf(one).claims.size === 0);
 }
 
 /** A deleted folder or project keeps its grants and tags for an undelete, and Google still answers them. */
