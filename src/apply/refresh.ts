@@ -5,11 +5,14 @@ import { isKnown, type ValueObject } from '../core/values/value.ts';
 import { compareWithLive } from '../plan/decide/decide.ts';
 import { changedEarlyRead, dropLateLabels, noteLateWarnings } from '../plan/decide/late-results.ts';
 import { clearObstacles } from '../plan/deletion/obstacles.ts';
+import { whyTouchesOtherStack } from '../plan/ephemeral.ts';
+import { otherClaims } from '../plan/facts/log-entries.ts';
 import { factsWithoutWrite, ownFact } from '../plan/facts/step-facts.ts';
 import { fulfilledFact, isCertain, settleIntent } from '../plan/intents/settlement.ts';
 import { forbiddenWrite } from '../plan/policies.ts';
 import { checkGuardOffline } from '../plan/prepare/prepare.ts';
 import { type StepEnd, StepRun } from '../plan/step-run.ts';
+import { whyNotExclusive } from '../plan/wall.ts';
 import type { ReadSession, Target } from '../providers/lifecycle-provider.ts';
 import {
   dependenciesOf,
@@ -42,6 +45,8 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
   const offline = checkGuardOffline(item, desired);
   const outside = offline.length > 0 ? offline : await guardLatePlaces(execution, run, desired);
   if (outside.length > 0) return ended('refused', ...outside);
+  const foreign = whyLateNameIsForeign(execution, run, desired);
+  if (foreign.length > 0) return ended('refused', ...foreign);
   // A step that makes a key always reads again, because its intent records the keys that exist just before the create.
   // Another stack's step has just written a shared resource.
   const isShared = item.sharesWith !== undefined;
@@ -71,6 +76,18 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
   const forbidden = forbiddenWrite(execution.ports.policies, run);
   return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
+}
+
+/** The plan could not tell who owns a resource whose name it did not know. */
+function whyLateNameIsForeign({ ports, prepared }: Execution, run: StepRun, desired: ValueObject) {
+  if (run.urn !== null) return [];
+  const named = new StepRun(run.item, run.ownership);
+  named.desired = desired;
+  named.dependencies = run.dependencies;
+  if (otherClaims(named).length === 0) return [];
+  compareWithLive(named, { kind: 'absent' });
+  const ofPreview = whyTouchesOtherStack(named);
+  return ofPreview.length > 0 || !ports.isExclusive ? ofPreview : whyNotExclusive(named, prepared.options.takeOver);
 }
 
 /** Runs a read step that the plan could not run, because it depends on a write. Throws DiagnosticError. */

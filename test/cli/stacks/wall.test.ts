@@ -155,3 +155,26 @@ it("lets --all build and destroy a team's project inside another stack's perimet
   await confirm('destroy');
   expect(JSON.stringify(cloud.state.resources)).not.toContain('accessPolicies');
 });
+
+it("does not claim another stack's resource by a name that only the apply knows", async () => {
+  const pointer = { name: `${PROJECT}/topics/pointer` };
+  const name = `${PROJECT}/topics/{{ steps.read.resource.labels.to }}`;
+  const cloud = await besideAlpha(
+    [
+      google('pointer', 'pubsub.topics.ensure', { ...pointer, labels: { to: 'a' } }),
+      google('read', 'pubsub.topics.describe', pointer),
+      google('topic', 'pubsub.topics.ensure', { name, labels: { tier: 'large' } }),
+    ],
+    EXCLUSIVE,
+  );
+  const applied = await cloud.converge();
+  expectExit(applied, 5);
+  expect(applied.stdout).toContain('NOT_OURS');
+  expectExit(await cloud.converge('--take-over', 'alpha'), 0);
+});
+
+it('prints a whole command to give up the resource that a delete step meets', async () => {
+  const cloud = await besideAlpha([google('topic', 'pubsub.topics.delete', { name: `${PROJECT}/topics/a` })]);
+  const { diagnostics, urn } = stepAt((await cloud.plan()).plan, 'topic');
+  expect(diagnostics[0]?.hint).toContain(`infra forget ${urn} --stack alpha`);
+});
