@@ -104,3 +104,24 @@ it('names a resource by a list to which the plan adds, and destroys that resourc
   expect(summary).toMatchObject({ delete: 4, blocked: 0, undeclared: 0 });
   expectExit(await cloud.run([...destroy, '--confirm', digest]), 0);
 });
+
+it('lists projects, APIs and metadata after the steps that write an element', async () => {
+  const cloud = await openCloudInside();
+  const projects = (parent: string) => google('read', 'cloudresourcemanager.projects.list', { parent });
+  const compute = enable('compute', { project_id: ID, service_name: 'compute.googleapis.com' });
+  cloud.write({ steps: [shop(), compute, folder('prod', { parent: ORG, display_name: 'prod' })] });
+  await cloud.converge();
+  const item = google('item', 'compute.projects.metadata.ensure', { project: ID, key: 'colour', value: 'red' });
+  const web = project('web', { project_id: 'acme-web', parent: ORG });
+  const cases: readonly (readonly [readonly Step[], boolean])[] = [
+    [[projects(ORG), web], true],
+    [[projects(ORG), shop(RED)], true],
+    [[projects(ORG), shop()], false],
+    [[projects(cloud.folderNamed('prod').name), shop(RED), web], false],
+    [[google('read', 'serviceusage.services.list', { parent: `projects/${ID}` }), API], true],
+    [[google('read', 'compute.projects.describe', { name: `projects/${ID}` }), item], true],
+  ];
+  const found = [];
+  for (const [steps] of cases) found.push(await waits(cloud, steps));
+  expect(found).toEqual(cases.map(([, expected]) => expected));
+});

@@ -16,7 +16,8 @@ export function overlapOfUpdate(read: Pick<PlannedUpdate, 'declaration' | 'desir
   const types = [read, update].map(({ declaration }) => declaration.action.resourceType);
   // A resource and those inside it are updated separately, unless one is an element of the other's list.
   const isApart = read.declaration.action.generic !== undefined && types[0] !== types[1] && !types.some(isPart);
-  const overlap = isApart ? 'none' : overlapOf(subjectOf(read), subjectOf(update));
+  const [reader, writer] = [subjectOf(read), subjectOf(update)];
+  const overlap = isApart && !shows(reader, writer) ? 'none' : overlapOf(reader, writer);
   // A move changes the list of the former parent, and all that the contents inherit.
   const reachesFurther = update.isMove || (update.isStated && update.declaration.action.generic !== undefined);
   return overlap === 'none' && reachesFurther ? 'some' : overlap;
@@ -27,6 +28,7 @@ const isPart = (resourceType: string) => RULE_BOOK.ofKind(resourceType).naming.p
 /** A value that is not known yet may turn out to be any. */
 export function overlapOf(read: Subject, write: Subject): Overlap {
   if (read.spec.service !== write.spec.service) return 'none';
+  if (shows(read, write)) return mayShow(read, write) ? 'some' : 'none';
   if (read.spec.generic !== undefined && write.spec.generic !== undefined) return overlapByName(read, write);
   if (read.resource?.policyEdit !== undefined && write.resource?.policyEdit !== undefined)
     return mayShare('resource', read, write) ? 'some' : 'none';
@@ -35,6 +37,27 @@ export function overlapOf(read: Subject, write: Subject): Overlap {
   const [own = '', other = ''] = [read, write].map(({ desired }) => `projects/${shownAt(desired, 'project_id')}`);
   if (own === other && read.resource?.order.stage === 'creation') return 'same';
   return mayBeEqual(own, other) ? 'some' : 'none';
+}
+
+/** The curated kinds that a generic read of another type returns, as an element of its list or a part of its resource. */
+const SHOWN_BY: Readonly<Record<string, string>> = {
+  project: 'cloudresourcemanager.projects',
+  service: 'serviceusage.services',
+  'compute.projects.metadata': 'compute.projects',
+};
+
+/** An element's type extends that of its resource. */
+function shows({ spec }: Subject, { spec: { resourceType }, resource }: Subject): boolean {
+  const holder = resource?.traits?.isElement ? resourceType.replace(/\.\w+$/, '') : SHOWN_BY[resourceType];
+  return spec.generic !== undefined && spec.resourceType === holder;
+}
+
+function mayShow(read: Subject, write: Subject): boolean {
+  if (write.spec.resourceType === 'project')
+    return [read, write].some(({ desired }) => shownAt(desired, 'parent') === '') || mayShare('parent', read, write);
+  const { name, parent, project } = write.resource?.order ?? {};
+  const place = (name ?? parent)?.(write.desired) ?? `projects/${project?.(write.desired)}`;
+  return mayBeEqual((read.resource?.order.name?.(read.desired) ?? '').replace(/\/$/, ''), place);
 }
 
 /** Whether both steps may have the same place under `key`. A place that is not known is a folder, or a full name. */
