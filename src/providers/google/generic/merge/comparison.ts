@@ -90,6 +90,7 @@ export async function compareLive(
   const actual = liveSide('seen');
   const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual) };
   const { fixed, blockers } = findObstacles(resource, decided);
+  const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), mergeHistory.shared ?? {}) ?? [];
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
   const diff = diffOf(resource, merged, actual);
@@ -117,7 +118,7 @@ export async function compareLive(
     etag: textAt(live.body, 'etag') || textAt(live.body, 'fingerprint') || null,
     comparedSecrets: [...(mergeHistory.secrets?.compared ?? [])],
     warnings: remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
-    blockers,
+    blockers: [...blockers, ...clashes],
     ...failureOf(resource, live.body),
     ...haltOf(resource, live.body),
   });

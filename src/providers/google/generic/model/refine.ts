@@ -1,4 +1,5 @@
 import type { Hint } from '../../../../core/advice.ts';
+import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Json, JsonObject, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
@@ -158,6 +159,8 @@ interface ListRules {
   readonly sharedWithEntries?: (name: string, entries: readonly JsonObject[]) => SharedLists | undefined;
   /** An element that this step applied earlier stays too, once it is another step's entry. */
   readonly handsOver?: true;
+  /** Why the lists, as an update would write them, collide with the entries of other steps. */
+  readonly clashes?: (next: JsonObject, ofEntries: SharedLists) => readonly Diagnostic[];
 }
 
 /** Fields that exclude each other. */

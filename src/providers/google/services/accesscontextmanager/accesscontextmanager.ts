@@ -5,7 +5,14 @@ import { admitsIf, allowsOnly, guardsUntilDeleted, widening } from '../../../kit
 import { synonyms, within } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
-import { CONFIGS, elementsOfSteps, letsNoMoreThrough, PERIMETER, plainIdentity } from './perimeter-lists.ts';
+import {
+  CONFIGS,
+  elementsOfSteps,
+  letsNoMoreThrough,
+  PERIMETER,
+  plainIdentity,
+  takenTitles,
+} from './perimeter-lists.ts';
 
 export const service = describeService('accesscontextmanager', {
   product: 'Access Context Manager',
@@ -91,6 +98,7 @@ const perimeter = refine(PERIMETER, {
     sets: ['status.resources', 'status.restrictedServices', 'spec.resources', 'spec.restrictedServices'],
     sharedWithEntries: elementsOfSteps,
     handsOver: true,
+    clashes: takenTitles,
   },
   lock: { per: 'run', with: 'accessPolicies' },
   dangers: {

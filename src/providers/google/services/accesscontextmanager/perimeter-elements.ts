@@ -47,6 +47,7 @@ import { numberedName } from '../../generic/read/lookups.ts';
 import { nameSegments, projectUrn } from '../../names.ts';
 import { ABSENT, found, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
+import { relativeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { failed, noop, notSent } from '../../writes/results.ts';
 import {
@@ -73,6 +74,7 @@ const EXAMPLE = 'accessPolicies/1001/servicePerimeters/data';
 
 const PERIMETER_FIELD = textField('perimeter', {
   required: true,
+  normalize: relativeName,
   rule: (name) =>
     /^accessPolicies\/\d+\/servicePerimeters\/\w[\w-]*$/.test(name)
       ? null

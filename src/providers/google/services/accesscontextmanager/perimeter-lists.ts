@@ -1,9 +1,12 @@
 // The lists of a perimeter whose elements can be steps of their own, and how an element is recognised.
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import {
   canonicalJson,
   isJsonObject,
   type Json,
   type JsonObject,
+  listOf,
   mapMembers,
   objectOf,
   omit,
@@ -53,6 +56,18 @@ export function elementsOfSteps(perimeter: string, entries: readonly JsonObject[
     return members.length === 0 ? titled : [[`${config}.resources`, isAmong(members)], ...titled];
   });
   return lists.length === 0 ? undefined : Object.fromEntries(lists);
+}
+
+/** Refuses an update that would put a rule of the perimeter's own step beside another step's rule of that title. */
+export function takenTitles(next: JsonObject, ofSteps: SharedLists): readonly Diagnostic[] {
+  return Object.entries(ofSteps).flatMap(([path, isOfStep]) => {
+    const rules = listOf(valueAt(next, path)).filter(isJsonObject);
+    const titles = rules.filter((rule) => isOfStep === true || isOfStep(rule, next, () => undefined)).map(keyOf);
+    const hint = 'Give this rule another title, or change the rule in its own step.';
+    return [...new Set(titles.filter((title, index) => titles.indexOf(title) !== index))].map((title) =>
+      diagnostic('NOT_OURS', `The rule ${JSON.stringify(title)} of ${path} belongs to a step of its own.`, { hint }),
+    );
+  });
 }
 
 function isAmong(members: readonly JsonObject[]): SharedLists[string] {

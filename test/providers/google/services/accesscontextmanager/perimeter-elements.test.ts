@@ -35,6 +35,7 @@ async function openPerimeter(status: object = { resources: [OWN], ingressPolicie
     cloud.outOfBand(method, `/v1/${perimeter}${query}`, body, 'accesscontextmanager');
   return {
     cloud,
+    perimeter,
     number: cloud.projectOf('acme-logs').name,
     member: (input = {}) => google('member', `${KIND}.resources.ensure`, { perimeter, resource: PROJECT, ...input }),
     rule: (input = {}) => google('rule', `${KIND}.ingressPolicies.ensure`, { perimeter, ...RULE, ...input }),
@@ -112,6 +113,36 @@ it("does not change a rule that the owner's step declares", async () => {
   const { cloud, rule } = await openPerimeter();
   const step = stepAt(await planSteps(cloud, [rule({ title: 'admins' })]), 'rule');
   expect([step.change, codesOf(step.diagnostics)]).toEqual(['blocked', ['NOT_OURS']]);
+});
+
+it("blocks an owner's rule that has the title of another step's rule", async () => {
+  const { cloud, rule } = await openPerimeter();
+  await applySteps(cloud, [rule()]);
+  const plan = await planOwner(
+    cloud,
+    owner({ resources: [OWN], ingressPolicies: [{ ...OWN_RULE, title: RULE.title }] }),
+  );
+  const step = stepAt(plan, 'perimeter');
+  expect([step.change, codesOf(step.diagnostics)]).toEqual(['blocked', ['NOT_OURS']]);
+});
+
+it("takes the perimeter's full resource name", async () => {
+  const { cloud, perimeter, member } = await openPerimeter();
+  await applySteps(cloud, [member()]);
+  const plan = await planSteps(cloud, [member({ perimeter: `//accesscontextmanager.googleapis.com/${perimeter}` })]);
+  expect(plan.steps).toMatchObject([{ change: 'none' }]);
+});
+
+it('is written before a read of its perimeter', async () => {
+  const { cloud, perimeter, member } = await openPerimeter();
+  const size = '{{ steps.read.resource.status.resources | length }}';
+  const steps = [
+    google('read', `${KIND}.describe`, { name: perimeter }),
+    member(),
+    google('topic', 'pubsub.topics.ensure', { name: `${PROJECT}/topics/sizes`, labels: { size } }),
+  ];
+  const { writes } = await applySteps(cloud, steps);
+  expect(writes.at(-1)?.body).toMatchObject({ labels: { size: '2' } });
 });
 
 it.each(['{{ steps.team.resource.name }}', 'acme-team'])(
