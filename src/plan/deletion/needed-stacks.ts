@@ -12,6 +12,7 @@ import type { Publisher } from '../../core/steps/step.ts';
 import { displayObject, type Json, memberOf } from '../../core/values/value.ts';
 import type { Dependant } from '../../ownership/deletion.ts';
 import { isTargeted } from '../../ownership/selection.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { PreparedStep } from '../prepare/link.ts';
@@ -60,7 +61,15 @@ export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly
  * found, or that can't be deleted, would stay for good, and so holds no other stack.
  */
 function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
-  const steps = new Map([...prepared.steps.values()].map((one) => [ownership.keyOf(one.declaration.urn ?? ''), one]));
+  const resources = new StepResources(ownership, prepared.declared);
+  // The log may have a step's resource under another URN, such as a folder whose path no longer leads to it.
+  const urnsOf = ({ step, declaration }: PreparedStep) => {
+    const declared = prepared.declared.get(step.address);
+    return [declaration.urn, declared && resources.ownedOf(declared)?.urn].filter((urn) => urn != null);
+  };
+  const steps = new Map(
+    [...prepared.steps.values()].flatMap((one) => urnsOf(one).map((urn) => [ownership.keyOf(urn), one] as const)),
+  );
   const claims = [...ownership.model.owned.values()].flatMap(claimsOn).filter((claim) => claim.stack === stack);
   return claims.some(({ urn }) => {
     const item = steps.get(ownership.keyOf(urn));

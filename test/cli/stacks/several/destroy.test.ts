@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ended } from '../../../support/ci/pull.ts';
+import { ORG } from '../../../support/e2e/cloud.ts';
 import type { Stacks } from '../../../support/stacks.ts';
 import { changes, FOLDER, factsOf, OUTPUTS, openOrganisation, PROJECT, refuse, topic } from './support.ts';
 
@@ -90,4 +91,21 @@ test('two stacks that want different values for one resource are refused', async
     { ...OF_ORG, input: { ...OF_ORG.input, labels: { of: '{{ infra.stack }}' } } },
   ]);
   expect(await stacks.run('plan --all')).toMatchObject(ended(3, 'DUPLICATE_URN'));
+});
+
+test('a folder below a path goes with its stack after the path has changed', async () => {
+  const below = { display_name: '{{ infra.stack }}', parent: '{{ needs.org.outputs.path }}', organization: ORG };
+  const stacks = await openOrganisation([{ ...FOLDER, input: below }]);
+  const org = (display_name: string, was = {}) =>
+    stacks.write(
+      [{ ...FOLDER, input: { display_name, parent: ORG, ...was } }],
+      { outputs: { path: `folders/by-display-name/${display_name}` } },
+      'org.yaml',
+    );
+  org('teams');
+  await stacks.confirm('apply --all');
+  org('squads', { was: { display_name: 'teams' } });
+  await stacks.confirm('apply --stack org');
+  await stacks.confirm('destroy --all');
+  expect(await owned(stacks)).toEqual([]);
 });
