@@ -122,6 +122,8 @@ export interface OrderRules {
   readonly policy?: (desired: ValueObject) => string;
   /** A resource outside the hierarchy whose grants the step may need: a billing account. */
   readonly needsAccessTo?: (desired: ValueObject) => string;
+  /** The type of the generic reads that return this resource, in a list or as a part of another resource. */
+  readonly shownBy?: string;
 }
 
 /** An earlier revision may still serve, and need resources that neither the fact nor the live fields name. */

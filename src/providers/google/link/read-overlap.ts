@@ -39,21 +39,10 @@ export function overlapOf(read: Subject, write: Subject): Overlap {
   return mayBeEqual(own, other) ? 'some' : 'none';
 }
 
-/** The curated kinds that a generic read of another type returns, as an element of its list or a part of its resource. */
-const SHOWN_BY: Readonly<Record<string, string>> = {
-  project: 'cloudresourcemanager.projects',
-  service: 'serviceusage.services',
-  'compute.projects.metadata': 'compute.projects',
-};
-
-/** An element's type extends that of its resource. */
-function shows({ spec }: Subject, { spec: { resourceType }, resource }: Subject): boolean {
-  const holder = resource?.traits?.isElement ? resourceType.replace(/\.\w+$/, '') : SHOWN_BY[resourceType];
-  return spec.generic !== undefined && spec.resourceType === holder;
-}
+const shows = (read: Subject, write: Subject) => read.spec.resourceType === write.resource?.order.shownBy;
 
 function mayShow(read: Subject, write: Subject): boolean {
-  if (write.spec.resourceType === 'project')
+  if (write.resource?.order.stage === 'creation')
     return [read, write].some(({ desired }) => shownAt(desired, 'parent') === '') || mayShare('parent', read, write);
   const { name, parent, project } = write.resource?.order ?? {};
   const place = (name ?? parent)?.(write.desired) ?? `projects/${project?.(write.desired)}`;

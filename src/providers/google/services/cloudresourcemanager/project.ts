@@ -129,7 +129,7 @@ export const kind: ResourceDefinition = {
     ...(display_name !== undefined && { display_name: scalar(display_name) ?? display_name }),
     ...(isMap(labels) && { labels: withTextValues(labels) }),
   }),
-  order: { stage: 'creation', project: projectIdIn },
+  order: { stage: 'creation', shownBy: 'cloudresourcemanager.projects', project: projectIdIn },
   traits: { protectedByDefault: true, takesContents: true, isContainer: true, endsWithContainer: false },
   retention: CONTAINER_RETENTION,
   permissions: {

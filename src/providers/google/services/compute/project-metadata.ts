@@ -75,7 +75,7 @@ export const kind: ResourceDefinition = {
     }),
   ],
   dangers: { value: METADATA_DANGERS.map(ofOneItem) },
-  order: { stage: 'resource', api: API, project: projectIn },
+  order: { stage: 'resource', api: API, project: projectIn, shownBy: 'compute.projects' },
   permissions: {
     create: ['compute.projects.setCommonInstanceMetadata'],
     update: ['compute.projects.setCommonInstanceMetadata'],

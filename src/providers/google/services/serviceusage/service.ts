@@ -60,6 +60,7 @@ export const kind: ResourceDefinition = {
   words: { subject: '{service} of project {project_id}', verbs: ['enable', 'disable'] },
   order: {
     stage: 'apis',
+    shownBy: 'serviceusage.services',
     project: projectIdIn,
     name: (desired) => nameOf(desired, textAt(desired, 'service')),
     otherApis: (desired) =>
