@@ -111,6 +111,12 @@ export class YamlText {
     this.#text = text;
     this.#lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
     this.#isJson = isJson(text);
+    if (!this.#isJson) this.#parse(text);
+  }
+
+  #parse(text: string): void {
+    this.#nodes.clear();
+    this.#pairOf.clear();
     // The text has been read already, and the check of a large map's keys takes quadratic time.
     visit(parseDocument(text, { uniqueKeys: false }), {
       Pair: (_, pair) => void this.#pairOf.set(pair.value, pair),
@@ -124,6 +130,8 @@ export class YamlText {
 
   /** An edit that fits no node of the text gives no splice. The caller checks the result by reading it. */
   splicesFor(edits: readonly NodeEdit[]): readonly Splice[] {
+    const offsets = edits.map(({ node }) => node.offset);
+    if (this.#isJson) this.#parse(onlyAround(offsets, this.#text));
     return [...groupBy(edits, ({ node }) => this.#nodes.get(`${node.kind} ${node.offset}`))].flatMap(([node, own]) => {
       const replacement = own.find((edit) => edit.kind === 'replace');
       if (node !== undefined && replacement !== undefined) return this.#replace(node, replacement.value);
@@ -257,6 +265,24 @@ function reshapeFlow(brackets: Span, { members, removed, inserted }: Reshaping, 
   const appended = inserted.filter(({ before }) => before > lastKept).map(({ text }) => text);
   const text = (lastKept === -1 ? appended : ['', ...appended]).join(comma);
   return [...removals, ...insertions, { start, end: members.at(-1)?.end ?? start, text }];
+}
+
+const STRING_OR_BRACKET = /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]/g;
+
+/** Blanks the insides of the lists and maps that hold none of the offsets. Parsing a large export takes gigabytes. */
+function onlyAround(offsets: readonly number[], json: string): string {
+  const [open, blanks]: [number[], Span[]] = [[], []];
+  for (const { 0: token, index: end } of json.matchAll(STRING_OR_BRACKET)) {
+    if (token === '[' || token === '{') open.push(end);
+    const start = token === ']' || token === '}' ? open.pop() : undefined;
+    if (start === undefined || offsets.some((offset) => start <= offset && offset < end)) continue;
+    blanks.length = blanks.findLastIndex((earlier) => earlier.start <= start) + 1;
+    blanks.push({ start: start + 1, end });
+  }
+  return spliced(
+    json,
+    blanks.map(({ start, end }) => ({ start, end, text: ' '.repeat(end - start) })),
+  );
 }
 
 function isJson(text: string): boolean {

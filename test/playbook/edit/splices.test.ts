@@ -94,8 +94,9 @@ it('keeps any JSON file JSON', () => {
   const list = fc.array(fc.oneof(fc.constantFrom('a', 'no'), fc.string({ unit: 'binary' })), { maxLength: 5 });
   fc.assert(
     fc.property(list, list, fc.constantFrom('', '  ', '\t'), (declared, live, indent) => {
-      const text = JSON.stringify({ list: declared, last: 2 }, null, indent);
-      expect(JSON.parse(spliced(text, splicesFor(text, 'list', live)))).toEqual({ list: live, last: 2 });
+      const others = { first: [[declared], { '"[': '\\' }], last: 2 };
+      const text = JSON.stringify({ first: others.first, list: declared, last: 2 }, null, indent);
+      expect(JSON.parse(spliced(text, splicesFor(text, 'list', live)))).toEqual({ ...others, list: live });
     }),
     { seed: 27, numRuns: casesOf(300) },
   );
