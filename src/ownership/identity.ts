@@ -259,7 +259,8 @@ export class Ownership {
    */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
-    const spelled = this.ownedAs(urn).filter((item) => this.canonicalUrn(item.urn) === this.canonicalUrn(urn));
+    const isSpelling = (item: Owned) => item.urn === urn || this.canonicalUrn(item.urn) === this.canonicalUrn(urn);
+    const spelled = this.ownedAs(urn).filter(isSpelling);
     return [...new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled])];
   }
 

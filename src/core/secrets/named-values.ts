@@ -50,10 +50,15 @@ export function namedValuesIn(root: Json): readonly NamedValue[] {
   return found;
 }
 
+function isHolder(key: string): boolean {
+  return HOLDER.test(key) || TEXT_HOLDER.test(key);
+}
+
 /**
  * The variable, header or metadata item whose value is at `keys` in `root`. Null if the value there is none of these.
  */
 export function namedValueAt(root: Rendered, keys: Keys): NamedValue | null {
+  if (keys.length > 1 && !keys.some(isHolder)) return null;
   const fields = keys.filter((key) => !/^\d+$/.test(key));
   const [key = '', holder = '', outer = ''] = fields.toReversed();
   const named = (name: string, path: Keys): NamedValue => {

@@ -1,10 +1,10 @@
 // Decides which values are secret, mostly from the names of their keys. Playbooks, live resources and log rows share
 // these rules.
 
-import { eachLeaf, elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
+import { elementName, type Keys, mapLeaves, memberAt } from '../paths.ts';
 import { isJsonObject, type Json, listOf, objectOf, type Value } from '../values/value.ts';
 import { REDACTED } from './redaction.ts';
-import type { Rendered } from './secret.ts';
+import { isCollection, type Rendered } from './secret.ts';
 import { secretWords } from './secret-words.ts';
 
 const SECRET_WORD = `\\b([a-z]*${secretWords('word ending')}|${secretWords('word')})`;
@@ -178,9 +178,10 @@ export function hideLike(value: Json, models: readonly (Json | undefined)[]): Js
 
 /** For each `***redacted***` inside the value, or each of other `placeholders`, the keys that lead to it. */
 export function redactedPlaces(value: Value, placeholders: readonly unknown[] = [REDACTED]): readonly Keys[] {
+  if (!isCollection(value)) return placeholders.includes(value) ? [[]] : [];
+  // Most values have none, so the keys are built only on the way back from one.
   const places: Keys[] = [];
-  eachLeaf(value, (leaf, keys) => {
-    if (placeholders.includes(leaf)) places.push(keys);
-  });
+  for (const [key, member] of Object.entries(value))
+    for (const keys of redactedPlaces(member, placeholders)) places.push([key, ...keys]);
   return places;
 }

@@ -83,12 +83,17 @@ export function jsonEquals(a: unknown, b: unknown): boolean {
     return (
       Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((one, at) => jsonEquals(one, b[at]))
     );
-  const [own, other] = [definedEntries(a), new Map(definedEntries(b))];
-  return own.length === other.size && own.every(([key, one]) => other.has(key) && jsonEquals(one, other.get(key)));
+  return hasMembersOf(a, b, jsonEquals) && hasMembersOf(b, a, () => true);
 }
 
-function definedEntries(value: object): readonly [string, unknown][] {
-  return Object.entries(value).filter(([, member]) => member !== undefined);
+/** A member that is `undefined` counts as missing. */
+function hasMembersOf(value: object, model: object, isSame: (own: unknown, other: unknown) => boolean): boolean {
+  for (const key of Object.keys(model)) {
+    const member: unknown = Reflect.get(model, key);
+    const own: unknown = Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined;
+    if (member !== undefined && (own === undefined || !isSame(own, member))) return false;
+  }
+  return true;
 }
 
 // The brand of an unknown value. It is a symbol, so that no data from a playbook can pass for an unknown value.

@@ -117,17 +117,20 @@ export function changed(node: FieldNode, before: Json | undefined, after: Json |
   return { kind: 'changed', node, before: before ?? null, after: after ?? null, fixedAt, isImplied: false };
 }
 
-export function childNode(object: FieldNode, key: string): FieldNode {
+export function childNode(object: FieldNode, key: string): Required<FieldNode> {
   const field = object.field.at(key);
   return {
-    ...object,
     field,
+    list: object.list,
     path: object.path === '' ? key : `${object.path}.${key}`,
     keys: [...object.keys, key],
     applied: object.applied === undefined ? undefined : (memberOf(object.applied, key) ?? null),
     live: memberOf(object.live, key) ?? undefined,
     isElement: false,
     isInputOnly: object.isInputOnly || field.isWriteOnly || field.isIn('notReturned'),
+    isAssumed: object.isAssumed === true,
+    isNew: object.isNew === true,
+    isRewritten: object.isRewritten === true,
   };
 }
 
