@@ -61,6 +61,24 @@ test('equality looks at values, not at the order of keys', () => {
   expect(jsonEquals(1, '1')).toBe(false);
 });
 
+test('two values are equal exactly if their canonical forms are', () => {
+  const scalars = [undefined, null, 0, -0, '0', false];
+  const around = (inner: readonly unknown[]) =>
+    inner.flatMap((one) => [[one], { a: one }, { 0: one }, { b: 0, a: one }]);
+  const values: unknown[] = [
+    ...scalars,
+    [],
+    {},
+    { constructor: null },
+    ...around(scalars),
+    ...around(around([undefined, null])),
+  ];
+  for (const a of values) {
+    const isSame = (b: unknown) => canonicalJson(a ?? null) === canonicalJson(b ?? null);
+    expect(values.map((b) => jsonEquals(a, b))).toEqual(values.map(isSame));
+  }
+});
+
 test('SHA-256 of a text is that of its UTF-8 bytes', () => {
   expect(sha256Hex('')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
   expect(sha256Hex('ü')).toBe(sha256Hex(Buffer.from('ü', 'utf8')));
