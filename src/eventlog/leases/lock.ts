@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { advice, hintText, infra } from '../../core/advice.ts';
-import { failure } from '../../core/diagnostics.ts';
+import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { sha256Hex } from '../../core/values/value.ts';
 import type { Actor, HeldLocks } from '../event-log.ts';
 import { makeFolder } from '../file/safe-file.ts';
@@ -34,16 +34,21 @@ export async function lockStacks(
   timeoutMs: number,
 ): Promise<HeldLocks> {
   const deadline = performance.now() + timeoutMs;
+  const names = [...new Set(stacks)].sort();
   const taken: HeldLocks[] = [];
   const release = async (): Promise<void> => {
     for (const held of taken.splice(0).reverse()) await held.release();
   };
   try {
-    for (const name of [...new Set(stacks)].sort())
-      taken.push(await takeLock({ folder, kind: 'stack', name }, actor, deadline));
+    for (const name of names) taken.push(await takeLock({ folder, kind: 'stack', name }, actor, deadline));
   } catch (error) {
+    const later = names.slice(taken.length + 1);
     await release();
-    throw error;
+    if (!(error instanceof DiagnosticError) || error.diagnostics[0]?.code !== 'LOCK_STALE') throw error;
+    // A killed run of several stacks has left a lock for each.
+    const others = later.flatMap((name) => readLockFile(lockPath(folder, 'stack', name)) ?? []);
+    const dead = others.filter((holder) => livenessOf(holder, actor.host) === 'dead');
+    throw new DiagnosticError([...error.diagnostics, ...dead.map(staleLock)]);
   }
   return { release };
 }
@@ -77,7 +82,7 @@ async function takeLock(
   for (let holder = takeLockFile(path, me); holder !== null; holder = takeLockFile(path, me)) {
     const isDead = livenessOf(holder, me.host) === 'dead';
     const left = deadline - performance.now();
-    if (isDead && kind === 'stack') throw staleError(holder);
+    if (isDead && kind === 'stack') throw new DiagnosticError([staleLock(holder)]);
     if (isDead && breakLockFile(path, holder, me.host)) continue;
     if (left <= 0) throw heldError(holder, me.host);
     await pause(kind === 'stack' ? Math.min(left, STACK_POLL_MS) : APPEND_POLL_MS * (0.5 + Math.random()));
@@ -125,8 +130,8 @@ function heldError(holder: LockHolder, host: string): Error {
   return failure('LOCK_HELD', `The lock of ${holder.locks} is held by ${describeHolder(holder)}.`, hint);
 }
 
-function staleError(holder: LockHolder): Error {
+function staleLock(holder: LockHolder): Diagnostic {
   const unlock = infra('unlock', holder.id);
   const detail = `The lock of ${holder.locks} is held by ${describeHolder(holder)}, and that process is dead.`;
-  return failure('LOCK_STALE', `${detail} Remove it with: ${hintText(unlock)}`, unlock);
+  return diagnostic('LOCK_STALE', `${detail} Remove it with: ${hintText(unlock)}`, { hint: unlock });
 }

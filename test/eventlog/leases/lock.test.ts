@@ -74,6 +74,16 @@ test('a dead holder is reported with the command that removes its lock', async (
   await (await lockStacks(folder, ['prod'], ACTOR, 0)).release();
 });
 
+test('the dead holders of all wanted stacks are reported at once', async () => {
+  const folder = await temporaryFolder();
+  for (const stack of ['dev', 'other', 'prod']) await deadHolder(folder, 'hold-stack', stack);
+  const { diagnostics } = await lockStacks(folder, ['prod', 'dev', 'free'], ACTOR, 0).catch((error) => error);
+  expect(diagnostics).toMatchObject([
+    { code: 'LOCK_STALE', detail: expect.stringContaining('stack dev') },
+    { code: 'LOCK_STALE', detail: expect.stringContaining('stack prod') },
+  ]);
+});
+
 test('unlock refuses a live holder and an unknown id', async () => {
   const folder = await temporaryFolder();
   const held = await lockStacks(folder, ['prod'], ACTOR, 0);
