@@ -1,8 +1,9 @@
 import { type Diagnostic, diagnosticsOf } from '../../core/diagnostics.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
-import { isUnreadAddress } from '../../core/steps/needs.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
+import { isSecretOutput, isUnreadAddress } from '../../core/steps/needs.ts';
 import { BLANK_STEP, type Output, type Playbook, type Step } from '../../core/steps/step.ts';
-import { display, type JsonObject, OMITTED, referencesIn, type Value } from '../../core/values/value.ts';
+import { display, type JsonObject, memberOf, OMITTED, referencesIn, type Value } from '../../core/values/value.ts';
 import type { LinkRequest } from './link.ts';
 import { type Results, resolveReferences, type StepResult } from './references.ts';
 
@@ -52,7 +53,22 @@ export function showOutputs(
     referencesIn(value).every(({ address }) => steps.has(address) || isUnreadAddress(address));
   const all = verb === 'destroy' ? [] : (playbook.outputs ?? []).filter(isCovered);
   const resolved = all.map((one) => ({ ...one, ...resolveOutput(one, (address) => steps.get(address)?.result) }));
-  const outputs: JsonObject = Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)]));
+  const outputs = withoutSecrets(
+    playbook,
+    Object.fromEntries(resolved.map(({ name, value }) => [name, display(value)])),
+  );
   const warnings = resolved.flatMap(({ errors }) => errors).map((one): Diagnostic => ({ ...one, severity: 'warning' }));
   return { outputs, warnings };
+}
+
+/** Hides the outputs that their stack does not publish because they are secrets. */
+function withoutSecrets({ publishers = [], selectedStacks }: Playbook, outputs: JsonObject): JsonObject {
+  const hidden = publishers.flatMap(({ stack, outputs: own }) =>
+    own.flatMap(({ name }) => {
+      const key = selectedStacks === undefined ? name : stackPrefix(stack) + name;
+      const value = memberOf(outputs, key);
+      return value !== undefined && isSecretOutput(name, value) ? [[key, REDACTED] as const] : [];
+    }),
+  );
+  return { ...outputs, ...Object.fromEntries(hidden) };
 }

@@ -104,7 +104,9 @@ test('a secret output is not published, and reading it is an error', async () =>
     db_password: 'hunter2',
   };
   writeBase(stacks, { ...OUTPUTS, ...secrets }, [EVENTS]);
-  await stacks.confirm('apply --stack base');
+  for (const selection of ['--stack base', '--stacks base'])
+    expect(JSON.stringify(await stacks.json(`plan ${selection}`))).not.toContain('hunter2');
+  expect(await stacks.confirm('apply --stack base')).not.toContain('hunter2');
   expect(stacks.cloud.readText(LOG)).not.toContain('hunter2');
   expect(published(stacks)).toEqual({ topic: TOPIC });
   expect((await stacks.run('plan --stack base --detailed-exitcode')).code).toBe(0);
