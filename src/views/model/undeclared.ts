@@ -2,6 +2,7 @@ import { type Plan, type UndeclaredEntry, unprunedIn } from '../../core/document
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
+import { leadingStackLines } from './stacks.ts';
 import { entry, type Resource, type Section, type View } from './view.ts';
 
 /** The section of a plan, an apply, a destroy or a drift report that lists what the playbook no longer declares. */
@@ -30,10 +31,11 @@ export function undeclaredResources(plan: Pick<Plan, 'undeclared' | 'steps'>): r
   return unprunedIn(plan).map(({ urn, last_desired }) => urnResource(urn, last_desired));
 }
 
-/** The offer comes first, so that the command which confirms the plan stays the last line. */
+/** The offer follows the summary's lines of the stacks, so that the command which confirms the plan stays last. */
 export function withPruneOffer(destroy: View, command: string): View {
+  const stacks = leadingStackLines(destroy.closing);
   const offer = ['To destroy the resources that are no longer declared too, review this plan:', { command }];
-  return { ...destroy, closing: [...offer, ...destroy.closing] };
+  return { ...destroy, closing: [...stacks, ...offer, ...destroy.closing.slice(stacks.length)] };
 }
 
 /** The display name, the declaring step and the protection, none of which the URN shows. */

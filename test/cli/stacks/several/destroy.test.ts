@@ -28,6 +28,12 @@ async function owned(stacks: Stacks): Promise<readonly string[]> {
   return (await stacks.json('log owned')).owned.map(({ urn }: { urn: string }) => urn);
 }
 
+test('the lines of the stacks follow the summary, before the offer to prune', async () => {
+  const stacks = await applied([topic('events'), topic('old')]);
+  stacks.write([topic('events')]);
+  expect((await stacks.run('destroy --all')).output).toMatch(/no longer declared\. dev: .* prod: .* review this plan/);
+});
+
 test('a stack goes after the stacks that need it, and nothing is left', async () => {
   const stacks = await applied([PROJECT, topic('events')]);
   const { steps } = await stacks.json('destroy --all');
