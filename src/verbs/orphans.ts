@@ -5,6 +5,7 @@ import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
 import { forStack, type Owned, type OwnershipModel, type StackConflict, stackConflicts } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
+import { isUnreadAddress } from '../core/steps/needs.ts';
 import { phrase } from '../core/steps/phrases.ts';
 import type { Declaration } from '../core/steps/resource.ts';
 import type { Playbook } from '../core/steps/step.ts';
@@ -61,7 +62,10 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
       request.playbooks.flatMap(({ steps }) => steps),
     ),
   );
-  const playbooks = await Promise.all(request.playbooks.map((one) => withEarlyReads(request, logged, one)));
+  // Steps that wait for an unpublished output can't be identified, and need not be if the stack owns nothing.
+  const ownsNothing = forStack(state.model, stack).owned.size === 0;
+  const compared = request.playbooks.filter((one) => !(ownsNothing && readsUnknownNeeds(one)));
+  const playbooks = await Promise.all(compared.map((one) => withEarlyReads(request, logged, one)));
   const resources = playbooks.flatMap((playbook) => declaredResources(request, logged, playbook));
   const ofStack = resources.filter(({ owned }) => owned?.stack === stack);
   throwErrors(ofStack.flatMap(({ item, owned }) => shiftedPosition(item, owned) ?? []));
@@ -111,6 +115,10 @@ export async function findOrphans(request: OrphansRequest): Promise<FoundOrphans
     read: await readProtected(ownership, orphans, ownedReader(ownership, deletions, sessionOf)),
     logGap: logGapIn(state.diagnostics),
   };
+}
+
+function readsUnknownNeeds({ steps }: Playbook): boolean {
+  return steps.some(({ dependsOn }) => dependsOn.some(isUnreadAddress));
 }
 
 /** Reads the projects and data stores among the orphans now, while the readers are open. */

@@ -60,11 +60,14 @@ export async function readNeeds(
   if (log === null) return { needed: unread, dependant: { stack, needs, target: null, read: new Map() } };
 
   const { state, target } = log;
+  // A stack that owns nothing has no orphans, whatever its playbooks declare.
+  const hasNoOrphans = call.command === 'orphans' && !ownsResources(state, stack);
+  const canGoOn = options.offline || ONLY_SHOWS.has(call.command) || hasNoOrphans;
   const needed = withValues((name) => {
     if (settings.isEphemeral && isInOtherLog(workspace, state, name))
       return { outputs: new Map(), unlisted: { kind: 'elsewhere' } };
     if (LOOKS_BACK.has(call.command)) return { outputs: appliedValues(state, stack, name), unlisted: UNREAD };
-    const lacking: NeededOutput = options.offline || ONLY_SHOWS.has(call.command) ? UNREAD : { kind: 'unpublished' };
+    const lacking: NeededOutput = canGoOn ? UNREAD : { kind: 'unpublished' };
     return withLacking(publishedValues(state, name), declared.get(name), lacking);
   });
   const read = new Map(wanted.map((name) => [name, publishedBy(state.stackRows, name)?.outputs ?? {}]));
@@ -108,17 +111,16 @@ async function declaredOutputs({ host }: Call, config: Configuration): Promise<r
 }
 
 /** Whether the run has another log than the repository's, and the needed stack was never applied with it. */
-function isInOtherLog(
-  { eventlog, folder, config }: Workspace,
-  { model, stackRows }: LogState,
-  needed: string,
-): boolean {
+function isInOtherLog({ eventlog, folder, config }: Workspace, state: LogState, needed: string): boolean {
   const configured = config.project?.eventlog ?? folder.eventlog;
   const usual = [folder.eventlog, storeLocation(configured)?.url ?? configured];
   if (eventlog.kind === 'file' && usual.includes(eventlog.path)) return false;
   if (eventlog.kind === 'shared' && usual.includes(eventlog.url)) return false;
-  const owns = [...model.owned.values()].flatMap(claimsOn).some(({ stack }) => stack === needed);
-  return !owns && publishedBy(stackRows, needed) === undefined;
+  return !ownsResources(state, needed) && publishedBy(state.stackRows, needed) === undefined;
+}
+
+function ownsResources({ model }: LogState, stack: string): boolean {
+  return [...model.owned.values()].flatMap(claimsOn).some((claim) => claim.stack === stack);
 }
 
 /**

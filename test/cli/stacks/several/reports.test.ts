@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { JsonlLog } from '../../../../src/eventlog/file/jsonl-file.ts';
 import { ended } from '../../../support/ci/pull.ts';
-import { openOrganisation, PROJECT, topic } from './support.ts';
+import { FOLDER, OUTPUTS, openOrganisation, PROJECT, topic } from './support.ts';
 
 const short = ({ stack, urn }: { stack: string; urn: string }) => `${stack} ${urn.replace(/.*[/:]/, '')}`;
 
@@ -31,6 +31,32 @@ test('orphans lists those of each stack', async () => {
     ended(2, 'dev: 1 orphan org: 0 orphans prod: 1 orphan'),
   );
   expect(await stacks.run('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
+});
+
+test('orphans needs no published output for a stack that owns nothing', async () => {
+  const looped = topic(
+    'each',
+    '{{ iter.one }}',
+    {},
+    { loop: { in: ['{{ needs.org.outputs.team }}'], iterator: 'one' } },
+  );
+  const below = {
+    ...FOLDER,
+    input: { display_name: 'of {{ infra.stack }}', parent: '{{ needs.org.outputs.folder }}' },
+  };
+  const stacks = await openOrganisation([PROJECT, looped, below]);
+  expect(await stacks.run('orphans --all')).toMatchObject({ code: 0 });
+  await stacks.confirm('apply --all');
+  await stacks.confirm('destroy --all');
+  expect(await stacks.run('orphans --all --unmanaged')).toMatchObject(ended(0, 'dev: 0 orphans'));
+});
+
+test('orphans does not guess at a stack that owns resources and lacks an output', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  stacks.write([FOLDER], { outputs: { ...OUTPUTS.outputs, later: 'events' } }, 'org.yaml');
+  stacks.write([PROJECT, topic('events', '{{ needs.org.outputs.later }}')]);
+  expect(await stacks.run('orphans --all')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
 });
 
 test('graph draws the stacks and their needs, before any is applied', async () => {
