@@ -129,7 +129,8 @@ function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Nam
   const values = readOptions({ name, flags: METHOD_FLAGS[name], own }, written);
   const isStoredPlan = name === 'apply' && operands.playbooks.length === 0 && values.stack === undefined;
   const hasStacks = values.all === true || values.stacks !== undefined;
-  const inherited: FlagValues = isStoredPlan && !hasStacks ? omit(defaults, PLANNED_FLAGS) : defaults;
+  const replaced = hasStacks ? ['stack'] : isStoredPlan ? PLANNED_FLAGS : [];
+  const inherited: FlagValues = omit(defaults, replaced);
   return {
     options: { ...flagsFrom((flag) => values[flag] ?? inherited[flag]), ...operands } as OptionsOf<Name>,
     warnings: idleFlags(name, { operands: operands.playbooks, flags: flagsFrom((flag) => values[flag]) }),

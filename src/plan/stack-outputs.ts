@@ -147,7 +147,7 @@ export async function unplannable(
 }
 
 /** The inputs that hold a resource's own name, possibly after that of its parent. */
-const NAME_INPUTS = ['name', 'display_name', 'displayName', 'shortName'];
+const NAME_INPUTS = ['name', 'display_name', 'displayName', 'shortName', 'account_id', 'accountId', 'constraint'];
 
 /** A parent or a member may be unknown in a plan. A reviewer must see the resource's own name. */
 function lateName(run: StepRun): readonly Diagnostic[] {

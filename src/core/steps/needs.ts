@@ -13,6 +13,8 @@ export type NeededOutput =
   | { readonly kind: 'secret' }
   /** The other stack's playbook has the output, but the log has no value. */
   | { readonly kind: 'unpublished' }
+  /** The output of a stack of the same plan reads a skipped step, and the log has no value. */
+  | { readonly kind: 'skipped' }
   /** The value is unknown: the run has skipped the shared log, or can do without a value that was never published. */
   | { readonly kind: 'unread' }
   /** The run is a preview with a log of its own, so the value is undefined. */
@@ -30,7 +32,7 @@ export type NeededStacks = ReadonlyMap<string, NeededStack>;
 /** A stack of the same plan: its outputs are taken as its playbook renders them, and not from the log. */
 export function neededFromPlan(outputs: readonly Output[]): NeededStack {
   const needed = ({ value, after = [], isSecret, needsSkipped }: Output): NeededOutput => {
-    if (needsSkipped) return { kind: 'unpublished' };
+    if (needsSkipped) return { kind: 'skipped' };
     return isSecret ? { kind: 'secret' } : { kind: 'value', value, after };
   };
   return { outputs: new Map(outputs.map((output) => [output.name, needed(output)])) };

@@ -67,7 +67,7 @@ export class Needs {
     const all: Record<string, Rendered> = Object.create(null);
     const hasValues = [...outputs.values()].some(({ kind }) => kind === 'value');
     for (const [output, { kind }] of outputs) {
-      if (kind === 'secret' || (kind === 'unpublished' && hasValues)) continue;
+      if (kind === 'secret' || ((kind === 'unpublished' || kind === 'skipped') && hasValues)) continue;
       const value = this.#read(name, output, take);
       if (value instanceof Missing) return value;
       all[output] = value;
@@ -110,6 +110,10 @@ function templateValue(found: NeededOutput, { stack, output }: Wanted, take: Tak
     case 'secret': {
       const detail = `The output "${output}" of stack ${stack} is a secret, and secrets are not published.`;
       throw new TemplateError('SECRET_MISPLACED', detail, "output the secret's name, and read the secret by that name");
+    }
+    case 'skipped': {
+      const detail = `Stack ${stack} has not published ${what}, which reads a step that is skipped.`;
+      throw new TemplateError('OUTPUT_NOT_PUBLISHED', detail, 'enable that step, or give the output a default there');
     }
     case 'unpublished': {
       const hint = advice`apply that stack first: ${infra('apply', '--stack', stack)}`;

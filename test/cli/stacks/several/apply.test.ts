@@ -53,6 +53,14 @@ test('the facts are those that each stack writes alone', async () => {
 
 test.each([
   ['name', topic('late', `of-${FOLDER_ID}`)],
+  [
+    'service account',
+    {
+      step: 'late',
+      action: 'google.iam.serviceAccounts.ensure',
+      input: { project: '{{ workload.project }}', account_id: 'of-{{ needs.org.outputs.folder }}' },
+    },
+  ],
   ['plain name', topic('late', '{{ needs.org.outputs.folder }}')],
   [
     'loop',
@@ -80,9 +88,28 @@ test.each([
   for (const selection of ['', '--all ', ''])
     expect(await stacks.run(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject(ended(2, 'infra plan --all'));
   expect(factsOf(stacks)).toHaveLength(1);
-  if (_ === 'plain name') return;
+  if (_ === 'plain name' || _ === 'service account') return;
   await stacks.confirm('apply --all');
   expect(factsOf(stacks)).toHaveLength(3);
+});
+
+test("a short name with a result of a module's step defers the stack", async () => {
+  const input = { project: '{{ workload.project }}', name: 'of-{{ needs.org.outputs.number }}' };
+  const stacks = await openOrganisation([{ ...topic('late'), input }]);
+  const project = { project: 'acme-base', parent: ORG, billing_account: '0A1B2C-3D4E5F-6A7B8C' };
+  const outputs = { number: '{{ steps.base.outputs.number }}' };
+  stacks.write([{ step: 'base', use: 'infra/project', with: project }], { outputs }, 'org.yaml');
+  expect(await stacks.run('plan --all')).toMatchObject(ended(0, 'Deferred: dev, prod.'));
+  await stacks.confirm('apply --all', 2);
+  expect(await stacks.confirm('apply --all')).toMatch(/projects\/acme-dev\/topics\/of-\d+/);
+});
+
+test('an output that reads a skipped step, and was never published, is an error that says so', async () => {
+  const stacks = await openOrganisation();
+  stacks.write([{ ...FOLDER, when: false }], OUTPUTS, 'org.yaml');
+  const { code, output } = await stacks.run('plan --all');
+  expect([code, output]).toEqual([3, expect.stringContaining('reads a step that is skipped')]);
+  expect(output).not.toContain('apply that stack first');
 });
 
 test("a stack's own mistake is an error, and defers nothing", async () => {
@@ -259,6 +286,13 @@ test('the library takes all and stacks as options', async () => {
   expect((await infra.apply({ all: true, confirm: digest ?? '' })).summary.changed).toBe(5);
   expect((await infra.drift({ stacks: ['org', 'dev'] })).stacks).toEqual(['dev', 'org']);
   await expect(infra.destroy({ stacks: [] })).rejects.toThrow('empty');
+});
+
+test("all and stacks replace the library's default stack", async () => {
+  const { cloud } = await openOrganisation();
+  const infra = await openInstance(fakeHost({ cwd: cloud.folder, env: cloud.env() }), { stack: 'dev' });
+  expect((await infra.plan({ stacks: ['org', 'prod'] })).stacks).toEqual(['org', 'prod']);
+  await expect(infra.plan({ all: true, stack: 'dev' })).rejects.toThrow("can't be used with --all");
 });
 
 test('a failed grant stops no step of a stack that does not need its stack', async () => {

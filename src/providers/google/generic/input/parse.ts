@@ -127,7 +127,7 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   const base = kind.collections()[0]?.base ?? '';
   if (typeof name === 'string' && name.startsWith(base)) values['name'] = name.slice(base.length);
   const short = shortInputs(kind.rules).find(({ keys }) => keys.every((key) => pieceOf(values[key]) !== null));
-  const isFull = name !== undefined && (String(display(name)).includes('/') || !short?.keys.includes('name'));
+  const isFull = name !== undefined && isFullName(name, short?.keys ?? []);
   if (short === undefined || isFull || verb === 'list') return values;
   const parts = short.template.split(/[{}]/).flatMap((piece, index) => {
     const value = values[piece];
@@ -137,6 +137,17 @@ function withShortInputs(kind: ApiKind, verb: Verb, written: ValueObject): Value
   });
   for (const key of short.keys) delete values[key];
   return { name: joined(parts), ...values };
+}
+
+/**
+ * Whether `name` is more than the last piece of a name with these short inputs. An unknown value shows the address of
+ * its step, which has a slash in a module. That slash counts only where the name needs no other short input, because
+ * the digests of released plans have such a name as it was written.
+ */
+function isFullName(name: Value, keys: readonly string[]): boolean {
+  const standsAlone = keys.every((key) => key === 'name' || key === 'parent');
+  const parts = isUnknown(name) && !standsAlone ? (name.parts ?? []) : [String(display(name))];
+  return !keys.includes('name') || parts.some((part) => typeof part === 'string' && part.includes('/'));
 }
 
 /** The start of a link, or of a whole name, that a short input has put into the middle of a name. */
