@@ -129,7 +129,12 @@ function makeFirst(meddling: Meddling): string | null {
   const { dice, world } = meddling;
   const taken = new Set([...world.things().values()].map(labelOf));
   const made = dice.maybe(creates(meddling).filter(({ thing }) => !taken.has(labelOf(thing))));
-  return made === undefined ? null : create(world, made.thing, made.request);
+  if (made === undefined) return null;
+  const { thing, request } = made;
+  // The console offers no deleted account, but the fake yc would take a grant to one.
+  const isToDeleted =
+    request.includes(`--subject serviceAccount:${thing.parent} `) && !world.things().has(thing.parent ?? '');
+  return isToDeleted ? null : create(world, thing, request);
 }
 
 /** Makes what a plan is about to create. */
