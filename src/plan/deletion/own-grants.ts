@@ -3,10 +3,10 @@
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy, reversed } from '../../core/graph.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
-import { Containment } from '../../ownership/containment.ts';
+import { Containment, usesAmong } from '../../ownership/containment.ts';
 import type { Ownership, Placed } from '../../ownership/identity.ts';
 import type { Planning } from '../context.ts';
-import { graphOf } from '../prepare/link.ts';
+import { graphOf, isByAuthority } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 
 /**
@@ -41,8 +41,22 @@ export function awaitDeletesInScope({ ownership, prepared }: Planning, runs: rea
   }
 }
 
+/**
+ * The addresses of the removals by authoritative steps that all prunes wait for, so that a leaver loses access first.
+ * The prunes can't wait for a grant that they may need. A run does not act as an account that it deletes.
+ */
+export function revokedFirst(writes: readonly StepRun[]): readonly string[] {
+  const removals = writes.filter(({ item }) => isByAuthority(item));
+  const ownership = removals[0]?.ownership;
+  if (ownership === undefined) return [];
+  const pruned = writes.flatMap(({ item, owned }) => (item.isPruned && owned !== undefined ? [owned] : []));
+  const uses = usesAmong(ownership, pruned);
+  const goesFirst = (run: StepRun) => !mayBeCallers(run, false) || uses(placed(run)).length > 0;
+  return removals.filter(goesFirst).map(({ address }) => address);
+}
+
 /** In a destroy nobody leaves, so there a person's grant waits too, unless the caller is known to be somebody else. */
-export function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
+function mayBeCallers(run: StepRun, isDestroy: boolean): boolean {
   const { item, provider } = run;
   if (!run.ownership.hasTrait(item.spec, 'isGrant')) return false;
   const [grant] = item.catalogue.grantsIn(item.spec.resourceType, objectOf(placed(run).lastDesired));

@@ -3,7 +3,7 @@ import { closureOf, groupBy, junctionsIn } from '../../core/graph.ts';
 import { displayObject, isUnknown, once } from '../../core/values/value.ts';
 import { graphOf, isByAuthority, type PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
-import { mayBeCallers } from './own-grants.ts';
+import { revokedFirst } from './own-grants.ts';
 
 /**
  * Schedules the pruned resources' deletes after the playbook's own writes, with two exceptions. A delete that one of
@@ -15,12 +15,10 @@ export function schedulePruning(planned: readonly StepRun[]): void {
   const edges = graphOf(planned.map(({ item }) => item));
   const writes = planned.filter(hasPendingWrite);
   const own = writes.flatMap(({ item, address }) => (item.isPruned ? [] : [address]));
-  // A leaver loses access before anything is pruned. The prunes can't wait for a grant that they may need.
-  const revoking = writes.flatMap((run) => (isByAuthority(run.item) && !mayBeCallers(run, false) ? [run.address] : []));
   // One of the playbook's writes may wait for a delete that makes way for it (see delete-first.ts). That delete can't
   // wait for the writes in turn.
   const awaited = closureOf(own, edges);
-  const first = [...own, ...revoking];
+  const first = [...own, ...revokedFirst(writes)];
   for (const run of writes.filter(({ item }) => item.isPruned)) {
     const { item } = run;
     if (awaited.has(run.address)) run.item = { ...item, declaration: { ...item.declaration, successors: [] } };
