@@ -127,9 +127,9 @@ export class Ownership {
       this.#urnsById.set(id, id === newId ? [...others, urn] : others);
     }
     this.#reindex(urn, before, entries());
-    const protect = [urn, ...spellings].map((one) => model.protection.get(one)).find((value) => value !== undefined);
+    const stated = [urn, ...spellings].find((one) => model.protection.has(one));
     for (const one of spellings.filter((other) => model.owned.has(other) || model.protection.has(other)))
-      if (protect !== undefined) model.protection.set(one, protect);
+      if (stated !== undefined) model.protection.set(one, model.protection.get(stated));
     return this;
   }
 
@@ -259,7 +259,8 @@ export class Ownership {
    */
   entriesFor(urn: string, id: string | null | undefined, place: string | null): readonly Owned[] {
     const placed = place === null ? undefined : this.model.owned.get(place);
-    const spelled = this.ownedAs(urn).filter((item) => this.canonicalUrn(item.urn) === this.canonicalUrn(urn));
+    const isSpelling = (item: Owned) => item.urn === urn || this.canonicalUrn(item.urn) === this.canonicalUrn(urn);
+    const spelled = this.ownedAs(urn).filter(isSpelling);
     return [...new Set([...this.withId(id), ...(placed?.resourceId === null ? [placed] : []), ...spelled])];
   }
 
@@ -274,6 +275,12 @@ export class Ownership {
     const stated = this.model.protection.get(resource.urn);
     if (stated !== undefined || this.isDisposable(resource.urn)) return stated === true;
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);
+  }
+
+  /** Whether the log has a `protect` under any spelling of `urn`, also one of a resource that is gone. */
+  hasStatedProtection(urn: string): boolean {
+    const { protection } = this.model;
+    return protection.size > 0 && this.#addSpelling(urn).some((one) => protection.get(one) !== undefined);
   }
 
   /**
@@ -389,8 +396,8 @@ export class Ownership {
     const newest = new Map([...protection].map(([urn, value]) => [this.canonicalUrn(urn), value]));
     const shared = new Map(protection);
     for (const urn of [...owned.keys(), ...protection.keys()]) {
-      const value = newest.get(this.canonicalUrn(urn));
-      if (value !== undefined) shared.set(urn, value);
+      const canonical = this.canonicalUrn(urn);
+      if (newest.has(canonical)) shared.set(urn, newest.get(canonical));
     }
     return shared;
   }

@@ -12,6 +12,7 @@ import type { Publisher } from '../../core/steps/step.ts';
 import { displayObject, type Json, memberOf } from '../../core/values/value.ts';
 import type { Dependant } from '../../ownership/deletion.ts';
 import { isTargeted } from '../../ownership/selection.ts';
+import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { PreparedStep } from '../prepare/link.ts';
@@ -60,7 +61,15 @@ export function usersOf({ isNeededBy }: Publisher, planning: Planning): readonly
  * found, or that can't be deleted, would stay for good, and so holds no other stack.
  */
 function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
-  const steps = new Map([...prepared.steps.values()].map((one) => [ownership.keyOf(one.declaration.urn ?? ''), one]));
+  const resources = new StepResources(ownership, prepared.declared);
+  // The log may have a step's resource under another URN, such as a folder whose path no longer leads to it.
+  const urnsOf = ({ step, declaration }: PreparedStep) => {
+    const declared = prepared.declared.get(step.address);
+    return [declaration.urn, declared && resources.ownedOf(declared)?.urn].filter((urn) => urn != null);
+  };
+  const steps = new Map(
+    [...prepared.steps.values()].flatMap((one) => urnsOf(one).map((urn) => [ownership.keyOf(urn), one] as const)),
+  );
   const claims = [...ownership.model.owned.values()].flatMap(claimsOn).filter((claim) => claim.stack === stack);
   return claims.some(({ urn }) => {
     const item = steps.get(ownership.keyOf(urn));
@@ -76,8 +85,9 @@ function isSpared(stack: string, { prepared, ownership }: Planning): boolean {
 function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   const steps = new Map(prepared.steps);
   const diagnostics = [...prepared.diagnostics];
+  const own = stacksOfPlaybooks([prepared.playbook], prepared.options);
   for (const publisher of prepared.playbook.publishers ?? []) {
-    const why = whyNeeded(publisher.stack, usersOf(publisher, { ...planning, prepared }));
+    const why = whyNeeded(publisher.stack, usersOf(publisher, { ...planning, prepared }), own);
     if (why === null) continue;
     const going = [...steps.values()].filter(
       ({ stack, held, verdict }) =>
@@ -90,12 +100,17 @@ function blockNeededStacks(prepared: Prepared, planning: Planning): Prepared {
   return { ...prepared, steps, diagnostics };
 }
 
-function whyNeeded(stack: string, users: readonly string[]): Diagnostic | null {
+/** `own` are the stacks of the run. */
+function whyNeeded(stack: string, users: readonly string[], own: ReadonlySet<string | null>): Diagnostic | null {
   const [first] = users;
   if (first === undefined) return null;
   const who =
     users.length === 1 ? `stack ${first}, which still owns` : `the stacks ${shortList(users)}, which still own`;
-  const hint = advice`Destroy ${first} first: ${infra('destroy', '--stack', first)}`;
+  const outside = users.find((user) => !own.has(user));
+  const hint =
+    outside === undefined
+      ? 'This plan keeps those resources, and says why. For a protected one, first apply protect: false.'
+      : advice`Destroy ${outside} first: ${infra('destroy', '--stack', outside)}`;
   return diagnostic('STACK_NEEDED', `Stack ${stack} is needed by ${who} resources.`, { hint });
 }
 

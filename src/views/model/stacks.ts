@@ -1,6 +1,8 @@
 // The parts of a view that only `--all` and `--stacks` have.
-import type { Plan, PlanStep } from '../../core/documents/plan.ts';
+import { hasDeferred, type Plan, type PlanStep } from '../../core/documents/plan.ts';
 import type { DriftReport } from '../../core/documents/reports.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
+import { omit } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { type EntrySection, entry, type Line, list } from './view.ts';
 
@@ -8,8 +10,16 @@ type OfStacks<Step> = Pick<Plan, 'stacks' | 'deferred' | 'undeclared' | 'output_
   readonly steps: readonly Step[];
 };
 
+const INDENT = '  ';
+
 export function stackLine(stack: string, counts: string): string {
-  return `  ${escapeText(stack)}: ${counts}`;
+  return `${INDENT}${escapeText(stack)}: ${counts}`;
+}
+
+/** The lines of the stacks, with which a view's closing starts. */
+export function leadingStackLines(closing: readonly Line[]): readonly Line[] {
+  const end = closing.findIndex((line) => typeof line !== 'string' || !line.startsWith(INDENT));
+  return end === -1 ? closing : closing.slice(0, end);
 }
 
 /** The stacks that a report is about, for its title. Null if it is about all stacks of the log. */
@@ -37,11 +47,24 @@ export function stackLines<Step extends PlanStep>(
   return [...stacks.map(lineOf), ...deferred.map(({ stack }) => stackLine(stack, 'deferred'))];
 }
 
+/** The outputs, without those that a run of several stacks lists as published. */
+export function unlistedOutputs({ outputs = {}, output_changes = [] }: Pick<Plan, 'outputs' | 'output_changes'>) {
+  return omit(
+    outputs,
+    output_changes.map(({ stack, name }) => stackPrefix(stack) + name),
+  );
+}
+
 export function deferredSection({ deferred = [] }: Pick<Plan, 'deferred'>): EntrySection {
   const entries = deferred.map(({ stack, reason }) =>
     entry(escapeText(stack), { status: 'doubtful', rule: 'deferred', text: 'deferred', remarks: [escapeText(reason)] }),
   );
   return list('Deferred stacks', 'warning', entries);
+}
+
+/** Ends the summary, which is all that some formats show. */
+export function deferredSentence(plan: Pick<Plan, 'deferred'>): string {
+  return hasDeferred(plan) ? ` Deferred: ${deferredNames(plan)}.` : '';
 }
 
 export function deferredNames({ deferred = [] }: Pick<Plan, 'deferred'>): string {

@@ -14,7 +14,7 @@ import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeCl
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
-import { deferredNames, deferredSection, stackLines } from '../stacks.ts';
+import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
 import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
 import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
@@ -64,7 +64,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...(options.verbose ? [section('Unchanged', 'idle')] : []),
       undeclaredSection({ ...report, undeclared: stillUndeclared(report) }),
       deferredSection(report),
-      outputsSection(report.outputs),
+      outputsSection(unlistedOutputs(report)),
       ...outputChangeSections(report),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
@@ -72,7 +72,8 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     summary:
       verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps) +
       pendingSentence(report.steps) +
-      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed'),
+      otherStacksSentence(report.steps.filter(mayHaveHappened), 'changed') +
+      deferredSentence(report),
     closing: [
       ...stackLines(report, (own) => outcomeCounts({ ...report, ...own, summary: summarizeOutcomes(own.steps) })),
       ...(options.verbose ? [] : unlistedWaits(report.steps)),

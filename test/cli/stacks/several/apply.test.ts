@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openInstance } from '../../../../src/library/instance.ts';
 import { ended } from '../../../support/ci/pull.ts';
 import { fakeHost } from '../../../support/cli-host.ts';
+import { ORG } from '../../../support/e2e/cloud.ts';
 import {
   changes,
   FOLDER,
@@ -52,6 +53,14 @@ test('the facts are those that each stack writes alone', async () => {
 
 test.each([
   ['name', topic('late', `of-${FOLDER_ID}`)],
+  [
+    'service account',
+    {
+      step: 'late',
+      action: 'google.iam.serviceAccounts.ensure',
+      input: { project: '{{ workload.project }}', account_id: 'of-{{ needs.org.outputs.folder }}' },
+    },
+  ],
   ['plain name', topic('late', '{{ needs.org.outputs.folder }}')],
   [
     'loop',
@@ -79,9 +88,28 @@ test.each([
   for (const selection of ['', '--all ', ''])
     expect(await stacks.run(`apply ${selection}--confirm ${plan.digest}`)).toMatchObject(ended(2, 'infra plan --all'));
   expect(factsOf(stacks)).toHaveLength(1);
-  if (_ === 'plain name') return;
+  if (_ === 'plain name' || _ === 'service account') return;
   await stacks.confirm('apply --all');
   expect(factsOf(stacks)).toHaveLength(3);
+});
+
+test("a short name with a result of a module's step defers the stack", async () => {
+  const input = { project: '{{ workload.project }}', name: 'of-{{ needs.org.outputs.number }}' };
+  const stacks = await openOrganisation([{ ...topic('late'), input }]);
+  const project = { project: 'acme-base', parent: ORG, billing_account: '0A1B2C-3D4E5F-6A7B8C' };
+  const outputs = { number: '{{ steps.base.outputs.number }}' };
+  stacks.write([{ step: 'base', use: 'infra/project', with: project }], { outputs }, 'org.yaml');
+  expect(await stacks.run('plan --all')).toMatchObject(ended(0, 'Deferred: dev, prod.'));
+  await stacks.confirm('apply --all', 2);
+  expect(await stacks.confirm('apply --all')).toMatch(/projects\/acme-dev\/topics\/of-\d+/);
+});
+
+test('an output that reads a skipped step, and was never published, is an error that says so', async () => {
+  const stacks = await openOrganisation();
+  stacks.write([{ ...FOLDER, when: false }], OUTPUTS, 'org.yaml');
+  const { code, output } = await stacks.run('plan --all');
+  expect([code, output]).toEqual([3, expect.stringContaining('reads a step that is skipped')]);
+  expect(output).not.toContain('apply that stack first');
 });
 
 test("a stack's own mistake is an error, and defers nothing", async () => {
@@ -258,4 +286,43 @@ test('the library takes all and stacks as options', async () => {
   expect((await infra.apply({ all: true, confirm: digest ?? '' })).summary.changed).toBe(5);
   expect((await infra.drift({ stacks: ['org', 'dev'] })).stacks).toEqual(['dev', 'org']);
   await expect(infra.destroy({ stacks: [] })).rejects.toThrow('empty');
+});
+
+test("all and stacks replace the library's default stack", async () => {
+  const { cloud } = await openOrganisation();
+  const infra = await openInstance(fakeHost({ cwd: cloud.folder, env: cloud.env() }), { stack: 'dev' });
+  expect((await infra.plan({ stacks: ['org', 'prod'] })).stacks).toEqual(['org', 'prod']);
+  await expect(infra.plan({ all: true, stack: 'dev' })).rejects.toThrow("can't be used with --all");
+});
+
+test('a failed grant stops no step of a stack that does not need its stack', async () => {
+  const grant = {
+    step: 'grant',
+    action: 'google.cloudresourcemanager.organizations.iam.ensure_binding',
+    input: { organization: ORG, role: 'roles/viewer', member: 'user:ann@acme.example' },
+  };
+  const stacks = await openOrganisation([grant]);
+  stacks.cloud.writeText(
+    'infra.yaml',
+    'stacks:\n  access: { playbooks: [app.yaml] }\n  org: { playbooks: [org.yaml] }\n',
+  );
+  const { digest } = await stacks.json('plan --all');
+  refuse(stacks, 'POST', `/v3/${ORG}:setIamPolicy`);
+  expect(changes(await stacks.json(`apply --confirm ${digest}`))).toEqual({
+    'access:grant': 'failed',
+    'org:folder': 'changed',
+  });
+});
+
+test('the playbooks of one stack refer to each other, and their namesakes get both prefixes', async () => {
+  const stacks = await openOrganisation([topic('events')]);
+  stacks.write([topic('events', 'more', {}, { depends_on: ['app.yaml/events'] })], {}, 'more.yaml');
+  stacks.cloud.writeText(
+    'infra.yaml',
+    ORGANISATION.replace('dev: { playbooks: [app.yaml]', 'dev: { playbooks: [app.yaml, more.yaml]'),
+  );
+  const plan = await stacks.json('plan --all --target dev:more.yaml/events');
+  expect(Object.keys(changes(plan))).toEqual(['dev:app.yaml/events', 'dev:more.yaml/events']);
+  await stacks.confirm('apply --all');
+  expect(await stacks.run('plan --stack dev --detailed-exitcode')).toMatchObject({ code: 0 });
 });

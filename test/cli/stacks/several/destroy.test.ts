@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { ended } from '../../../support/ci/pull.ts';
+import { ORG } from '../../../support/e2e/cloud.ts';
 import type { Stacks } from '../../../support/stacks.ts';
 import { changes, FOLDER, factsOf, OUTPUTS, openOrganisation, PROJECT, refuse, topic } from './support.ts';
 
@@ -27,6 +28,12 @@ async function owned(stacks: Stacks): Promise<readonly string[]> {
   return (await stacks.json('log owned')).owned.map(({ urn }: { urn: string }) => urn);
 }
 
+test('the lines of the stacks follow the summary, before the offer to prune', async () => {
+  const stacks = await applied([topic('events'), topic('old')]);
+  stacks.write([topic('events')]);
+  expect((await stacks.run('destroy --all')).output).toMatch(/no longer declared\. dev: .* prod: .* review this plan/);
+});
+
 test('a stack goes after the stacks that need it, and nothing is left', async () => {
   const stacks = await applied([PROJECT, topic('events')]);
   const { steps } = await stacks.json('destroy --all');
@@ -45,6 +52,8 @@ test('a needed stack stays while a delete has failed, or a resource is protected
       'dev:events': 'delete',
       'org:audit': 'blocked',
     });
+  expect((await stacks.run('destroy --all')).output).toContain('hint: This plan keeps those resources');
+  expect((await stacks.run('destroy --stacks org,dev')).output).toContain('hint: Destroy prod first');
   stacks.write([topic('events', 'events', {}, { protect: false })]);
   await stacks.confirm('apply --all');
   refuse(stacks, 'DELETE', '/v1/projects/acme-prod/topics/events');
@@ -88,4 +97,21 @@ test('two stacks that want different values for one resource are refused', async
     { ...OF_ORG, input: { ...OF_ORG.input, labels: { of: '{{ infra.stack }}' } } },
   ]);
   expect(await stacks.run('plan --all')).toMatchObject(ended(3, 'DUPLICATE_URN'));
+});
+
+test('a folder below a path goes with its stack after the path has changed', async () => {
+  const below = { display_name: '{{ infra.stack }}', parent: '{{ needs.org.outputs.path }}', organization: ORG };
+  const stacks = await openOrganisation([{ ...FOLDER, input: below }]);
+  const org = (display_name: string, was = {}) =>
+    stacks.write(
+      [{ ...FOLDER, input: { display_name, parent: ORG, ...was } }],
+      { outputs: { path: `folders/by-display-name/${display_name}` } },
+      'org.yaml',
+    );
+  org('teams');
+  await stacks.confirm('apply --all');
+  org('squads', { was: { display_name: 'teams' } });
+  await stacks.confirm('apply --stack org');
+  await stacks.confirm('destroy --all');
+  expect(await owned(stacks)).toEqual([]);
 });

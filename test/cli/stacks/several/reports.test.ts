@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { JsonlLog } from '../../../../src/eventlog/file/jsonl-file.ts';
 import { ended } from '../../../support/ci/pull.ts';
-import { openOrganisation, PROJECT, topic } from './support.ts';
+import { FOLDER, OUTPUTS, openOrganisation, PROJECT, topic } from './support.ts';
 
 const short = ({ stack, urn }: { stack: string; urn: string }) => `${stack} ${urn.replace(/.*[/:]/, '')}`;
 
@@ -32,6 +33,32 @@ test('orphans lists those of each stack', async () => {
   expect(await stacks.run('orphans --all --plan-destroy x.yaml')).toMatchObject(ended(3, 'one stack at a time'));
 });
 
+test('orphans needs no published output for a stack that owns nothing', async () => {
+  const looped = topic(
+    'each',
+    '{{ iter.one }}',
+    {},
+    { loop: { in: ['{{ needs.org.outputs.team }}'], iterator: 'one' } },
+  );
+  const below = {
+    ...FOLDER,
+    input: { display_name: 'of {{ infra.stack }}', parent: '{{ needs.org.outputs.folder }}' },
+  };
+  const stacks = await openOrganisation([PROJECT, looped, below]);
+  expect(await stacks.run('orphans --all')).toMatchObject({ code: 0 });
+  await stacks.confirm('apply --all');
+  await stacks.confirm('destroy --all');
+  expect(await stacks.run('orphans --all --unmanaged')).toMatchObject(ended(0, 'dev: 0 orphans'));
+});
+
+test('orphans does not guess at a stack that owns resources and lacks an output', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  stacks.write([FOLDER], { outputs: { ...OUTPUTS.outputs, later: 'events' } }, 'org.yaml');
+  stacks.write([PROJECT, topic('events', '{{ needs.org.outputs.later }}')]);
+  expect(await stacks.run('orphans --all')).toMatchObject(ended(3, 'OUTPUT_NOT_PUBLISHED'));
+});
+
 test('graph draws the stacks and their needs, before any is applied', async () => {
   const stacks = await openOrganisation();
   expect(await stacks.run('graph --all')).toMatchObject(ended(0, 'n_org -> n_dev; n_org -> n_prod;'));
@@ -48,4 +75,33 @@ test.each(['drift', 'orphans', 'destroy', 'graph'])('%s --all refuses the flags 
   const stacks = await openOrganisation();
   for (const flag of ['--stack dev', '--set a=1', '--workload envs/dev.yaml'])
     expect(await stacks.run(`${verb} --all ${flag}`)).toMatchObject(ended(3, "can't be used with --all"));
+});
+
+test('a plan folds the log once, although it plans the outputs of a needed stack ahead', async () => {
+  const stacks = await openOrganisation();
+  await stacks.confirm('apply --all');
+  const read = vi.spyOn(JsonlLog.prototype, 'read');
+  onTestFinished(() => read.mockRestore());
+  expect(await stacks.run('plan --all --detailed-exitcode')).toMatchObject({ code: 0 });
+  expect(read).toHaveBeenCalledTimes(1);
+});
+
+test('completion offers the lasting stacks, and addresses with their stack', async () => {
+  const { cloud } = await openOrganisation();
+  const offered = async (line: string) => (await cloud.run(['completion', 'bash', '--', ...line.split(' ')])).stdout;
+  expect(await offered('plan --stacks org,')).toMatch(/^org,dev\b.*\norg,prod\b/m);
+  expect(await offered('plan --stacks org,prod --target ')).toMatch(/org:folder.*prod:events/s);
+});
+
+test('a plan that is not stored whole names the flag that confirms it', async () => {
+  const stacks = await openOrganisation([topic('events')]);
+  stacks.cloud.writeText('envs/dev.yaml', 'project: acme-dev\ndb_password: correct-horse-battery\n');
+  for (const [line, next] of [
+    ['plan --all', 'apply --all'],
+    ['destroy --stacks org,dev', 'destroy --stacks org,dev'],
+  ]) {
+    const { digest } = await stacks.json(line ?? '');
+    expect((await stacks.run(`apply --confirm ${digest}`)).output).toContain(`infra ${next} --confirm ${digest}`);
+    expect(stacks.cloud.readText(`.infra/plans/${digest}.json`)).not.toContain('correct-horse');
+  }
 });

@@ -114,6 +114,7 @@ export async function compareLive(
   const redeployed = hasNewRevision ? deployableSources(resource) : (unsent?.outdated ?? []);
   const decided = { input, merged, mergeHistory, isRevised: resource.isRevised(actual), redeployed };
   const { fixed, blockers } = findObstacles(resource, decided);
+  const clashes = resource.rules.lists.clashes?.(objectOf(merged.next), mergeHistory.shared ?? {}) ?? [];
   const payloads = undeclaredPayloads(live.body, input.declared, input.applied ?? null);
   const before = objectOf(hideAt(input.conceal(live.body, resource.schema), payloads));
   const ofFields = diffOf(resource, merged, actual);
@@ -145,7 +146,7 @@ export async function compareLive(
       ...remarksOn(resource, decided, mergeHistory.secrets?.compared ?? []),
       ...(hasNewRevision && redeployed.length > 0 ? [] : (unsent?.remarks ?? [])),
     ],
-    blockers,
+    blockers: [...blockers, ...clashes],
   });
   const isStarted = execution !== null && (execution.exists || !(execution.field in diff));
   const circumstances = { changing: Object.keys(diff), execution: isStarted ? execution.readiness : undefined };
