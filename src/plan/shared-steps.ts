@@ -3,7 +3,8 @@
 
 import { groupBy } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned, ownedBy, stackName, withoutClaim } from '../core/log/fold.ts';
-import { phrase } from '../core/steps/phrases.ts';
+import { type Phrase, phrase } from '../core/steps/phrases.ts';
+import type { Step } from '../core/steps/step.ts';
 import { display, jsonEquals } from '../core/values/value.ts';
 import { asSeenBy, underEachUrn } from '../ownership/claims.ts';
 import { Ownership, type ResourceKey } from '../ownership/identity.ts';
@@ -12,7 +13,7 @@ import type { Planning } from './context.ts';
 import type { Resolved } from './declarations.ts';
 import { recordedBy } from './deletion/undeclared.ts';
 import type { PreparedStep } from './prepare/link.ts';
-import { prunesUndeclared } from './prepare/prepare.ts';
+import { prunesUndeclared, withoutSteps } from './prepare/prepare.ts';
 import { StackDeclarations } from './stack-declarations.ts';
 import type { StepRun } from './step-run.ts';
 import { isShareable } from './wall.ts';
@@ -102,25 +103,20 @@ export function destroyingSharesOnce(planning: Planning): Planning & { readonly 
     },
   );
   const claims: Owned[] = [];
-  const steps = new Map(prepared.steps);
-  const skipped = [...prepared.skipped];
+  const skipped = new Map<Step, Phrase>();
   for (const [key, items] of byResource) {
     const all = key === null ? [] : (logged.resources.get(key) ?? []).flatMap(claimsOn);
     const claimsOf = ({ stack }: PreparedStep) => all.filter((claim) => claim.stack === stackName(stack));
     const acting = items.find((item) => claimsOf(item).length > 0) ?? items[0];
     if (key === null || acting === undefined) continue;
     if (all.length > 1) claims.push(...items.flatMap(claimsOf));
-    for (const { step } of items.filter(({ stack }) => stack !== acting.stack)) {
-      steps.delete(step.address);
-      const why = phrase('verbatim', `${acting.step.address} has the same resource`);
-      skipped.push({ step, why: { reason: 'condition', why } });
-    }
+    for (const { step } of items.filter(({ stack }) => stack !== acting.stack))
+      skipped.set(step, phrase('verbatim', `${acting.step.address} has the same resource`));
   }
   const undeclared = prunesUndeclared(prepared) ? undeclaredShares(planning) : [];
-  const order = prepared.order.filter((address) => steps.has(address));
   return {
     ...planning,
     ...leaveTogether(logged, [...claims, ...undeclared]),
-    prepared: { ...prepared, steps, order, skipped },
+    prepared: withoutSteps(prepared, skipped),
   };
 }

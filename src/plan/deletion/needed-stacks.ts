@@ -1,4 +1,4 @@
-// What `needs` means for a destroy and a prune.
+// Keeps a destroy or a prune from deleting the resources that another stack builds on.
 import { isIP } from 'node:net';
 import { advice, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
@@ -16,7 +16,7 @@ import { StepResources } from '../../ownership/step-resources.ts';
 import type { Planning } from '../context.ts';
 import { stacksOfPlaybooks } from '../declarations.ts';
 import type { PreparedStep } from '../prepare/link.ts';
-import type { Prepared } from '../prepare/prepare.ts';
+import { type Prepared, withoutSteps } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 
 /** `prepared` has the delete steps of a destroy. Those of any other verb stay as they are. */
@@ -33,11 +33,7 @@ function withoutUnnamed(prepared: Prepared): Prepared {
     declaration.urn === null &&
     prepared.declared.get(step.address)?.step.dependsOn.some(isUnreadAddress) === true;
   const unnamed = [...prepared.steps.values()].filter(isUnnamed);
-  if (unnamed.length === 0) return prepared;
-  const steps = new Map([...prepared.steps].filter(([, item]) => !isUnnamed(item)));
-  const skipped = unnamed.map(({ step }) => ({ step, why: { reason: 'condition', why: UNNAMED } as const }));
-  const order = prepared.order.filter((address) => steps.has(address));
-  return { ...prepared, steps, order, skipped: [...prepared.skipped, ...skipped] };
+  return unnamed.length === 0 ? prepared : withoutSteps(prepared, new Map(unnamed.map(({ step }) => [step, UNNAMED])));
 }
 
 /**

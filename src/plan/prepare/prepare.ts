@@ -2,6 +2,7 @@ import { byPlace, type Diagnostic, DiagnosticError, hasErrors, isError, throwErr
 import { groupBy, topologicalOrder } from '../../core/graph.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { Skip } from '../../core/steps/hold.ts';
+import type { Phrase } from '../../core/steps/phrases.ts';
 import { namedUrls } from '../../core/steps/services.ts';
 import type { PartialPlaybook, Playbook, Step } from '../../core/steps/step.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
@@ -239,6 +240,14 @@ function withPlaybookStacks(items: ReadonlyMap<string, PreparedStep>, playbook: 
       : { ...item, playbookStack };
   };
   return new Map([...items].map(([address, item]) => [address, withStack(item)]));
+}
+
+/** Moves steps from the run to its skipped steps, each with its reason. */
+export function withoutSteps(prepared: Prepared, reasons: ReadonlyMap<Step, Phrase>): Prepared {
+  const steps = new Map([...prepared.steps].filter(([, { step }]) => !reasons.has(step)));
+  const skipped = [...reasons].map(([step, why]) => ({ step, why: { reason: 'condition', why } as const }));
+  const order = prepared.order.filter((address) => steps.has(address));
+  return { ...prepared, steps, order, skipped: [...prepared.skipped, ...skipped] };
 }
 
 /** The stack of the playbook's steps that name none of their own. */
