@@ -5,6 +5,7 @@ import { eachLeaf, type Keys, mapLeaves } from '../../../core/paths.ts';
 import {
   isUnknown,
   joined,
+  omit,
   type Reference,
   referencesIn,
   unknownOf,
@@ -80,11 +81,11 @@ export function withFolders(desired: ValueObject, folders: ReadonlyMap<string, s
   }) as ValueObject;
 }
 
-/** Refuses each path that is left in the values. Google would get its text. */
-export function strayPaths(values: ValueObject): readonly LinkProblem[] {
+/** Refuses each path that is left in the values, except under `placeKey`. Google would get its text. */
+export function strayPaths(values: ValueObject, placeKey = ''): readonly LinkProblem[] {
   if (!mentionsPath(values)) return [];
   const problems: LinkProblem[] = [];
-  eachLeaf(values, (leaf, keys) => {
+  eachLeaf(omit(values, [placeKey]), (leaf, keys) => {
     const value = leaf as Value;
     const text = isUnknown(value) ? value.parts?.filter((part) => typeof part === 'string').join(' ') : value;
     if (typeof text !== 'string' || !isReference(text, keys)) return;

@@ -8,7 +8,7 @@ import { displayPath } from '../definition/inputs.ts';
 
 export function validateResolved(declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
   const { action, resource } = actionNamed(declaration.action.name) ?? {};
-  const stray = declaration.action.kind === 'delete' ? [] : strayPaths(omit(desired, [resource?.placeKey ?? '']));
+  const stray = declaration.action.kind === 'delete' ? [] : strayPaths(desired, resource?.placeKey);
   if (stray.length > 0) return stray;
   if (action?.reparse !== undefined) return action.reparse(desired).problems.filter(({ isDoubt }) => !isDoubt);
   const certain = readLate(declaration, desired).problems.filter(({ isFormat }) => !isFormat);

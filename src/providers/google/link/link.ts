@@ -62,7 +62,7 @@ function parseStep(step: Step, strictness: FormatStrictness): DraftResult<Parsed
   const { action, spec, resource } = named;
   const parsed = withSecrets(parseOnce(action, step) ?? parseInput(named, step), named, step);
   const { desired, options, fields } = parsed;
-  const stray = spec.kind === 'delete' ? [] : strayPaths(omit(desired, [resource?.placeKey ?? '']));
+  const stray = spec.kind === 'delete' ? [] : strayPaths(desired, resource?.placeKey);
   const problems = [...parsed.problems, ...stray, ...logicalIdProblems(named, step, desired)];
   const diagnostics = problems.map((problem) => linkDiagnostic(problem, step, strictness));
   if (problems.some((problem) => !problem.isFormat)) return { draft: null, diagnostics };
