@@ -119,12 +119,15 @@ class StackLoader {
       playbook: joinStacks([{ stack, playbook: loaded.playbook }]),
       options: { ...loaded.options, stacks },
     });
-    return new Map(
-      [...this.#selected.sources.keys()].flatMap((stack) => {
-        const loaded = this.#loaded.get(stack);
-        return loaded === undefined ? [] : [[stack, alone(stack, loaded)] as const];
-      }),
-    );
+    return new Map(this.#inOrder().map(([stack, loaded]) => [stack, alone(stack, loaded)]));
+  }
+
+  /** The loaded stacks, in the order of the selection. */
+  #inOrder(): readonly (readonly [string, LoadedPlaybook])[] {
+    return [...this.#selected.sources.keys()].flatMap((stack) => {
+      const loaded = this.#loaded.get(stack);
+      return loaded === undefined ? [] : [[stack, loaded] as const];
+    });
   }
 
   #goOn(run: StacksRun): Promise<LoadedPlaybook> {
@@ -179,7 +182,6 @@ class StackLoader {
 
   /** Throws the errors of all the wave's stacks. */
   async #loadWave(wave: readonly string[]): Promise<void> {
-    const errors: Diagnostic[] = [];
     const load = async (stack: string) => {
       try {
         this.#loaded.set(stack, await this.#loadStack(stack));
@@ -192,7 +194,7 @@ class StackLoader {
         return [];
       }
     };
-    errors.push(...(await Promise.all(wave.map(load))).flat());
+    const errors = (await Promise.all(wave.map(load))).flat();
     if (errors.length > 0) throw new DiagnosticError(errors);
   }
 
@@ -257,10 +259,7 @@ class StackLoader {
   /** The stacks that are loaded so far. */
   #joined(): LoadedPlaybook {
     const { config, sources } = this.#selected;
-    const all = [...sources.keys()].flatMap((stack) => {
-      const loaded = this.#loaded.get(stack);
-      return loaded === undefined ? [] : { ...loaded, stack };
-    });
+    const all = this.#inOrder().map(([stack, loaded]) => ({ ...loaded, stack }));
     const [first, ...others] = all;
     if (first === undefined) throw failure('DIGEST_STALE', 'The stored plan has no stack.', 'plan again');
     if (!this.#options.emulator && this.#call.command !== 'graph') requireOneTarget(all);

@@ -114,25 +114,35 @@ interface Hunk {
 }
 
 /** Only the passages are compared, since a comparison takes quadratic time in the number of changed lines. */
-function hunkLines(passages: readonly EditedPassage[]): readonly string[] {
+function changesIn({ line, before, after }: EditedPassage): readonly Omit<Hunk, 'newLine'>[] {
+  let next = line;
+  return diffArrays([...before], [...after]).flatMap(({ value: lines, removed, added }) => {
+    const oldLine = next;
+    if (!added) next += lines.length;
+    if (removed) return { oldLine, removed: lines, added: [] };
+    return added ? { oldLine, removed: [], added: lines } : [];
+  });
+}
+
+/** Changes that touch each other form one hunk. */
+function hunksOf(passages: readonly EditedPassage[]): readonly Hunk[] {
   const hunks: Hunk[] = [];
   let growth = 0;
-  for (const { line, before, after } of passages) {
-    let oldLine = line;
-    for (const { value: lines, removed, added } of diffArrays([...before], [...after])) {
-      if (removed || added) {
-        const last = hunks.at(-1);
-        const isAdjacent = last !== undefined && last.oldLine + last.removed.length === oldLine;
-        const hunk: Hunk = isAdjacent ? last : { oldLine, newLine: oldLine + growth, removed: [], added: [] };
-        if (!isAdjacent) hunks.push(hunk);
-        for (const one of lines) (removed ? hunk.removed : hunk.added).push(one);
-        growth += removed ? -lines.length : lines.length;
-      }
-      if (!added) oldLine += lines.length;
-    }
+  for (const { oldLine, removed, added } of passages.flatMap(changesIn)) {
+    const last = hunks.at(-1);
+    const isAdjacent = last !== undefined && last.oldLine + last.removed.length === oldLine;
+    const hunk: Hunk = isAdjacent ? last : { oldLine, newLine: oldLine + growth, removed: [], added: [] };
+    if (!isAdjacent) hunks.push(hunk);
+    for (const line of removed) hunk.removed.push(line);
+    for (const line of added) hunk.added.push(line);
+    growth += added.length - removed.length;
   }
+  return hunks;
+}
+
+function hunkLines(passages: readonly EditedPassage[]): readonly string[] {
   const range = (first: number, { length }: readonly string[]) => `${length === 0 ? first - 1 : first},${length}`;
-  return hunks.flatMap(({ oldLine, newLine, removed, added }) => [
+  return hunksOf(passages).flatMap(({ oldLine, newLine, removed, added }) => [
     `@@ -${range(oldLine, removed)} +${range(newLine, added)} @@`,
     ...removed.map((line) => `-${line}`),
     ...added.map((line) => `+${line}`),
