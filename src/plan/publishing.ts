@@ -1,4 +1,4 @@
-// What a plan changes in the outputs that its stacks publish for the stacks that need them.
+// Plans the changes of the outputs that a run's stacks publish for the stacks that need them.
 import { CHANGE_TRAITS, type OutputChange } from '../core/documents/plan.ts';
 import { compareText } from '../core/graph.ts';
 import { type OutputsRow, publishedBy } from '../core/log/stack-rows.ts';

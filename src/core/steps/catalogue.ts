@@ -229,7 +229,7 @@ export interface PlanCatalogue extends DangerCatalogue {
    */
   mayWait?(declaration: Declaration, field: string, value: Value): boolean | undefined;
   /**
-   * What a planned update can change of a read step's result: it updates the `same` resource that the step reads, may
+   * The reach of a planned update into a read step's result: it updates the `same` resource that the step reads, may
    * change `some` other part of the result, or changes `none`. Default: `some`.
    */
   overlapOf?(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update: PlannedUpdate): Overlap;

@@ -1,4 +1,4 @@
-// What passes between stacks that are joined by `needs`.
+// The outputs that pass between stacks that are joined by `needs`.
 import { hideSecretPlaces, isPublicText, isSecretField, redactedPlaces } from '../secrets/secret-places.ts';
 import type { Json, Value } from '../values/value.ts';
 import { type Output, type Playbook, playbooksIn } from './step.ts';

@@ -53,7 +53,7 @@ async function expectCleanPlans(cloud: Cloud): Promise<void> {
     expectExit(await cloud.run(['plan', selection, '--detailed-exitcode']), 0);
 }
 
-/** What Google knows of a project's place in one environment. */
+/** A project's place in one environment, as Google has it. */
 function placeOf(cloud: Cloud, id: string, env: string) {
   const { name, parent } = cloud.projectOf(id);
   const resource = (end: string) => Object.entries(cloud.state.resources).find(([key]) => key.endsWith(end))?.[1];

@@ -6,7 +6,7 @@ import { FOLDER_ID } from '../kinds/yandex.ts';
 export const BASE = 'prod';
 export const DEPENDANTS = ['dev', 'pr1'] as const;
 
-/** What the team has written. */
+/** The team's playbooks and configuration. */
 export interface Repository {
   readonly cloud: 'google' | 'yandex';
   /** The number of the topic or network that the needed stack shares. A new number is a new resource. */

@@ -25,7 +25,7 @@ export type List = 'resources' | 'ingressPolicies' | 'egressPolicies';
 /** The two halves of a rule. */
 export const SIDES = { ingressPolicies: ['ingressFrom', 'ingressTo'], egressPolicies: ['egressFrom', 'egressTo'] };
 
-/** What tells an element from the others of its list: a project's or network's name, or a rule's title. */
+/** An element's key in its list: a project's or network's name, or a rule's title. */
 export function keyOf(element: Json): string {
   return isJsonObject(element) ? textAt(element, 'title') : String(element);
 }
