@@ -83,6 +83,29 @@ const SPELLINGS: Readonly<Record<string, Answers>> = {
   'tpu.nodes': { 'serviceAccount.scope': adding('https://www.googleapis.com/auth/pubsub') },
 };
 
+const upper: Answer = (sent) => String(sent).toUpperCase();
+const inUpperCase = (paths: string): Answers => Object.fromEntries(paths.split(/\s+/).map((path) => [path, upper]));
+
+/** Google reads these enums in any case, and returns them in upper case. */
+const ENUMS: Readonly<Record<string, Answers>> = {
+  'compute.backendServices': inUpperCase('protocol'),
+  'compute.forwardingRules': inUpperCase('IPProtocol'),
+  'compute.instances': inUpperCase('disks.interface disks.mode disks.type scheduling.onHostMaintenance'),
+  'compute.instanceTemplates': inUpperCase(
+    'properties.disks.interface properties.disks.mode properties.disks.type properties.scheduling.onHostMaintenance',
+  ),
+  'compute.targetPools': inUpperCase('sessionAffinity'),
+  'container.clusters': inUpperCase(
+    `autoscaling.autoprovisioningNodePoolDefaults.imageType networkPolicy.provider nodeConfig.imageType
+     releaseChannel.channel`,
+  ),
+  'container.nodePools': inUpperCase('config.imageType'),
+  'sqladmin.instances': inUpperCase(
+    'settings.activationPolicy settings.availabilityType settings.dataDiskType settings.edition',
+  ),
+  'storage.b': inUpperCase('storageClass'),
+};
+
 export function asAnswered(resource: JsonObject, request: StoreRequest): JsonObject {
   const spellings = isStrict(request) ? ownEntry(SPELLINGS, kindOf(request)) : undefined;
   const edited = (value: Json, [key, ...rest]: readonly string[], answer: Answer): Json => {
@@ -91,7 +114,7 @@ export function asAnswered(resource: JsonObject, request: StoreRequest): JsonObj
     const member = isObject(value) ? value[key] : undefined;
     return isObject(value) && member != null ? { ...value, [key]: edited(member, rest, answer) } : value;
   };
-  return Object.entries({ ...inputOnly(request), ...spellings }).reduce(
+  return Object.entries({ ...inputOnly(request), ...ownEntry(ENUMS, kindOf(request)), ...spellings }).reduce(
     (fields, [path, answer]) => edited(fields, path.split('.'), answer) as JsonObject,
     resource,
   );

@@ -1,19 +1,10 @@
-import { type JsonObject, objectAt, ownEntry, stringAt } from '../../json.ts';
-import { ApiError, precondition } from '../wire/errors.ts';
-import {
-  escapeId,
-  type Habits,
-  type Host,
-  ownerNumber,
-  type StoreRequest,
-  stored,
-  storedBelow,
-  withNumber,
-} from './request.ts';
-import { create, read } from './resources.ts';
+import { objectAt, stringAt } from '../../json.ts';
+import { type Habits, type Host, ownerNumber } from './request.ts';
+import { create } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
 import { BIGQUERY } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
+import { CLOUD_BUILD } from './services/cloudbuild.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
@@ -21,6 +12,7 @@ import { DNS } from './services/dns.ts';
 import { FIRESTORE_FIELD } from './services/firestore.ts';
 import { IAP } from './services/iap.ts';
 import { answeringOnce, IAM_KEYS } from './services/keys.ts';
+import { LOGGING } from './services/logging.ts';
 import { VALKEY } from './services/memorystore.ts';
 import { MONITORING } from './services/monitoring.ts';
 import { REDIS } from './services/redis.ts';
@@ -29,6 +21,7 @@ import { SECRET_MANAGER } from './services/secretmanager.ts';
 import { SERVICE_NETWORKING } from './services/servicenetworking.ts';
 import { CLOUD_SQL } from './services/sqladmin.ts';
 import { STORAGE } from './services/storage.ts';
+import { TAGS } from './services/tags.ts';
 
 // Written from recorded traffic and Google's documents, never from the provider's API tables,
 // so that the two can't share a mistake.
@@ -46,7 +39,7 @@ const FEDERATION: Habits = {
   softDelete: { state: 'DELETED' },
 };
 
-const POLICY_OF_V3: Habits = { ...LONG, guard: 'etag', defaults: (_, { world }) => ({ uid: world.nextUuid() }) };
+const GUARDED_POLICY: Habits = { ...LONG, guard: 'etag', defaults: (_, { world }) => ({ uid: world.nextUuid() }) };
 
 const IAM: Host = {
   keepsZeros: [],
@@ -78,70 +71,10 @@ const IAM: Host = {
     },
     workloadIdentityPools: { ...FEDERATION, methods: { listAttestationRules: () => ({}) } },
     workforcePools: FEDERATION,
-    policyBindings: { ...POLICY_OF_V3, fixed: ['policy', 'policyKind', 'target'] },
-    principalAccessBoundaryPolicies: POLICY_OF_V3,
+    denypolicies: { ...GUARDED_POLICY, items: 'policies' },
+    policyBindings: { ...GUARDED_POLICY, fixed: ['policy', 'policyKind', 'target'] },
+    principalAccessBoundaryPolicies: GUARDED_POLICY,
     providers: { ...FEDERATION, items: 'workloadIdentityPoolProviders' },
-  },
-};
-
-function findTag(request: StoreRequest, namespacedName: string | undefined): JsonObject | undefined {
-  return storedBelow(request, request.collection).find(([, tag]) => tag['namespacedName'] === namespacedName)?.[1];
-}
-
-const TAG: Habits = {
-  guard: 'etag',
-  hidesAbsence: true,
-  defaults: ({ parent, shortName }, request) => {
-    const owner = String(parent).split('/')[1] ?? '';
-    const above = stored(request, String(parent))?.['namespacedName'] ?? request.world.findProject(owner)?.projectId;
-    const namespacedName = `${above ?? owner}/${shortName}`;
-    if (findTag(request, namespacedName)) throw new ApiError('ALREADY_EXISTS', `The tag ${namespacedName} exists.`);
-    return { namespacedName };
-  },
-};
-
-function refuseBoundValue(_value: JsonObject, request: StoreRequest): void {
-  if (storedBelow(request, 'tagBindings/').some(([, { tagValue }]) => tagValue === request.name))
-    throw precondition([], `Cannot delete tag value ${request.name}, because it is still attached to resources.`);
-}
-
-const TAGS: Host = {
-  ...LONG,
-  rewrites: ({ parent }, { world }) => ({ parent: withNumber(world, String(parent)) }),
-  collections: {
-    tagKeys: TAG,
-    tagValues: { ...TAG, beforeDelete: refuseBoundValue },
-    tagBindings: {
-      id: ({ parent, tagValue }, { world }) => `${escapeId(withNumber(world, String(parent)))}/${tagValue}`,
-    },
-  },
-  intercept: (request) => {
-    const { id, name, method, query, world } = request;
-    if (id === 'namespaced') return findTag(request, query['name']) ?? read(request);
-    if (name !== 'tagBindings' || method !== 'GET') return undefined;
-    const parent = escapeId(withNumber(world, query['parent'] ?? ''));
-    return { tagBindings: storedBelow(request, `tagBindings/${parent}/`).map(([, binding]) => binding) };
-  },
-};
-
-const LOGGING: Host = {
-  keepsZeros: [],
-  collections: {
-    exclusions: { names: 'short' },
-    metrics: { names: 'short' },
-    sinks: {
-      names: 'short',
-      defaults: (_, { world, name }) => {
-        const level = ownEntry({ organizations: 'org-', folders: 'folder-' }, name.split('/')[0] ?? '') ?? '';
-        const account = `service-${level}${ownerNumber(world, name)}@gcp-sa-logging.iam.gserviceaccount.com`;
-        return { writerIdentity: `serviceAccount:${account}` };
-      },
-    },
-    buckets: {
-      builtIn: ['_Default', '_Required'],
-      defaults: () => ({ retentionDays: 30, lifecycleState: 'ACTIVE' }),
-      softDelete: { lifecycleState: 'DELETE_REQUESTED' },
-    },
   },
 };
 
@@ -210,7 +143,11 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     intercept: (request) => (request.method === 'PUT' ? create(request) : undefined),
     collections: {
       topics: {},
-      subscriptions: { defaults: () => ({ ackDeadlineSeconds: 10, state: 'ACTIVE' }) },
+      subscriptions: {
+        defaults: () => ({ ackDeadlineSeconds: 10, state: 'ACTIVE' }),
+        // An empty policy means that the subscription never expires.
+        rewrites: ({ expirationPolicy }) => ({ expirationPolicy: expirationPolicy ?? { ttl: '2678400s' } }),
+      },
       schemas: { lacksPatch: true, setters: { commit: (_, { body }) => objectAt(body, 'schema') ?? {} } },
     },
   },
@@ -271,7 +208,8 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   },
   ...all('biglake bigqueryreservation cloudtasks parametermanager servicedirectory vision', {}),
   ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights osconfig', NUMBER),
-  ...all('apikeys cloudbuild', { ...LONG, ...NUMBER }),
+  apikeys: { ...LONG, ...NUMBER },
+  cloudbuild: CLOUD_BUILD,
   ...all(
     `apphub backupdr certificatemanager clouddeploy cloudfunctions config datamigration
      datastream eventarc file gkebackup hypercomputecluster ids metastore migrationcenter networkconnectivity

@@ -15,6 +15,10 @@ export interface Habits {
   readonly names?: 'id' | 'number' | 'short' | 'none';
   /** The id of a new resource, where neither the query nor `name` has it. */
   readonly id?: (resource: JsonObject, request: StoreRequest) => string | undefined;
+  /** The field with a second id, which Google chooses. A request may name the resource by either. */
+  readonly secondId?: string;
+  /** The name in the store, where a resource or its collection has two paths. */
+  readonly mainPath?: (name: string) => string;
   /** Where strict, a create with any other id is refused. */
   readonly validId?: RegExp;
   /** The request field that holds the resource, where it is not the collection's singular. */
@@ -58,6 +62,8 @@ export interface Habits {
   readonly setters?: Readonly<Record<string, (resource: JsonObject, request: StoreRequest) => JsonObject>>;
   /** Methods that the collection answers itself, by custom verb or as `get`, `list`, `create`, `update`, `delete`. */
   readonly methods?: Readonly<Record<string, (request: StoreRequest) => Json>>;
+  /** Answers the reads that need no permission; undefined for all others. */
+  readonly publicRead?: (request: StoreRequest) => Json | undefined;
   /** Answers the requests that are not about one stored resource; undefined for all others. */
   readonly intercept?: (request: StoreRequest) => Json | undefined;
 }
@@ -176,6 +182,18 @@ export function storedBelow(request: StoreRequest, prefix: string): readonly (re
   return request.world
     .resourcesStartingWith(start + prefix)
     .map(([key, resource]) => [key.slice(start.length), resource]);
+}
+
+/** A long number or a UUID. */
+const CHOSEN_ID = /\/[\da-f-]{19,}$/;
+
+/** The name under which a resource is stored, if `name` ends in its second id. Otherwise `name` itself. */
+export function storedName(request: StoreRequest, name = request.name): string {
+  const { secondId } = request.habits;
+  if (secondId === undefined || !CHOSEN_ID.test(name) || stored(request, name) !== undefined) return name;
+  const start = name.lastIndexOf('/') + 1;
+  const siblings = storedBelow(request, name.slice(0, start)).filter(([other]) => !other.includes('/', start));
+  return siblings.find(([, resource]) => resource[secondId] === name.slice(start))?.[0] ?? name;
 }
 
 /** `projects/ID/...` as `projects/NUMBER/...`. */

@@ -199,13 +199,16 @@ function nameField({ habits, world, name, id = '' }: StoreRequest): JsonObject {
   return { name: habits.names === 'number' ? withNumber(world, name) : name };
 }
 
-/** Google leaves default values out of its answers, but not out of maps such as labels. */
+/**
+ * Google leaves default values out of its answers, but not out of maps such as labels.
+ * Terraform sends `[null]` for some empty lists.
+ */
 function withoutZeros(resource: JsonObject, request: StoreRequest): JsonObject {
   const { keepsZeros } = request.habits;
   const isZero = (key: string, value: Json) =>
     value === null ||
     (typeof value === 'string' && /^$|^[A-Z_]+_UNSPECIFIED$/.test(value)) ||
-    (isList(value) && value.length === 0) ||
+    (isList(value) && value.every((item) => item === null)) ||
     ((value === false || value === 0) && keepsZeros !== undefined && !keepsZeros.includes(key));
   const inner = (value: Json): Json => {
     if (isList(value)) return value.map(inner);

@@ -9,7 +9,17 @@ import { ApiError } from '../wire/errors.ts';
 import { checkAccess, testPermissions } from './access.ts';
 import { HOSTS } from './hosts.ts';
 import { answerRepeat, logStored, pollOperation } from './operations.ts';
-import { kindOf, notEmulated, type ResourcePath, type StoreRequest, storeKey, unknownHost } from './request.ts';
+import {
+  about,
+  kindOf,
+  notEmulated,
+  type ResourcePath,
+  type StoreRequest,
+  stored,
+  storedName,
+  storeKey,
+  unknownHost,
+} from './request.ts';
 import { callMethod, create, list, read, remove, update, updateSettings } from './resources.ts';
 import { statesOf } from './states.ts';
 
@@ -39,9 +49,11 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   if (host === undefined) throw unknownHost(`${service}.googleapis.com`);
   const isTrial = asked.query['validateOnly'] === 'true' || asked.body['validateOnly'] === true;
   const world = isTrial ? asked.world.copy() : asked.world;
-  const request = { ...asked, world, habits: { ...host, ...host.collections?.[collection] } };
+  const request = byStoredName({ ...asked, world, habits: { ...host, ...host.collections?.[collection] } });
   if (collection === 'operations') return pollOperation(request);
   if (verb === 'testIamPermissions' || asked.name.endsWith('/iam/testPermissions')) return testPermissions(request);
+  const open = method === 'GET' ? request.habits.publicRead?.(request) : undefined;
+  if (open !== undefined) return open;
   checkAccess(request);
   const repeated = answerRepeat(request);
   if (repeated !== undefined) return repeated;
@@ -55,6 +67,13 @@ export function serveStored(asked: Omit<StoreRequest, 'habits'>): Json {
   const handle = ownEntry(request.habits.methods ?? {}, called) ?? ownEntry(COMMON_METHODS, called);
   const answer = handle === undefined ? callMethod(request, called) : handle(request);
   return world.knobs.realistic ? lagging(answer, called, request) : answer;
+}
+
+function byStoredName(request: StoreRequest): StoreRequest {
+  const path = (stored(request) ? undefined : request.habits.mainPath?.(request.name)) ?? request.name;
+  if (request.id === undefined) return { ...request, name: path };
+  const name = storedName(request, path);
+  return name === request.name ? request : about(request, name);
 }
 
 /** The answer while a create has not spread, or its operation still runs. */

@@ -1,6 +1,7 @@
 import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
 import { refusal } from '../fields.ts';
-import { type Habits, type Host, idOf, isStrict, type StoreRequest, storedBelow } from '../request.ts';
+import { linkTo } from '../operations.ts';
+import { type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, storedBelow } from '../request.ts';
 
 const BASIC_ROLES = {
   'roles/bigquery.dataOwner': 'OWNER',
@@ -18,6 +19,7 @@ const DATASETS: Habits = {
   defaults: (_, request) => ({
     id: `${idOf(request, 'projects')}:${request.id}`,
     datasetReference: { projectId: idOf(request, 'projects') },
+    selfLink: linkTo(request, request.name),
     location: 'US',
     access: DEFAULT_ACCESS,
   }),
@@ -71,7 +73,10 @@ function checkColumns(record: JsonObject, live: JsonObject, request: StoreReques
 
 const TABLES: Habits = {
   fixed: ['timePartitioning.field', 'rangePartitioning.field', 'materializedView.query', 'biglakeConfiguration'],
-  defaults: ({ view }) => ({ type: view === undefined ? 'TABLE' : 'VIEW' }),
+  defaults: ({ view }, request) => ({
+    type: view === undefined ? 'TABLE' : 'VIEW',
+    selfLink: linkTo(request, request.name),
+  }),
   rewrites: (table, { world }) => {
     const schema = objectAt(table, 'schema');
     const external = objectAt(table, 'externalDataConfiguration');
@@ -100,6 +105,13 @@ export const BIGQUERY: Host = {
   collections: {
     datasets: DATASETS,
     tables: TABLES,
+    serviceAccount: {
+      methods: {
+        list: ({ world, name }) => ({
+          email: `bq-${ownerNumber(world, name)}@bigquery-encryption.iam.gserviceaccount.com`,
+        }),
+      },
+    },
     rowAccessPolicies: { id: (policy) => stringAt(objectAt(policy, 'rowAccessPolicyReference') ?? {}, 'policyId') },
   },
 };

@@ -18,6 +18,9 @@ function addressNumber(given: string | undefined, request: StoreRequest): string
   return stringAt(stored(request, name) ?? {}, 'address') ?? given;
 }
 
+/** A Private Service Connect endpoint is no load balancer, so it has no scheme. */
+const ENDPOINT_TARGET = /^(all-apis|vpc-sc)$|\/serviceAttachments\//;
+
 const FORWARDING_RULES: Habits = {
   guard: 'fingerprint',
   fixed: ['IPAddress', 'IPProtocol', 'portRange', 'ports', 'ipVersion', 'network', 'backendService'],
@@ -30,7 +33,7 @@ const FORWARDING_RULES: Habits = {
   defaults: (rule, request) => ({
     IPAddress: newAddress(rule, request),
     IPProtocol: 'TCP',
-    loadBalancingScheme: 'EXTERNAL',
+    loadBalancingScheme: ENDPOINT_TARGET.test(String(rule['target'])) ? undefined : 'EXTERNAL',
     networkTier: 'PREMIUM',
   }),
   rewrites: (rule, request) => ({

@@ -2,7 +2,7 @@ import { isList, isObject, type Json, type JsonObject, stringAt } from '../../..
 import { ApiError } from '../../wire/errors.ts';
 import { freeAddressIn } from '../addresses.ts';
 import { linkTo } from '../operations.ts';
-import { about, idOf, isStrict, type StoreRequest, stored, storedBelow } from '../request.ts';
+import { about, idOf, isStrict, type StoreRequest, stored, storedBelow, storedName } from '../request.ts';
 import { checkGuard, read } from '../resources.ts';
 
 /** Google's fingerprint of no labels or tags. */
@@ -34,8 +34,9 @@ function withLinks(fields: JsonObject, request: StoreRequest): JsonObject {
   const linked = (value: Json): Json => {
     if (isList(value)) return value.map(linked);
     if (isObject(value)) return withLinks(value, request);
-    const target = referencedName(value, request);
-    if (target === undefined) return value;
+    const named = referencedName(value, request);
+    if (named === undefined) return value;
+    const target = storedName(about(request, named, { secondId: 'id' }));
     if (isStrict(request) && MUST_EXIST.test(target)) read(about(request, target));
     return linkTo(request, target);
   };

@@ -3,8 +3,9 @@ import { type JsonObject, objectAt, objectsAt, stringsAt } from '../../../json.t
 import { freeAddress } from '../addresses.ts';
 import { checkDiskGrows, merge, refusal } from '../fields.ts';
 import { linkTo } from '../operations.ts';
-import { about, type Habits, isStrict, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
+import { about, type Habits, idOf, isStrict, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
 import { checkGuard, save, saveNew } from '../resources.ts';
+import { placeLink, zonesOf } from './compute-catalog.ts';
 import {
   EMPTY_FINGERPRINT,
   internalAddress,
@@ -196,13 +197,25 @@ function groupOf(manager: StoreRequest): StoreRequest {
   return about(manager, manager.name.replace('/instanceGroupManagers/', '/instanceGroups/'), PLAIN);
 }
 
+/** A regional group spreads over three zones, unless it names its own. */
+function distributionPolicy(request: StoreRequest): JsonObject | undefined {
+  const region = idOf(request, 'regions');
+  if (region === '') return undefined;
+  return { targetShape: 'EVEN', zones: zonesOf(region).map((zone) => ({ zone: placeLink(request, `zones/${zone}`) })) };
+}
+
 export const GROUP_MANAGERS: Habits = {
   ...PLAIN,
   guard: 'fingerprint',
   fixed: ['baseInstanceName'],
-  defaults: (_, request) => ({
+  defaults: ({ statefulPolicy }, request) => ({
     instanceGroup: linkTo(request, groupOf(request).name),
-    status: { isStable: true, versionTarget: { isReached: true } },
+    distributionPolicy: distributionPolicy(request),
+    status: {
+      isStable: true,
+      versionTarget: { isReached: true },
+      stateful: { hasStatefulConfig: statefulPolicy != null, perInstanceConfigs: { allEffective: true } },
+    },
   }),
   setters: { resize: (_, { query }) => ({ targetSize: Number(query['size']) }) },
   afterCreate: ({ namedPorts }, request) => saveNew(groupOf(request), { namedPorts }),

@@ -4,6 +4,7 @@ import { copyPath, refusal } from '../fields.ts';
 import { about, type Habits, type Host, isStrict, type StoreRequest, storedBelow } from '../request.ts';
 import { update } from '../resources.ts';
 import { BALANCER_KINDS } from './compute-balancers.ts';
+import { familyImage, PLACES, publicImage } from './compute-catalog.ts';
 import { refuseInUse, respelled, setLabels } from './compute-common.ts';
 import { MACHINE_KINDS } from './compute-machines.ts';
 import { COMPUTE_PROJECTS } from './compute-projects.ts';
@@ -75,6 +76,8 @@ export const COMPUTE: Host = {
   operationForm: 'status',
   names: 'short',
   items: 'items',
+  secondId: 'id',
+  publicRead: publicImage,
   rewrites: respelled,
   beforeDelete: refuseInUse,
   setters: {
@@ -86,10 +89,13 @@ export const COMPUTE: Host = {
     ...elementSetters('Rule', 'rules', 'priority'),
     ...elementSetters('Association', 'associations', 'name'),
   },
-  intercept: (request) => (request.name.split('/')[2] === 'aggregated' ? aggregatedList(request) : undefined),
+  intercept: (request) =>
+    request.name.split('/')[2] === 'aggregated' ? aggregatedList(request) : familyImage(request),
   collections: {
     ...BALANCER_KINDS,
     ...MACHINE_KINDS,
+    regions: PLACES,
+    zones: PLACES,
     reservations: {
       setters: {
         resize: (live, { body }) => ({

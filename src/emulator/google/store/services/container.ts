@@ -159,26 +159,29 @@ const copies =
   (field: string) =>
   (_: JsonObject, { body }: StoreRequest) => ({ [field]: body[field] });
 
-/** A cluster takes short names, and answers the full ones here. */
-function networkNames(network: Json | undefined, subnetwork: Json | undefined, request: StoreRequest): JsonObject {
+/** A cluster takes short names, and answers the full ones in `networkConfig`. */
+function networkDefaults(cluster: JsonObject, request: StoreRequest): JsonObject {
   const region = idOf(request, 'locations').replace(/-[a-z]$/, '');
-  const full = (collection: string, name: Json = 'default') =>
-    /projects\/.+/.exec(String(name))?.[0] ?? `projects/${idOf(request, 'projects')}/${collection}/${name}`;
-  return { network: full('global/networks', network), subnetwork: full(`regions/${region}/subnetworks`, subnetwork) };
+  const full = (collection: string, name: string) =>
+    /projects\/.+/.exec(name)?.[0] ?? `projects/${idOf(request, 'projects')}/${collection}/${name}`;
+  const network = full('global/networks', stringAt(cluster, 'network') || 'default');
+  // An automatic subnet has the name of its network.
+  const automatic = network.replace('global/networks', `regions/${region}/subnetworks`);
+  const subnetwork = full(`regions/${region}/subnetworks`, stringAt(cluster, 'subnetwork') || automatic);
+  return { network, subnetwork, networkConfig: { network, subnetwork } };
 }
 
 const CLUSTERS: Habits = {
   fixed: ['privateClusterConfig.masterIpv4CidrBlock'],
-  defaults: ({ initialClusterVersion, network, subnetwork }, request) => ({
+  defaults: (cluster, request) => ({
     status: 'RUNNING',
     selfLink: linkTo(request, request.name),
     location: idOf(request, 'locations'),
     locations: defaultZones(request),
-    network: 'default',
     legacyAbac: {},
-    networkConfig: networkNames(network, subnetwork, request),
+    ...networkDefaults(cluster, request),
     endpoint: freeAddress(request, 'external'),
-    currentMasterVersion: initialClusterVersion,
+    currentMasterVersion: cluster['initialClusterVersion'],
     labelFingerprint: request.world.nextEtag(),
   }),
   rewrites: (cluster) => ({

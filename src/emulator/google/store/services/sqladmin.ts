@@ -60,6 +60,15 @@ function firstBackup(request: StoreRequest): StoreRequest {
   return about(request, name, {});
 }
 
+/** Each tier belongs to one edition. Without a tier, Enterprise Plus is the default from PostgreSQL 16 and MySQL 8.4 on. */
+function editionOf(instance: JsonObject): string {
+  const tier = valueAt(instance, 'settings.tier');
+  const isPlus = tier
+    ? /^db-(perf-optimized|memory-optimized|c4a)-/.test(String(tier))
+    : /^(POSTGRES_(1[6-9]|[2-9]\d)|MYSQL_(8_4|9))/.test(String(instance['databaseVersion']));
+  return isPlus ? 'ENTERPRISE_PLUS' : 'ENTERPRISE';
+}
+
 const INSTANCES: Habits = {
   fixed: ['region', 'diskEncryptionConfiguration', 'settings.collation'],
   defaults: ({ region = 'us-central1' }, request) => ({
@@ -85,6 +94,7 @@ const INSTANCES: Habits = {
     ipAddresses: ipAddresses(instance, request),
     settings: {
       ...objectAt(instance, 'settings'),
+      edition: valueAt(instance, 'settings.edition') ?? editionOf(instance),
       dataDiskSizeGb: valueAt(instance, 'settings.dataDiskSizeGb')?.toString(),
       settingsVersion: String(Number(valueAt(stored(request), 'settings.settingsVersion') ?? 0) + 1),
     },

@@ -43,6 +43,13 @@ export const STORAGE: Host = {
       },
     },
     o: OBJECTS,
+    serviceAccount: {
+      methods: {
+        list: ({ world, name }) => ({
+          email_address: `service-${ownerNumber(world, name)}@gs-project-accounts.iam.gserviceaccount.com`,
+        }),
+      },
+    },
     hmacKeys: HMAC_KEYS,
     acl: ACCESS_LIST,
     defaultObjectAcl: ACCESS_LIST,

@@ -1,0 +1,75 @@
+// The resources that Compute provides itself: public images, regions and zones.
+import type { Json, JsonObject } from '../../../json.ts';
+import { ApiError } from '../../wire/errors.ts';
+import { linkTo } from '../operations.ts';
+import { idOf, type StoreRequest, storedBelow } from '../request.ts';
+
+const IMAGE_PROJECTS = `almalinux-cloud centos-cloud cloud-hpc-image-public confidential-space-images
+  confidential-vm-images cos-cloud debian-cloud deeplearning-platform-release fedora-cloud fedora-coreos-cloud
+  gce-uefi-images ml-images opensuse-cloud oracle-linux-cloud rhel-cloud rhel-sap-cloud rocky-linux-cloud suse-cloud
+  suse-sap-cloud ubuntu-os-cloud ubuntu-os-gke-cloud ubuntu-os-pro-cloud windows-cloud windows-sql-cloud`.split(/\s+/);
+
+/** A public image's name has a date or a build number, and a family's has none. Clients try a name as both. */
+const RELEASE = /-v\d{8}.*|(-\d+){3}$/;
+const IMAGE = /^projects\/([^/]+)\/global\/images\/(family\/)?([^/]+)$/;
+
+const notFound = ({ name }: StoreRequest) =>
+  new ApiError('NOT_FOUND', `The resource '${name}' was not found.`, [], 'notFound');
+
+/** Any family exists in a public project, and any image whose name has a release. */
+export function publicImage(request: StoreRequest): Json | undefined {
+  const [, project = '', isFamily, id = ''] = IMAGE.exec(request.name) ?? [];
+  if (!IMAGE_PROJECTS.includes(project)) return undefined;
+  if (!isFamily && !RELEASE.test(id)) throw notFound(request);
+  const name = isFamily ? `${id}-v20260101` : id;
+  const selfLink = linkTo(request, `projects/${project}/global/images/${name}`);
+  const family = isFamily ? id : id.replace(RELEASE, '');
+  return { kind: 'compute#image', name, family, status: 'READY', diskSizeGb: '10', selfLink };
+}
+
+/** The newest image of a family in a project's own images. */
+export function familyImage(request: StoreRequest): Json | undefined {
+  const [, project, isFamily, family] = IMAGE.exec(request.name) ?? [];
+  if (!isFamily || request.method !== 'GET') return undefined;
+  const images = storedBelow(request, `projects/${project}/global/images/`).map(([, image]) => image);
+  const [newest] = images
+    .filter((image) => image['family'] === family && image['deprecated'] === undefined)
+    .sort((a, b) => String(b['id']).localeCompare(String(a['id'])));
+  if (newest === undefined) throw notFound(request);
+  return newest;
+}
+
+/** A list has these regions. A read finds any region or zone with a well-formed name. */
+const REGIONS = `africa-south1 asia-east1 asia-east2 asia-northeast1 asia-northeast2 asia-northeast3 asia-south1
+  asia-south2 asia-southeast1 asia-southeast2 australia-southeast1 australia-southeast2 europe-central2 europe-north1
+  europe-southwest1 europe-west1 europe-west2 europe-west3 europe-west4 europe-west6 europe-west8 europe-west9
+  me-central1 me-west1 northamerica-northeast1 northamerica-northeast2 southamerica-east1 southamerica-west1
+  us-central1 us-east1 us-east4 us-east5 us-south1 us-west1 us-west2 us-west3 us-west4`.split(/\s+/);
+
+export function zonesOf(region: string): readonly string[] {
+  const letters = ['europe-west1', 'us-east1'].includes(region) ? 'bcd' : 'abc';
+  return [...letters].map((letter) => `${region}-${letter}`);
+}
+
+export function placeLink(request: StoreRequest, place: string): string {
+  return linkTo(request, `projects/${idOf(request, 'projects')}/${place}`);
+}
+
+function describePlace(name: string, request: StoreRequest): JsonObject {
+  const region = /^[a-z]+-[a-z]+\d+/.exec(name)?.[0];
+  const isZone = request.collection === 'zones';
+  if (region === undefined || !(isZone ? /^-[a-z]$/ : /^$/).test(name.slice(region.length))) throw notFound(request);
+  const common = { name, status: 'UP', selfLink: placeLink(request, `${request.collection}/${name}`) };
+  if (isZone) return { ...common, region: placeLink(request, `regions/${region}`) };
+  return { ...common, zones: zonesOf(region).map((zone) => placeLink(request, `zones/${zone}`)) };
+}
+
+export const PLACES = {
+  methods: {
+    get: (request: StoreRequest) => describePlace(request.id ?? '', request),
+    list: (request: StoreRequest) => {
+      const names = request.collection === 'zones' ? REGIONS.flatMap(zonesOf) : REGIONS;
+      return { items: names.map((name) => describePlace(name, request)) };
+    },
+  },
+};

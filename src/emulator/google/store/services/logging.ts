@@ -1,0 +1,49 @@
+import { type JsonObject, ownEntry } from '../../../json.ts';
+import { invalidArgument } from '../../wire/errors.ts';
+import { type Habits, type Host, ownerNumber, type StoreRequest } from '../request.ts';
+
+const REQUIRED_LOGS = ['activity', 'system_event', 'access_transparency'].flatMap((log) =>
+  ['cloudaudit', 'externalaudit'].map((host) => `LOG_ID("${host}.googleapis.com/${log}")`),
+);
+
+/** The filters of the sinks that every project, folder, organisation and billing account has. */
+const BUILT_IN_FILTERS = {
+  _Required: REQUIRED_LOGS.join(' OR '),
+  _Default: REQUIRED_LOGS.map((log) => `NOT ${log}`).join(' AND '),
+};
+const BUILT_IN = Object.keys(BUILT_IN_FILTERS);
+
+function sinkDefaults(_sink: JsonObject, { world, name, id = '' }: StoreRequest): JsonObject {
+  const filter = ownEntry(BUILT_IN_FILTERS, id);
+  if (filter !== undefined)
+    return { filter, destination: `logging.googleapis.com/${name.replace('/sinks/', '/locations/global/buckets/')}` };
+  const level = ownEntry({ organizations: 'org-', folders: 'folder-' }, name.split('/')[0] ?? '') ?? '';
+  const account = `service-${level}${ownerNumber(world, name)}@gcp-sa-logging.iam.gserviceaccount.com`;
+  return { writerIdentity: `serviceAccount:${account}` };
+}
+
+const SINKS: Habits = {
+  names: 'short',
+  builtIn: BUILT_IN,
+  defaults: sinkDefaults,
+  check: (_sink, _live, { id }) => {
+    if (id === '_Required') throw invalidArgument('The sink _Required cannot be modified.');
+  },
+  beforeDelete: (_, { id = '' }) => {
+    if (BUILT_IN.includes(id)) throw invalidArgument(`The sink ${id} cannot be deleted.`);
+  },
+};
+
+export const LOGGING: Host = {
+  keepsZeros: [],
+  collections: {
+    exclusions: { names: 'short' },
+    metrics: { names: 'short' },
+    sinks: SINKS,
+    buckets: {
+      builtIn: BUILT_IN,
+      defaults: () => ({ retentionDays: 30, lifecycleState: 'ACTIVE' }),
+      softDelete: { lifecycleState: 'DELETE_REQUESTED' },
+    },
+  },
+};

@@ -1,0 +1,173 @@
+// Terraform's provider reads these responses, and fails or crashes without them.
+import { describe, expect, test } from 'vitest';
+import { ORG, PEOPLED, startEmulator } from './support.ts';
+
+const P = 'projects/acme-web';
+const LINK = `https://www.googleapis.com/compute/v1/${P}`;
+
+/** One function for each service: `sql('POST instances', body)` gives the response's JSON. */
+async function open(knobs = {}) {
+  const { emulator } = await startEmulator({
+    seed: PEOPLED,
+    operationPolls: 0,
+    knobs: { strictWorkloads: true, ...knobs },
+  });
+  return (service: string, base: string) => async (line: string, body?: object) => {
+    const [method = '', path] = line.split(' ');
+    const headers = { authorization: 'Bearer a-token', 'x-forwarded-host': `${service}.googleapis.com` };
+    const sent = { method, headers, body: body ? JSON.stringify(body) : null };
+    return JSON.parse(await (await fetch(`${emulator.url}/${base}/${path}`, sent)).text());
+  };
+}
+
+const openCompute = async () => (await open())('compute', `compute/v1/${P}`);
+const status = (code: number) => ({ error: expect.objectContaining({ code }) });
+
+describe('Compute', () => {
+  test('a public family has an image, and its own name is no image', async () => {
+    const images = (await open())('compute', 'compute/v1/projects/debian-cloud/global/images');
+    const image = await images('GET family/debian-12');
+    expect(image.selfLink).toContain('/projects/debian-cloud/global/images/debian-12-v');
+    expect(await images(`GET ${image.name}`)).toEqual(image);
+    expect(await images('GET debian-12')).toEqual(status(404));
+    expect(await images(`DELETE ${image.name}`)).toEqual(status(403));
+  });
+
+  test("a project's family has its newest image", async () => {
+    const compute = await openCompute();
+    expect(await compute('GET global/images/family/web')).toEqual(status(404));
+    for (const name of ['one', 'two']) await compute('POST global/images', { name, family: 'web' });
+    expect(await compute('GET global/images/family/web')).toMatchObject({ name: 'two' });
+  });
+
+  test('zones and regions name each other', async () => {
+    const compute = await openCompute();
+    const zone = await compute('GET zones/us-west1-a');
+    expect(zone).toMatchObject({ name: 'us-west1-a', status: 'UP', region: `${LINK}/regions/us-west1` });
+    expect((await compute('GET regions/us-west1')).zones).toContain(zone.selfLink);
+    expect((await compute('GET zones')).items).toContainEqual(zone);
+    expect(await compute('GET zones/us-west1')).toEqual(status(404));
+  });
+
+  test('a template is read and referenced by its number, and keeps no null in a list', async () => {
+    const compute = await openCompute();
+    const { targetId } = await compute('POST global/instanceTemplates', {
+      name: 'web',
+      properties: { guestAccelerators: [null] },
+    });
+    const template = await compute(`GET global/instanceTemplates/${targetId}`);
+    expect(template).toMatchObject({ name: 'web' });
+    expect(template.properties).toEqual({});
+    const groups = 'regions/us-west1/instanceGroupManagers';
+    await compute(`POST ${groups}`, { name: 'web', instanceTemplate: `global/instanceTemplates/${targetId}` });
+    expect(await compute(`GET ${groups}/web`)).toMatchObject({
+      instanceTemplate: template.selfLink,
+      distributionPolicy: { targetShape: 'EVEN', zones: { length: 3 } },
+      status: { stateful: { hasStatefulConfig: false, perInstanceConfigs: { allEffective: true } } },
+    });
+  });
+
+  test.each([
+    ['vpc-sc', undefined],
+    ['regions/us-west1/serviceAttachments/db', undefined],
+    ['regions/us-west1/targetPools/web', 'EXTERNAL'],
+  ])('a forwarding rule to %s has the scheme %s', async (target, scheme) => {
+    const compute = await openCompute();
+    await compute('POST global/forwardingRules', { name: 'it', target, loadBalancingScheme: '', IPProtocol: 'tcp' });
+    const { loadBalancingScheme, IPProtocol } = await compute('GET global/forwardingRules/it');
+    expect([loadBalancingScheme, IPProtocol]).toEqual([scheme, 'TCP']);
+  });
+});
+
+test("a cluster without a subnet gets its network's automatic one, and enums in upper case", async () => {
+  const gke = (await open())('container', `v1/${P}/locations/us-west1-a`);
+  const nodeConfig = { imageType: 'cos_containerd' };
+  await gke('POST clusters', { cluster: { name: 'apps', network: 'shared', initialNodeCount: 1, nodeConfig } });
+  expect(await gke('GET clusters/apps')).toMatchObject({
+    network: 'shared',
+    subnetwork: 'shared',
+    networkConfig: { subnetwork: `${P}/regions/us-west1/subnetworks/shared` },
+    nodePools: [{ config: { imageType: 'COS_CONTAINERD' } }],
+  });
+});
+
+test.each([
+  ['POSTGRES_15', {}, 'ENTERPRISE'],
+  ['POSTGRES_16', {}, 'ENTERPRISE_PLUS'],
+  ['MYSQL_8_0', { tier: 'db-f1-micro' }, 'ENTERPRISE'],
+  ['MYSQL_8_0', { tier: 'db-perf-optimized-N-2' }, 'ENTERPRISE_PLUS'],
+  ['POSTGRES_16', { edition: 'enterprise' }, 'ENTERPRISE'],
+])('a Cloud SQL instance of %s with %j has the edition %s', async (databaseVersion, settings, edition) => {
+  const sql = (await open())('sqladmin', `v1/${P}`);
+  await sql('POST instances', { name: 'db', databaseVersion, settings });
+  expect((await sql('GET instances/db')).settings.edition).toBe(edition);
+});
+
+test('a dataset has a link, and BigQuery and Cloud Storage tell their agents', async () => {
+  const api = await open();
+  const bigquery = api('bigquery', `bigquery/v2/${P}`);
+  const { selfLink } = await bigquery('POST datasets', { datasetReference: { datasetId: 'd' } });
+  expect(selfLink).toBe(`https://bigquery.googleapis.com/bigquery/v2/${P}/datasets/d`);
+  expect((await bigquery('GET serviceAccount')).email).toMatch(/^bq-555000111222@/);
+  expect(await api('storage', `storage/v1/${P}`)('GET serviceAccount')).toEqual({
+    email_address: 'service-555000111222@gs-project-accounts.iam.gserviceaccount.com',
+  });
+});
+
+test('a subscription expires after 31 days, unless its policy is empty', async () => {
+  const pubsub = (await open())('pubsub', `v1/${P}`);
+  expect((await pubsub('PUT subscriptions/a', {})).expirationPolicy).toEqual({ ttl: '2678400s' });
+  expect((await pubsub('PUT subscriptions/b', { expirationPolicy: {} })).expirationPolicy).toEqual({});
+});
+
+test('the sink _Default exists, and can only be updated', async () => {
+  const logging = (await open())('logging', `v2/${P}`);
+  const destination = `logging.googleapis.com/${P}/locations/global/buckets/_Default`;
+  expect(await logging('GET sinks/_Default')).toMatchObject({ name: '_Default', destination });
+  await logging('PATCH sinks/_Default?updateMask=disabled', { disabled: true });
+  expect((await logging('GET sinks')).sinks).toMatchObject([{ destination, disabled: true }]);
+  expect(await logging('POST sinks', { name: '_Default' })).toEqual(status(409));
+  expect(await logging('DELETE sinks/_Default')).toEqual(status(400));
+  expect(await logging('PATCH sinks/_Required', { disabled: true })).toEqual(status(400));
+});
+
+test('a Cloud Build trigger is written at once, and found by its id or name on both paths', async () => {
+  const build = (await open())('cloudbuild', `v1/${P}`);
+  const trigger = await build('POST locations/global/triggers', { filename: 'build.yaml' });
+  expect(trigger).toMatchObject({ name: 'trigger', filename: 'build.yaml' });
+  expect(await build(`GET triggers/${trigger.id}`)).toEqual(trigger);
+  expect(await build('PATCH triggers/trigger', { disabled: true })).toEqual({ ...trigger, disabled: true });
+  expect(await build(`DELETE locations/global/triggers/${trigger.id}`)).toEqual({});
+  expect(await build('GET triggers')).toEqual({});
+});
+
+test('a deny policy is written by an operation', async () => {
+  const iam = (await open())('iam', 'v2/policies/cloudresourcemanager.googleapis.com%2Fprojects%2Facme-web');
+  const { done, response } = await iam('POST denypolicies?policyId=d', { displayName: 'D' });
+  expect(done).toBe(true);
+  expect(await iam('GET denypolicies')).toEqual({ policies: [response] });
+  expect(await iam('DELETE denypolicies/d')).toMatchObject({ done: true });
+});
+
+describe('a tag binding by namespaced name', () => {
+  const binding = {
+    parent: `//cloudresourcemanager.googleapis.com/${ORG}`,
+    tagValueNamespacedName: `${ORG.split('/')[1]}/stage/live`,
+  };
+
+  test("has its value's id, and is deleted by it", async () => {
+    const crm = (await open())('cloudresourcemanager', 'v3');
+    const key = (await crm('POST tagKeys', { parent: ORG, shortName: 'stage' })).response;
+    const value = (await crm('POST tagValues', { parent: key.name, shortName: 'live' })).response;
+    const { response } = await crm('POST tagBindings', binding);
+    expect(response).toMatchObject({ ...binding, tagValue: value.name });
+    expect(await crm(`DELETE ${response.name}`)).toMatchObject({ done: true, response: {} });
+  });
+
+  test('needs its value only with strictResources', async () => {
+    const bind = async (knobs: object) =>
+      (await open(knobs))('cloudresourcemanager', 'v3')('POST tagBindings', binding);
+    expect((await bind({})).response.name).toMatch(/\/tagValues\/\d+$/);
+    expect(await bind({ strictResources: true })).toEqual(status(403));
+  });
+});
