@@ -1100,6 +1100,7 @@ export interface DriftReport {
     role: string;
     member: string;
     condition: unknown;
+    group?: string | null;
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -1147,6 +1148,7 @@ export interface OrphansReport {
     role: string;
     member: string;
     condition: unknown;
+    group?: string | null;
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -1323,6 +1325,7 @@ export type InfraEvent = {
     role: string;
     member: string;
     condition: unknown;
+    group?: string | null;
     changed_by?: Array<{
       who: string;
       via: string | null;
@@ -2274,6 +2277,8 @@ type Call =
   | GoogleBinaryauthorizationAttestorsListCall
   | GoogleCloudfunctionsFunctionsEnsureCall
   | GoogleCloudfunctionsFunctionsListCall
+  | GoogleCloudidentityGroupsEnsureCall
+  | GoogleCloudidentityGroupsListCall
   | GoogleCloudidentityGroupsMembershipsEnsureCall
   | GoogleCloudidentityGroupsMembershipsListCall
   | GoogleCloudkmsKeyRingsEnsureCall
@@ -2565,7 +2570,7 @@ type Call =
   | GenericCall<'bigtableadmin', WithVerb<'instances' | 'instances.appProfiles' | 'instances.clusters' | 'instances.clusters.backups' | 'instances.clusters.memoryLayer' | 'instances.logicalViews' | 'instances.materializedViews' | 'instances.tables.authorizedViews' | 'instances.tables.schemaBundles'>>
   | GenericCall<'binaryauthorization', WithVerb<'platforms.policies' | 'policy'>>
   | GenericCall<'cloudbilling', WithVerb<'billingAccounts' | 'billingInfo' | 'services' | 'skuGroups' | 'skuGroups.skus' | 'skus'>>
-  | GenericCall<'cloudidentity', WithVerb<'allowlistedDomains' | 'customers.userinvitations' | 'devices' | 'devices.deviceUsers' | 'devices.deviceUsers.clientStates' | 'groups' | 'groups.securitySettings' | 'inboundOidcSsoProfiles' | 'inboundSamlSsoProfiles' | 'inboundSamlSsoProfiles.idpCredentials' | 'inboundSsoAssignments' | 'policies'>>
+  | GenericCall<'cloudidentity', WithVerb<'allowlistedDomains' | 'customers.userinvitations' | 'devices' | 'devices.deviceUsers' | 'devices.deviceUsers.clientStates' | 'groups.securitySettings' | 'inboundOidcSsoProfiles' | 'inboundSamlSsoProfiles' | 'inboundSamlSsoProfiles.idpCredentials' | 'inboundSsoAssignments' | 'policies'>>
   | GenericCall<'cloudkms', WithVerb<'autokeyConfig' | 'kajPolicyConfig' | 'ekmConfig' | 'ekmConnections' | 'keyHandles' | 'keyRings.cryptoKeys.cryptoKeyVersions' | 'keyRings.importJobs' | 'retiredResources' | 'singleTenantHsmInstances' | 'singleTenantHsmInstances.proposals'>>
   | GenericCall<'cloudquotas', WithVerb<'quotaAdjusterSettings' | 'services.quotaInfos'>>
   | GenericCall<'cloudresourcemanager', WithVerb<'boundaries' | 'boundaryConfig' | 'capabilities' | 'capabilityConfigs' | 'effectiveTagBindingCollections' | 'tagBindingCollections' | 'organizations' | 'tagValues.tagHolds' | 'v2.folders' | 'v2'> | 'folders.describe' | 'projects.list'>
@@ -3004,6 +3009,18 @@ interface GoogleCloudfunctionsFunctionsListCall {
   action: 'google.cloudfunctions.functions.list' | 'functions.list';
   input?: GoogleCloudfunctionsFunctionsListInput | Open;
   service?: Service<'cloudfunctions'>;
+}
+
+interface GoogleCloudidentityGroupsEnsureCall {
+  action: 'google.cloudidentity.groups.ensure' | 'google.cloudidentity.groups.delete' | 'google.cloudidentity.groups.describe' | 'groups.ensure' | 'groups.delete' | 'groups.describe';
+  input?: GoogleCloudidentityGroups | Open;
+  service?: Service<'cloudidentity'>;
+}
+
+interface GoogleCloudidentityGroupsListCall {
+  action: 'google.cloudidentity.groups.list' | 'groups.list';
+  input?: GoogleCloudidentityGroupsListInput | Open;
+  service?: Service<'cloudidentity'>;
 }
 
 interface GoogleCloudidentityGroupsMembershipsEnsureCall {
@@ -5916,12 +5933,32 @@ interface GoogleCloudfunctionsFunctionsListInput {
   parent?: Scalar;
 }
 
+interface GoogleCloudidentityGroups {
+  name?: Scalar;
+  /** Required. */
+  parent?: Scalar;
+  description?: Scalar;
+  displayName?: Scalar;
+  dynamicGroupMetadata?: CloudidentityV1DynamicGroupMetadata | Open;
+  externalIds?: List<CloudidentityV1ExternalId>;
+  /** Required. */
+  groupKey?: CloudidentityV1EntityKey | Open;
+  /** Required. */
+  labels?: Mapping<Scalar> | Open;
+  authoritative?: Scalar;
+}
+
+interface GoogleCloudidentityGroupsListInput {
+  parent?: Scalar;
+}
+
 interface GoogleCloudidentityGroupsMemberships {
   name?: Scalar;
   parent?: Scalar;
   /** Required. */
   preferredMemberKey?: CloudidentityV1EntityKey | Open;
   roles?: List<CloudidentityV1MembershipRole>;
+  authoritative?: Scalar;
 }
 
 interface GoogleCloudidentityGroupsMembershipsListInput {
@@ -9609,6 +9646,17 @@ interface CloudfunctionsV1SourceRepository {
   url?: Scalar;
 }
 
+interface CloudidentityV1DynamicGroupMetadata {
+  queries?: List<CloudidentityV1DynamicGroupQuery>;
+}
+
+interface CloudidentityV1ExternalId {
+  /** Required. */
+  id?: Scalar;
+  /** Required. */
+  namespace?: Scalar;
+}
+
 interface CloudidentityV1EntityKey {
   id?: Scalar;
   namespace?: Scalar;
@@ -12728,6 +12776,11 @@ interface CloudfunctionsV2SecretVolume {
 interface CloudfunctionsV1SecretVersion {
   path?: Scalar;
   version?: Scalar;
+}
+
+interface CloudidentityV1DynamicGroupQuery {
+  query?: Scalar;
+  resourceType?: 'USER' | Unspecified | Open;
 }
 
 interface CloudidentityV1ExpiryDetail {

@@ -1,11 +1,11 @@
 // This module matches key steps, such as for service account keys, with the keys in the log. The cloud names most keys
 // itself, and two keys of one account may agree in every field. So a key's URN ends in a logical id, which `infra`
 // gives and which stays the same when the step is edited or renamed.
-import type { ProviderFact } from '../core/log/facts.ts';
 import { stackName } from '../core/log/fold.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { localAddress } from '../core/steps/step.ts';
-import { displayObject, type Json, jsonEquals, listAt, objectOf } from '../core/values/value.ts';
+import { listAt, objectOf } from '../core/values/value.ts';
+import { leavesUrnOpen, logicalIdIn, withFirstUrns, withLogicalId } from './first-urns.ts';
 import type { Ownership } from './identity.ts';
 import { type LinkedStep, StepResources } from './step-resources.ts';
 
@@ -78,10 +78,6 @@ export function lacksLogicalId(item: LinkedStep): boolean {
   return item.spec.secrets?.issued !== undefined && leavesUrnOpen(item);
 }
 
-function leavesUrnOpen({ declaration, step }: LinkedStep): boolean {
-  return !('name' in declaration.desired) && step.logicalId === null;
-}
-
 /**
  * A copy of `item` with the logical id and the URN for a new key. The id is `<stack>.<address>`, such as
  * `prod.deploy_key`, with `-2`, `-3` and so on added if that id is in `taken`.
@@ -93,12 +89,6 @@ export function withNewLogicalId<T extends LinkedStep>(item: T, taken: readonly 
   return withLogicalId(item, id);
 }
 
-function withLogicalId<T extends LinkedStep>(item: T, id: string | null): T {
-  const declaration = { ...item.declaration, urn: null, logicalId: id ?? undefined };
-  return { ...item, declaration: { ...declaration, urn: item.catalogue.urnOf(declaration, declaration.desired) } };
-}
-
-const logicalIdIn = (urn: string) => urn.slice(urn.lastIndexOf('/') + 1);
 const holderIn = (urn: string) => urn.slice(0, urn.lastIndexOf('/'));
 
 /**
@@ -133,43 +123,6 @@ export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, 
     all.set(item.step.address, known);
   }
   return all;
-}
-
-/**
- * Returns all the `steps`. If a step's URN is a hash of its fields and an edit has changed that hash, the step gets the
- * URN under which the log has its resource, found by the kind's `uniqueBy` fields. For example, a group membership is
- * found by its member, so an edit of its roles is an update and not a new resource.
- */
-function withFirstUrns<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownership: Ownership): ReadonlyMap<string, T> {
-  const resources = new StepResources(ownership, steps);
-  const edited = [...steps].flatMap(([address, item]) => {
-    const { uniqueBy } = item.catalogue.traitsOf(item.spec.resourceType);
-    const urn = uniqueBy === undefined || !leavesUrnOpen(item) ? null : resources.urnOf(item);
-    if (uniqueBy === undefined || urn === null || ownership.entryOf(urn) !== null) return [];
-    const first = firstUrnOf(item, urn, uniqueBy, ownership);
-    return first === undefined ? [] : [[address, withLogicalId(item, logicalIdIn(first))] as const];
-  });
-  return edited.length === 0 ? steps : new Map([...steps, ...edited]);
-}
-
-function firstUrnOf(
-  { catalogue, declaration }: LinkedStep,
-  urn: string,
-  uniqueBy: readonly string[],
-  { model }: Ownership,
-) {
-  const declared = displayObject(declaration.desired);
-  const isSame = (other: string, fields: Json | undefined) =>
-    holderIn(other) === holderIn(urn) &&
-    uniqueBy.every((field) => field in declared && jsonEquals(declared[field], objectOf(fields)[field]));
-  // Tombstones count too, because a resumed destroy must find the resource that it has deleted. Only the tombstones of
-  // edited resources matter here: any other tombstone is under the URN that its fields give.
-  const wasEdited = (fact: ProviderFact) =>
-    catalogue.urnOf({ ...declaration, urn: null }, objectOf(fact.desired)) !== fact.urn;
-  return (
-    [...model.owned.values()].findLast((one) => isSame(one.urn, one.lastDesired)) ??
-    [...model.tombstones.values()].findLast((one) => isSame(one.urn, one.desired) && wasEdited(one))
-  )?.urn;
 }
 
 function seekersAmong<T extends KeyStep>(steps: ReadonlyMap<string, T>, ownership: Ownership): readonly Seeker<T>[] {

@@ -65,6 +65,14 @@ export class StepResources {
     return urn === null || this.#ownership.entryOf(urn) !== null ? urn : (this.#withNumber(item, urn) ?? urn);
   }
 
+  /** The catalogue's `uniqueUrnOf` of the step. Null if it needs an id that the log does not have. */
+  uniqueUrnOf(item: LinkedStep): string | null {
+    const { catalogue, spec } = item;
+    if (catalogue.traitsOf(spec.resourceType).keepsFirstUrn !== true) return null;
+    const desired = this.#withIds(item, (other) => this.#idOf(other) ?? this.#deletedIdOf(other));
+    return catalogue.uniqueUrnOf?.(spec.resourceType, desired) ?? null;
+  }
+
   /**
    * The owned URN of this step that equals `urn` but has the project's number in place of its id, or undefined. `urn`
    * was built from the recorded id of a resource that the step refers to, which names the project by id. But some APIs

@@ -41,7 +41,11 @@ export interface Declarer {
   readonly isDoubtful?: boolean;
 }
 
-export type LinkedDeclarer = Declarer & { readonly item: LinkedStep };
+export interface LinkedDeclarer extends Declarer {
+  readonly item: LinkedStep;
+  /** See the catalogue's `uniqueUrnOf`. */
+  readonly uniqueUrn: string | null;
+}
 
 /** The set of resources that some playbooks declare. A held or skipped step still declares its resource. */
 export class Declarations {
@@ -76,7 +80,7 @@ export class Declarations {
       const playbook = playbooks.find((part) => isPartOf(part, step));
       if (spec.kind === 'read' || playbook === undefined) continue;
       const [urn, owned, live] = [resources.urnOf(item), resources.ownedOf(item), resolved?.get(address)];
-      const declarer = { playbook, step, item, urn };
+      const declarer = { playbook, step, item, urn, uniqueUrn: resources.uniqueUrnOf(item) };
       const named = [{ urn }, owned, live, ...ownership.withId(live?.id)].flatMap((one) => one?.urn ?? []);
       const former = resources.formerOf(item);
       this.declarers.push(declarer);

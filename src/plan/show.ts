@@ -6,7 +6,7 @@ import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
 import { reasonText, type Skip, shownHold } from '../core/steps/hold.ts';
 import type { Step } from '../core/steps/step.ts';
-import { displayObject, isKnown, type JsonObject, objectOf } from '../core/values/value.ts';
+import { display, displayObject, isKnown, type JsonObject, objectOf, referencesIn } from '../core/values/value.ts';
 import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
@@ -83,7 +83,22 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     followsReplacement: dependencies.some((other) => other.change === 'replace'),
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
     otherStacks: reachedStacks(run),
+    group: groupOf(run),
   };
+}
+
+function groupOf({ item: { catalogue, spec }, desired, dependencies, ownership }: PlannedStep): string | undefined {
+  const group = catalogue.membershipOf?.(spec.resourceType, desired)?.group;
+  if (group === undefined) return undefined;
+  const [reference] = referencesIn(group);
+  const steps = dependencies.filter(({ address, liveId }) => liveId === group || address === reference?.address);
+  const names = [
+    ...steps.map((one) => catalogue.groupAsMember?.(one.item.spec.resourceType, one.desired)),
+    ...ownership
+      .withId(String(group))
+      .map((one) => catalogue.groupAsMember?.(one.resourceType, objectOf(one.lastDesired))),
+  ];
+  return names.find((name) => name != null) ?? String(display(group));
 }
 
 export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {

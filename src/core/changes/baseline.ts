@@ -204,7 +204,8 @@ const UNDECLARED_DANGERS: readonly DangerKind[] = ['data-expiry', 'public-access
  * too, because `--grants` reports it.
  */
 function countsIfUndeclared(danger: Danger): boolean {
-  return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !('grant' in danger));
+  const isOfPolicy = 'grant' in danger && danger.grant.isMembership !== true;
+  return UNDECLARED_DANGERS.includes(danger.kind) || (danger.kind === 'role-gained' && !isOfPolicy);
 }
 
 /**

@@ -34,4 +34,6 @@ export interface FieldGrant {
   readonly condition: Json;
   /** The member stands for everybody, as `allUsers` does. */
   readonly isPublic: boolean;
+  /** The resource is a group, and the role is the member's role in it. */
+  readonly isMembership?: true;
 }

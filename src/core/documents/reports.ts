@@ -4,6 +4,7 @@ import type { DescribedDanger } from '../changes/dangers.ts';
 import type { Code, Diagnostic, SourcePosition } from '../diagnostics.ts';
 import type { ExecutionId, ProviderFact } from '../log/facts.ts';
 import { forbids, type Violation } from '../policies/findings.ts';
+import type { LiveMembership } from '../steps/authority.ts';
 import type { WriteChange } from '../steps/resource.ts';
 import type { ExactJson, Json, JsonObject } from '../values/value.ts';
 import { type Gap, gapsOf } from './gaps.ts';
@@ -102,6 +103,8 @@ export interface UncoveredGrant extends Authored {
   readonly holder: string | null;
   /** The connection settings, such as a Yandex folder, with which a provider can reach the grant's resource. */
   readonly settings?: JsonObject;
+  /** Set if `resource` is a group. The JSON has only its `group`. */
+  readonly membership?: LiveMembership | undefined;
 }
 
 /** The result of a search for grants that no stack owns. `diagnostics` name the IAM policies that could not be read. */

@@ -1,14 +1,14 @@
 // Authoritative grants. With the input `authoritative`, a grant step says "these members and nobody else", so the plan
-// removes the other grants of that role or policy.
+// removes the other grants of that role or policy. A group's members are treated like the grants of a policy.
 import type { Diagnostic } from '../diagnostics.ts';
 import type { JsonObject } from '../values/value.ts';
-import type { Declaration, Placed } from './resource.ts';
+import type { Declaration, Identified, Placed } from './resource.ts';
 import type { Step } from './step.ts';
 
 export const AUTHORITATIVE = 'authoritative';
 
 export function isAuthoritative({ input }: Pick<Step, 'input'>): boolean {
-  return (input[AUTHORITATIVE] ?? '') !== '';
+  return Boolean(input[AUTHORITATIVE]);
 }
 
 /**
@@ -33,6 +33,16 @@ export interface PolicyQuery {
   readonly resources: readonly Placed[];
   /** The name of each resource on which a grant is declared or owned. Several names may mean the same IAM policy. */
   readonly granted: readonly string[];
+  /** The memberships that any stack owns. A live one takes their URNs. */
+  readonly memberships: readonly Identified[];
+}
+
+/** A live member of a group, in the form in which a step would declare it. */
+export interface LiveMembership {
+  readonly resourceType: string;
+  readonly fields: JsonObject;
+  /** The group as a member: `group:admins@acme.example`. Null if the cloud gives no address. */
+  readonly group: string | null;
 }
 
 /**
@@ -55,12 +65,16 @@ export interface LiveGrant {
   readonly isFinding: boolean;
   /** The member's address looks like that of a service agent of the cloud, but is not on the list of known agents. */
   readonly isLikeAgent: boolean;
+  /** Set if `resource` is a group. `role` is then the member's strongest role in it. */
+  readonly membership?: LiveMembership;
 }
 
 export type PolicySurvey =
   | {
       readonly kind: 'read';
       readonly grants: readonly LiveGrant[];
+      /** Set if the survey is of a group's members: the group's cloud id. */
+      readonly group?: string;
       /**
        * Whether the IAM policy has this grant. Unlike `grants`, this also covers grants that the resource's fields
        * declare.

@@ -98,6 +98,15 @@ export interface OwnershipCatalogue {
    */
   urnOf(declaration: Declaration, desired: ValueObject): string | null;
   /**
+   * For a type with the trait `keepsFirstUrn`: a URN of the fields that really identify the resource, such as a group's
+   * address. Null while they are unknown, and if the resource is given by its cloud id.
+   */
+  uniqueUrnOf?(resourceType: string, desired: ValueObject): string | null;
+  /** For a group: the member by which grants name it, such as `group:admins@acme.example`. Null for anything else. */
+  groupAsMember?(resourceType: string, desired: ValueObject): string | null;
+  /** For a membership: its group's cloud id, and its member's address. Null for anything else. */
+  membershipOf?(resourceType: string, desired: ValueObject): { readonly group: Value; readonly member: Value } | null;
+  /**
    * The preferred spelling of a URN, such as with the project's id in place of its number. `urnsOf` gives the URNs that
    * the log has for a cloud id.
    */

@@ -423,11 +423,15 @@ export interface ResourceTraits {
   readonly isProjectWide?: boolean;
   /** The resource keeps its project working, so it stays if the project is kept: a billing link, or an enabled API. */
   readonly isUpkeep?: boolean;
+  /** The resource is a member's place in a group, and so gives that member the group's roles. */
+  readonly isMembership?: boolean;
+  /** The resource is a group of people, to which roles are granted. */
+  readonly isGroup?: boolean;
   /**
-   * Set for a kind whose URN is a hash of the fields that the resource was first applied with: the fields that really
-   * identify it within its parent, such as the member of a group membership.
+   * The URN has fields that can change, such as a group's display name. The catalogue's `uniqueUrnOf` identifies the
+   * resource, which keeps the URN that it was first applied under.
    */
-  readonly uniqueBy?: readonly string[] | undefined;
+  readonly keepsFirstUrn?: boolean;
 }
 
 /** The protection that follows from one resource's field values, in addition to the traits of its type. */

@@ -114,25 +114,28 @@ async function noteUnread(context: PlanContext, unread: readonly StepRun[]): Pro
 function obstacleTo(review: PlannedReview, declared: DeclaredGrants): Diagnostic | null {
   const { survey, lead } = review;
   if (survey.kind === 'unreadable') return survey.why;
-  if (survey.kind === 'read' && isInEphemeralStack(lead.run) && !isOnOwnCreation(lead.run)) {
-    const detail = `The stack did not create ${lead.target.desired['resource']}, and an ephemeral stack is authoritative only on what it created.`;
+  if (survey.kind === 'read' && isInEphemeralStack(lead.run) && !isOnOwnCreation(lead.run, survey.group)) {
+    const detail = `The stack did not create ${survey.group ?? lead.target.desired['resource']}, and an ephemeral stack is authoritative only on what it created.`;
     const hint = 'Leave the input out of previews: authoritative: "{{ omit if infra.ephemeral else \'roles\' }}".';
     return diagnostic('NOT_OURS', detail, { hint });
   }
   return lead.item.reconcile === 'enforce' && lead.item.held === null ? unlistedAgents(review, declared) : null;
 }
 
-function isOnOwnCreation({ ownership, item, desired, stack, dependencies }: StepRun): boolean {
-  const { catalogue, spec, declaration } = item;
+/** The resource whose policy has the step's grants. That is the first container that the provider names for a grant. */
+function policyHolder({ ownership, item: { catalogue, spec, declaration }, desired }: StepRun): string | undefined {
   const sample = { role: 'roles/viewer', member: 'allUsers', ...displayObject(desired) };
   const urn = catalogue.urnOf({ ...declaration, action: { ...spec, kind: 'ensure' } }, sample) ?? '';
-  // The first container that the provider names for a grant is the resource whose policy has the grant.
-  const [holder] = catalogue.containersOf(spec.resourceType, ownership.canonicalUrn(urn), sample);
+  return catalogue.containersOf(spec.resourceType, ownership.canonicalUrn(urn), sample)[0];
+}
+
+function isOnOwnCreation(run: StepRun, holder = policyHolder(run)): boolean {
+  const { ownership, stack, dependencies } = run;
   const entry = [...ownership.model.owned.values()].find(
     (one) => holder !== undefined && [one.urn, one.resourceId, objectOf(one.lastDesired)['name']].includes(holder),
   );
   if (entry?.stack !== stack || !ownership.isDisposable(entry.urn)) return false;
-  return dependencies.every((other) => other.urn !== entry.urn || namesakeOf(entry, other.live) === null);
+  return [run, ...dependencies].every((other) => other.urn !== entry.urn || namesakeOf(entry, other.live) === null);
 }
 
 /**

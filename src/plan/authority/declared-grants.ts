@@ -70,7 +70,9 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const keys = { ensure: new Set<ResourceKey>(), delete: new Set<ResourceKey>(), read: new Set<ResourceKey>() };
   const owned = [...ownership.model.owned.values()];
   const ownedGrants = owned.filter((one) => ownership.hasTrait(one, 'isGrant'));
-  const recorded = new Set(ownedGrants.flatMap(claimsOn).map(({ playbook, step }) => `${playbook}/${step}`));
+  const memberships = owned.filter((one) => ownership.hasTrait(one, 'isMembership'));
+  const claims = [...ownedGrants, ...memberships].flatMap(claimsOn);
+  const recorded = new Set(claims.map(({ playbook, step }) => `${playbook}/${step}`));
   const granted = ownedGrants.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
   /**
    * The `playbook/address` of each grant step whose URN is not known. The grants that it last applied count as
@@ -80,7 +82,7 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
   const late: LateGrant[] = [];
   const declarers = all.flatMap((one) => one.declarers);
   const resolved = declarers
-    .filter(({ item }) => item.spec.isGrant)
+    .filter(({ item }) => item.spec.isGrant || isMembership(item))
     .map(async (declarer) => {
       const { item } = declarer;
       const own = declared.get(item.step.address);
@@ -89,7 +91,9 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     });
   for (const { declarer, desired, isComing } of await Promise.all(resolved)) {
     const { item } = declarer;
-    const urn = item.catalogue.urnOf(item.declaration, desired) ?? (isComing ? null : declarer.urn);
+    const unique = item.catalogue.uniqueUrnOf?.(item.spec.resourceType, desired);
+    const logged = isComing ? null : (declarer.uniqueUrn ?? declarer.urn);
+    const urn = unique ?? item.catalogue.urnOf(item.declaration, desired) ?? logged;
     const author = `${declarer.playbook.name}/${localAddress(item.step)}`;
     granted.push(textAt(desired, 'resource'));
     if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));
@@ -97,13 +101,14 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     else if (!isComing && recorded.has(author)) byLog.add(author);
     // If this run writes a grant on a resource whose name is not known yet, that resource is new. So no live grant can
     // match it.
-    else if (!isComing || !isUnknown(desired['resource'])) late.push({ ...item, desired, isComing });
+    else if (!isComing || !isUnknown(holderOf(item, desired))) late.push({ ...item, desired, isComing });
   }
   const isOfStep = (claim: Owned) =>
     byLog.has(`${claim.playbook}/${claim.step}`) || all.some((one) => one.skippedAuthorsOf(claim).length > 0);
   const creating = groupBy(
     request.openIntents.filter(({ intent }) => intent.operation === 'create'),
-    ({ intent }) => ownership.keyOf(intent.urn),
+    ({ intent: { urn, provider_fact: fact } }) =>
+      ownership.keyOf(ownership.catalogueOf(urn)?.uniqueUrnOf?.(fact.resource_type, objectOf(fact.desired)) ?? urn),
   );
   const keysOf = ({ urn, aliases }: Named) => [urn, ...aliases].map((one) => ownership.keyOf(one));
   const isOurs = recordedBy([playbook], options);
@@ -116,9 +121,13 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     })),
     ...owned.flatMap(claimsOn).filter((claim) => !isOurs(claim) && !ownership.hasTrait(claim, 'isGrant')),
   ];
-  const lateByRole = groupBy(late, ({ desired: { role } }) => (isUnknown(role) ? null : role));
+  const lateMembers = late.filter(isMembership);
+  const lateByRole = groupBy(
+    late.filter((one) => !isMembership(one)),
+    ({ desired: { role } }) => (isUnknown(role) ? null : role),
+  );
   return {
-    query: { now: request.now, resources, granted },
+    query: { now: request.now, resources, granted, memberships },
     unloaded: errors[0] ?? null,
     isAllowed: (grant, { stack, playbook: name }) => {
       const isOthers = (claim: { readonly stack: string; readonly playbook?: string | null }) =>
@@ -131,11 +140,30 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
       );
     },
     isToBeRemoved: (grant) => keysOf(grant).some((key) => keys.delete.has(key)),
-    lateMatches: (grant) =>
-      [grant.desired['role'], null]
-        .flatMap((role) => lateByRole.get(role) ?? [])
-        .filter((one) => mayDeclare(one, grant)),
+    lateMatches: (grant) => {
+      // No shared write can spare a member once its address is known, so the removal is held until the next plan.
+      if (grant.membership !== undefined)
+        return lateMembers.filter((one) => mayDeclareMember(one, grant)).map((one) => ({ ...one, isComing: false }));
+      const ofRole = [grant.desired['role'], null].flatMap((role) => lateByRole.get(role) ?? []);
+      return ofRole.filter((one) => mayDeclare(one, grant));
+    },
   };
+}
+
+function isMembership({ catalogue, spec }: LinkedStep): boolean {
+  return catalogue.traitsOf(spec.resourceType).isMembership === true;
+}
+
+/** The resource whose policy has the step's grant, or the group that has its member. Null for any other step. */
+export function holderOf({ catalogue, spec }: LinkedStep, desired: ValueObject): Value {
+  return catalogue.membershipOf?.(spec.resourceType, desired)?.group ?? desired['resource'] ?? null;
+}
+
+function mayDeclareMember({ catalogue, spec, desired }: LateGrant, { membership }: LiveGrant): boolean {
+  const [declared, live] = [desired, membership?.fields ?? {}].map((one) =>
+    catalogue.membershipOf?.(spec.resourceType, one),
+  );
+  return (['group', 'member'] as const).every((key) => mayBeWrittenAs(declared?.[key], String(live?.[key])));
 }
 
 function mayDeclare({ catalogue, declaration, desired, awaitedReads }: LateGrant, grant: LiveGrant): boolean {

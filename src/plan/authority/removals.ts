@@ -16,9 +16,9 @@ import { grantsByPolicy } from '../deletion/prune-schedule.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import type { StepRun } from '../step-run.ts';
 import { type Authorities, isOfUnknownAgent, type PlannedReview } from './authority.ts';
-import type { LateGrant } from './declared-grants.ts';
+import { holderOf, type LateGrant } from './declared-grants.ts';
 
-interface Removal extends Pick<LiveGrant, 'urn' | 'aliases' | 'desired'> {
+interface Removal extends Pick<LiveGrant, 'urn' | 'aliases' | 'desired' | 'membership'> {
   /** The authoritative step that removes the grant. */
   readonly by: StepRun;
   readonly held: Hold | null;
@@ -78,6 +78,7 @@ export function removalSteps(
   ];
   const together = groupBy(going, (desired) => textAt(desired, 'resource'));
   const gains = grantsByPolicy(own.filter((run) => run.change === 'create' && hasPendingWrite(run)));
+  const joining = joiningByGroup(own);
   const steps: PreparedStep[] = [];
   const notes = new Map<string, readonly Diagnostic[]>();
   const diagnostics: Diagnostic[] = [];
@@ -86,6 +87,10 @@ export function removalSteps(
     if (item === null) {
       const detail = `${grantText(removal.desired)} stays, because no step can name it.`;
       diagnostics.push(diagnostic('NOT_PRUNED', detail, { urn: removal.urn, hint: 'Remove it by hand.' }));
+      continue;
+    }
+    if (removal.membership !== undefined) {
+      steps.push(afterJoining(item, removal, joining));
       continue;
     }
     const added = gains.get(item.declaration.batchKey) ?? [];
@@ -106,7 +111,21 @@ export function removalSteps(
   return { steps, excluded: wanted.map(({ urn }) => urn).filter(isExcluded), notes, diagnostics };
 }
 
-type LoggedGrants = ReadonlyMap<string, readonly Pick<LiveGrant, 'urn' | 'desired'>[]>;
+/** The steps that add a member in this run, by their group. */
+function joiningByGroup(own: readonly StepRun[]) {
+  const joins = (run: StepRun) => run.ownership.hasTrait(run.item.spec, 'isMembership') && run.change === 'create';
+  return groupBy(own.filter(joins).filter(hasPendingWrite), ({ item, desired }) => holderOf(item, desired));
+}
+
+/** A member leaves after the new ones have joined, because the caller may have its access through that member. */
+function afterJoining(item: PreparedStep, removal: Removal, joining: ReturnType<typeof joiningByGroup>): PreparedStep {
+  const { urn, aliases, desired } = removal;
+  const added = (joining.get(textAt(desired, 'resource')) ?? []).map(({ address }) => address);
+  const declaration = { ...item.declaration, sameAs: [urn, ...aliases], removedWith: [] };
+  return { ...item, declaration, dependsOn: [...new Set([...item.dependsOn, ...added])].sort() };
+}
+
+type LoggedGrants = ReadonlyMap<string, readonly Pick<LiveGrant, 'urn' | 'desired' | 'membership'>[]>;
 
 /**
  * The grants that the log knows, by the resource that they are on: owned grants, and grants whose removal an
@@ -119,8 +138,14 @@ function loggedGrants({ ownership, openIntents }: PlanContext): LoggedGrants {
     lastDesired: fact.desired,
   }));
   const grants = [...ownership.model.owned.values(), ...open.filter(({ verb }) => verb === 'delete')]
-    .filter((one) => ownership.hasTrait(one, 'isGrant'))
-    .map(({ urn, lastDesired }) => ({ urn, desired: objectOf(lastDesired) }));
+    .filter((one) => ownership.hasTrait(one, 'isGrant') || ownership.hasTrait(one, 'isMembership'))
+    .map(({ urn, resourceType, lastDesired }) => {
+      const fields = objectOf(lastDesired);
+      const membership = ownership.catalogueOf(urn)?.membershipOf?.(resourceType, fields);
+      if (membership == null) return { urn, desired: fields };
+      const desired = { resource: String(membership.group), role: 'MEMBER', member: String(membership.member) };
+      return { urn, desired, membership: { resourceType, fields, group: null } };
+    });
   return groupBy(grants, ({ desired }) => textAt(desired, 'resource'));
 }
 
@@ -137,9 +162,12 @@ function removalsOf(context: PlanContext, authorities: Authorities, review: Plan
     });
   if (whyHeld(context, authorities, by, []) !== null) return live;
   // A logged grant that is no longer in the live policy still needs a delete step, which records its tombstone.
-  const gone = (logged.get(textAt(by.desired, 'resource')) ?? [])
-    .map((grant): Removal => ({ ...grant, aliases: [], by, late: [], held: null }))
-    .filter((grant) => covers(grant.desired) && !survey.has(grant.desired) && !declared.isAllowed(grant, by.item));
+  const aliasesOf = ({ membership }: Pick<Removal, 'membership'>) =>
+    (membership && by.item.catalogue.uniqueUrnOf?.(membership.resourceType, membership.fields)) ?? [];
+  const isLive = ({ desired, membership }: Removal) => survey.has(membership?.fields ?? desired);
+  const gone = (logged.get(survey.group ?? textAt(by.desired, 'resource')) ?? [])
+    .map((grant): Removal => ({ ...grant, aliases: [aliasesOf(grant)].flat(), by, late: [], held: null }))
+    .filter((grant) => covers(grant.desired) && !isLive(grant) && !declared.isAllowed(grant, by.item));
   return [...live, ...gone];
 }
 
@@ -161,11 +189,12 @@ function whyHeld(
  * Builds the step that removes one grant, or null if no action can. The step skips the provider's input checks, because
  * a live policy may have members that no playbook could spell.
  */
-function deleteStep({ urn, desired, by, held }: Removal): PreparedStep | null {
+function deleteStep({ urn, desired, membership, by, held }: Removal): PreparedStep | null {
   const { catalogue, spec: own, playbook, stack, dependsOn } = by.item;
-  const removal = catalogue.removalOf(own.resourceType, urn, desired);
+  const { resourceType, fields } = membership ?? { resourceType: own.resourceType, fields: desired };
+  const removal = catalogue.removalOf(resourceType, urn, fields);
   const spec = removal && catalogue.findAction(removal.action, null);
-  const declaration = catalogue.declarationOf(own.resourceType, urn, desired);
+  const declaration = catalogue.declarationOf(resourceType, urn, fields);
   if (removal === null || spec == null || declaration === null) return null;
   const { name, source, provider, auth, endpoint, guard, poll, timeoutMs, settings, dryRun } = by.item.step;
   const access = { name, source, provider, auth, endpoint, guard, poll, timeoutMs, settings, dryRun, stack };

@@ -5,7 +5,7 @@ import type { LiveGrant, PolicySurvey } from '../../core/steps/authority.ts';
 import { display, type JsonObject } from '../../core/values/value.ts';
 import type { ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';
-import type { DeclaredGrants } from './declared-grants.ts';
+import { type DeclaredGrants, holderOf } from './declared-grants.ts';
 
 /**
  * One instance of an authoritative step, such as one element of its loop, with the session and target to read its IAM
@@ -41,7 +41,8 @@ export function reviewPolicies<Instance extends Covering>(
     const { stack, reconcile, held, step } = item;
     return JSON.stringify([
       fullStepName(item),
-      display(target.desired['resource'] ?? null),
+      // A group's own step has no holder, and each element of its loop is another group.
+      display(holderOf(item, target.desired) ?? step.address),
       stack,
       reconcile,
       held,

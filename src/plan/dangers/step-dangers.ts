@@ -31,6 +31,8 @@ export interface DangerContext {
   readonly followsReplacement: boolean;
   /** The step adds a grant, but the live policy already gives the member that access. */
   readonly gainsNothing?: boolean;
+  /** For a membership: its group, by its address if the playbook or the log has that. */
+  readonly group?: string | undefined;
   /** The other stacks that claim the resource, and those that claim contents which its delete takes along. */
   readonly otherStacks?: { readonly own: readonly string[]; readonly contents: readonly string[] } | undefined;
 }
@@ -59,7 +61,7 @@ export function stepDangers(step: Step, context: DangerContext): readonly Danger
     ...removalDangers(step, context),
     ...otherStackDangers(context),
     ...warningDangers(step),
-    ...valueDangers(step, context),
+    ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),
     ...(isRemade || isUnfinished ? [] : outsideChanges(step)),
@@ -98,10 +100,11 @@ function isDeletion(step: Step): boolean {
   return step.change === 'delete' || goesWithContainer(step);
 }
 
-function removalDangers(step: Step, { hasData }: DangerContext): readonly Danger[] {
+function removalDangers(step: Step, { hasData, group }: DangerContext): readonly Danger[] {
   const isReplaced = step.change === 'replace';
-  // Removing a grant is reported as a lost role, so it is not also reported as a deletion.
-  if (!(isReplaced || isDeletion(step)) || step.words?.noun === 'grant') return [];
+  // Removing a grant or a member is reported as a lost role, so it is not also reported as a deletion.
+  const isAccess = step.words?.noun === 'grant' || (group !== undefined && !isReplaced);
+  if (!(isReplaced || isDeletion(step)) || isAccess) return [];
   const notes = step.diagnostics.filter(({ code }) => code === 'CONTENTS_GO');
   const contents = notes.map(({ detail }) => detail).join(' ');
   const isDataNamed = !step.words?.hasNoData && notes.some(({ severity }) => severity !== 'note');
@@ -139,6 +142,10 @@ function valueDangers(step: Step, { catalogue, change, gainsNothing }: DangerCon
   const ofOld =
     step.change === 'replace' ? dangersBetween(catalogue, step.kind ?? '', [change?.normalized ?? {}, desired]) : [];
   return [...dangersBetween(catalogue, step.kind ?? '', sides), ...ofOld.filter(({ kind }) => kind === 'role-lost')];
+}
+
+function inGroup(danger: Danger, { group }: DangerContext): Danger {
+  return group && 'grant' in danger ? { ...danger, grant: { ...danger.grant, resource: group } } : danger;
 }
 
 function restorationDangers({ kind, diagnostics }: Step, { catalogue }: DangerContext): readonly Danger[] {

@@ -6,6 +6,7 @@ import type { Catalogues } from '../../core/steps/catalogue.ts';
 import { type Phrase, phrase } from '../../core/steps/phrases.ts';
 import { BLANK_STEP, type Step } from '../../core/steps/step.ts';
 import { isJsonObject, type JsonObject } from '../../core/values/value.ts';
+import { keepsFirstUrn } from '../../ownership/first-urns.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import { type LinkRequest, linkSteps, type PreparedStep } from './link.ts';
 
@@ -43,7 +44,9 @@ export function linkRemovals(
   for (const { address, detail } of diagnostics.filter(isError)) undeletable.set(address, phrase('verbatim', detail));
   const removals = drafts.flatMap(({ owned, tool }): Removal[] => {
     const item = items.get(owned.urn);
-    return item === undefined ? [] : [{ owned, item, tool }];
+    if (item === undefined) return [];
+    const logged = keepsFirstUrn(item) ? { ...item, declaration: { ...item.declaration, urn: owned.urn } } : item;
+    return [{ owned, item: logged, tool }];
   });
   return { removals, undeletable };
 }

@@ -8,6 +8,7 @@ import type { PartialPlaybook, Playbook, Step } from '../../core/steps/step.ts';
 import { playbooksIn } from '../../core/steps/step.ts';
 import { once } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
+import { keepsFirstUrn } from '../../ownership/first-urns.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { lacksLogicalId, withLoggedKeys } from '../../ownership/keys.ts';
 import { withReleasedUrns } from '../../ownership/released-urns.ts';
@@ -101,7 +102,7 @@ export function prepare(
 /**
  * Returns `prepared` with the log's URN on each step whose input alone does not give that URN. There are three such
  * cases: a key without a `logical_id`, such as a service account's key; an edited resource that the log has under its
- * first URN, such as a group membership whose roles have changed; and a folder under a URN of an earlier release.
+ * first URN, such as a group with a new display name; and a folder under a URN of an earlier release.
  */
 export function withKeysOf(ownership: Ownership, prepared: Prepared, open: readonly OpenIntent[] = []): Prepared {
   const declared = withLoggedKeys(withReleasedUrns(prepared.declared, ownership, open), ownership);
@@ -146,9 +147,9 @@ function badReferences({ catalogues, options, verb }: LinkRequest, steps: readon
 function duplicatesIn({ verb }: LinkRequest, { items, diagnostics }: Linked): readonly Diagnostic[] {
   if (verb === 'exec') return [];
   const broken = new Set(diagnostics.filter(isError).map(({ address }) => address));
-  // Steps for keys without a logical id are left out: only the log tells such keys apart, so the planner checks them
-  // later.
-  const sound = [...items.values()].filter((item) => !broken.has(item.step.address) && !lacksLogicalId(item));
+  // Only the log tells keys without a logical id apart, or groups with one display name. The planner checks them later.
+  const needsLog = (item: PreparedStep) => lacksLogicalId(item) || keepsFirstUrn(item);
+  const sound = [...items.values()].filter((item) => !broken.has(item.step.address) && !needsLog(item));
   // Whether two stacks may share a resource depends on its values, so the planner checks that too.
   return [...groupBy(sound, ({ step }) => step.selectedStack).values()].flatMap((own) =>
     duplicateUrns(own.map(({ step, held, declaration }) => ({ step, held, urn: declaration.urn }))),

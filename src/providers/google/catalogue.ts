@@ -36,6 +36,8 @@ import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
+import { GROUP, groupAsMember } from './services/cloudidentity/group.ts';
+import { MEMBERSHIP, membershipOf } from './services/cloudidentity/membership.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
 import { titleOf } from './words.ts';
@@ -52,9 +54,17 @@ export const googleCatalogue: ProviderCatalogue = {
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
+  uniqueUrnOf: (resourceType, desired) =>
+    RULE_BOOK.ofKind(resourceType).naming.uniqueBy
+      ? (definitionOf(resourceType, '')?.uniqueUrn?.(desired) ?? null)
+      : null,
+  groupAsMember: (resourceType, desired) => (resourceType === GROUP ? groupAsMember(desired) : null),
+  membershipOf: (resourceType, desired) => (resourceType === MEMBERSHIP ? membershipOf(desired) : null),
   declarationOf,
-  declarationOfGrant: ({ urn, resource, role, member, condition }) =>
-    declarationOf('binding', urn, { resource, role, member, ...(condition && { condition }) }),
+  declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>
+    membership === undefined
+      ? declarationOf('binding', urn, { resource, role, member, ...(condition && { condition }) })
+      : declarationOf(membership.resourceType, urn, membership.fields),
   removalOf: (resourceType, urn, lastDesired) => {
     const { resource, desired } = readFact({ resourceType, urn, lastDesired });
     if (resource === null) return null;

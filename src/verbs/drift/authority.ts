@@ -8,7 +8,7 @@ import { display } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import type { Sessions } from '../../ownership/readers.ts';
 import { isSelected } from '../../ownership/selection.ts';
-import { declaredGrants } from '../../plan/authority/declared-grants.ts';
+import { declaredGrants, holderOf } from '../../plan/authority/declared-grants.ts';
 import { type Covering, keptIn, reviewPolicies } from '../../plan/authority/review.ts';
 import { withEarlyReads } from '../../plan/decide/early-reads.ts';
 import { openLiveSteps } from '../../plan/decide/live-steps.ts';
@@ -66,13 +66,15 @@ async function findUnallowedGrants(
       survey.kind === 'unreadable' ? { items: instances.map(({ item }) => item), why: survey.why } : [],
     ),
   ];
-  // An unread grant is reported as unchecked. A step without members has only this error to say so.
+  // An unread grant is reported as unchecked. A step without members, or of a group, has only this error to say so.
   const diagnostics = unread.flatMap(({ items: own, why }) => {
-    const resource = String(display(own[0]?.declaration.desired['resource'] ?? null));
+    const [resource = ''] = own.map((item) =>
+      String(display(holderOf(item, item.declaration.desired) ?? item.step.address)),
+    );
     return uncheckedGrants(
       resource,
       why,
-      own.every(({ declaration }) => namesNobody(declaration)),
+      own.every(({ declaration, spec }) => namesNobody(declaration) || spec.isGrant !== true),
     ).diagnostics;
   });
   const unloaded = declared.unloaded === null ? [] : [invalidPlaybook(declared.unloaded)];

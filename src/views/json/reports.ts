@@ -69,8 +69,8 @@ function authorsOf({ changed_by: authors }: Authored): object {
 }
 
 export function grantDocument(grant: UncoveredGrant): object {
-  const { resource, role, member, condition } = grant;
-  return { resource, role, member, condition, ...authorsOf(grant) };
+  const { resource, role, member, condition, membership } = grant;
+  return { resource, role, member, condition, ...(membership && { group: membership.group }), ...authorsOf(grant) };
 }
 
 export function unmanagedDocument(entry: UnmanagedEntry): object {

@@ -10,7 +10,7 @@ export function grantsSection(grants: readonly UncoveredGrant[], now: number): E
     const { resource, role, member, condition } = grant;
     const when = condition === null ? '' : `, when ${valueText(condition)}`;
     const text = `${escapeText(role)} to ${escapeText(member)}${when}`;
-    return entry(escapeText(resource), {
+    return entry(escapeText(grant.membership?.group ?? resource), {
       status: 'deviates',
       rule: 'unrecorded-grant',
       text,

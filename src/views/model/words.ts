@@ -1,5 +1,6 @@
 import type { ChangeKind, PlanStep } from '../../core/documents/plan.ts';
 import type { Words } from '../../core/steps/resource.ts';
+import { objectOf } from '../../core/values/value.ts';
 import { escapeText, truncate } from '../text.ts';
 import type { Ink } from './view.ts';
 
@@ -37,12 +38,15 @@ function nounOf({ action, words }: Pick<PlanStep, 'action' | 'words'>): string {
   return words?.noun ?? singular(action.split('.').at(-2) ?? '');
 }
 
-/** The step's string fields. A Map, because a field may be called `constructor`. */
+/** The step's string fields, and those one level down as `groupKey.id`. A Map, because a field may be called `constructor`. */
 type Texts = ReadonlyMap<string, string>;
 
 function texts(step: Described): Texts {
   const merged = [step.input, step.actual ?? {}, step.desired ?? {}].flatMap((fields) => Object.entries(fields));
-  return new Map(merged.filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
+  const inner = merged.flatMap(([key, value]) =>
+    Object.entries(objectOf(value)).map(([member, text]) => [`${key}.${member}`, text]),
+  );
+  return new Map([...merged, ...inner].filter((entry): entry is [string, string] => typeof entry[1] === 'string'));
 }
 
 function short(text: string): string {

@@ -18,6 +18,7 @@ function examples(edits: Record<string, object> = {}) {
     .map(({ kind, example }) => {
       const input = JSON.stringify({ ...example, ...edits[kind] })
         .replace(/(tagKeys|tagValues)\/\d+/, (_, word) => madeBy(`cloudresourcemanager.${word}`))
+        .replace(/groups\/01\w+/, madeBy('cloudidentity.groups'))
         .replace(/accessPolicies\/\d+/, madeBy('accesscontextmanager.accessPolicies'));
       return google(nameOf(kind), `${kind}.ensure`, JSON.parse(input), { protect: false });
     });

@@ -47,6 +47,8 @@ it('answers yes to an administrator for the example of each documented kind', as
       'accesscontextmanager.accessPolicies.servicePerimeters.resources',
       'compute.sharedVpcServiceProjects',
       // No predefined role has a permission of their name.
+      'cloudidentity.groups',
+      'cloudidentity.groups.memberships',
       'firestore.databases.collectionGroups.indexes',
       'serviceusage.serviceIdentities',
     ]

@@ -30,7 +30,14 @@ const author = named('author', {
 });
 const AUTHORED = { changed_by: z.optional(z.nullable(z.array(author))) };
 export const orphan = named('orphan', { ...ORPHAN_KEYS, ...AUTHORED });
-export const grant = named('grant', { resource: text, role: text, member: text, condition: json, ...AUTHORED });
+export const grant = named('grant', {
+  resource: text,
+  role: text,
+  member: text,
+  condition: json,
+  group: z.optional(maybeText),
+  ...AUTHORED,
+});
 export const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED });
 export const owned = named('owned', { ...ORPHAN_KEYS, provider: text, resource_id: maybeText });
 export const drifted = named('drifted', {

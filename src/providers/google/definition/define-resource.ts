@@ -182,6 +182,8 @@ export interface ResourceDefinition extends ReadDefinition {
 
   /** Null while a part of the name is unknown. */
   readonly urn: (desired: ValueObject) => string | null;
+  /** For a kind that keeps its first URN: the URN of the values that really identify the resource. */
+  readonly uniqueUrn?: (desired: ValueObject) => string | null;
   /** The part of the URN before the project's id, if the URN has one. */
   readonly beforeProject?: string;
   /** The desired field that may refer to a folder by its step or by a path of display names. */

@@ -79,12 +79,13 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     type,
     service,
     noun: rules.noun ?? singular(word.replace(/[A-Z]+/g, ' $&')).toLowerCase(),
+    ...(rules.words === undefined ? {} : { words: rules.words }),
     actions: actionsOf(api),
     fields: {},
     fieldsOf: (desired) => fieldRules(of(desired)),
     permissions: rules.permissions ?? usualPermissions(`${service}.${word}`),
     traits: {
-      protectedByDefault: rules.deletion.holdsData === true,
+      protectedByDefault: rules.deletion.holdsData === true || rules.deletion.isIrreplaceable === true,
       holdsData: rules.deletion.holdsData === true,
       canBeGuarded: rules.deletion.guard !== undefined,
       hasUnlistedUsers: rules.deletion.refused?.unlistedUsers !== undefined,
@@ -93,7 +94,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       takesContents: false,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
-      uniqueBy: rules.naming.uniqueBy,
+      keepsFirstUrn: rules.naming.uniqueBy !== undefined,
       isContainer: true,
       endsWithContainer: rules.deletion.outlivesContainer !== true,
     },
@@ -119,6 +120,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     },
     // Ids from the log are filled in unchecked, so the name may fit no collection.
     urn: (desired) => findResource(api, desired)?.urn ?? null,
+    ...(rules.naming.uniqueBy && { uniqueUrn: (desired) => findResource(api, desired)?.uniqueUrn ?? null }),
     places: (desired) => placesOf(Resource.find(api, desired)),
     fromForeign: (urn, desired) => {
       const named =

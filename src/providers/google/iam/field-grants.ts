@@ -28,11 +28,12 @@ export function fieldGrants(rule: GrantFields, fields: JsonObject): readonly Fie
   });
 }
 
-/** The roles of access lists, weakest first. */
+/** The roles of access lists, and those of a group's members, weakest first. */
 const LIST_ROLES = ['READER', 'WRITER', 'OWNER'];
+export const GROUP_ROLES = ['MEMBER', 'MANAGER', 'OWNER'];
 
 export function includesGrant(held: FieldGrant, grant: FieldGrant): boolean {
-  const rankOf = ({ role }: FieldGrant) => LIST_ROLES.indexOf(role);
+  const rankOf = ({ role }: FieldGrant) => (grant.isMembership ? GROUP_ROLES : LIST_ROLES).indexOf(role);
   const conditionOf = ({ condition }: FieldGrant) => textAt(objectOf(condition), 'expression');
   const hasRole = held.role === grant.role || (rankOf(grant) >= 0 && rankOf(held) >= rankOf(grant));
   return hasRole && implies(conditionOf(grant), conditionOf(held));

@@ -88,6 +88,7 @@ export class GenericFinder implements Finder {
 
   async #candidates(service: string, pattern: string): Promise<readonly Parent[]> {
     if (pattern === 'billingAccounts/*') return this.#billingAccounts();
+    if (pattern === 'customers/*' && service === 'cloudidentity') return this.#customer();
     if (/^(\*|projects|folders|organizations)\/\*$/.test(pattern)) return this.containersFor(service);
     const kind = GENERIC_KINDS.named(`${service}.${kindsOfPath(pattern)[0]}`);
     if (kind !== null && listable(kind.api).length > 0) return this.find(kind.type);
@@ -114,6 +115,15 @@ export class GenericFinder implements Finder {
     return (accounts ?? []).map((account) => ({ name: textAt(account, 'name'), home }));
   }
 
+  /** The groups of an organisation belong to its Cloud Identity customer. */
+  async #customer(): Promise<readonly Parent[]> {
+    const home = this.#survey.containers.find((name) => name.startsWith('organizations/'));
+    if (home === undefined) return [];
+    const organization = this.accept(await this.#survey.reads.organization(home), 'groups', home);
+    const id = textAt(organization ?? {}, 'directoryCustomerId');
+    return id === '' ? [] : [{ name: `customers/${id}`, home }];
+  }
+
   #fullName(container: string): string {
     const project = this.#survey.projects.find(({ projectId }) => container === `projects/${projectId}`);
     return `${HIERARCHY}${project?.['name'] ?? container}`;
@@ -122,7 +132,9 @@ export class GenericFinder implements Finder {
   async #list(collection: Collection, { name: parent, home, body: above = {} }: Parent): Promise<readonly Found[]> {
     const list = listIn(collection, collection.rules.import.listedByFullName ? this.#fullName(parent) : parent);
     const read = LOCATION.test(collection.parentPattern) ? inAllLocations : listResources;
-    const answer = await read(list, this.#survey.reads);
+    const { listOptions } = collection.rules.import;
+    const asked = listOptions ? new Resource(collection, { ...list.desired, '@options': listOptions }) : list;
+    const answer = await read(asked, this.#survey.reads);
     const items = this.accept(answer, `${collection.service}.${collection.kind}`, parent) ?? [];
     return items
       .filter((body) => !isGone(list, body))

@@ -1,6 +1,6 @@
 import { UNKNOWN_STATUS } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { mapLeaves } from '../../../core/paths.ts';
+import { mapLeaves, valueAt } from '../../../core/paths.ts';
 import { isHeldBack } from '../../../core/secrets/credential-texts.ts';
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import {
@@ -45,7 +45,7 @@ const ON_BY_DEFAULT =
   /(^|\.)(autoCreateSubnetworks|exportSubnetRoutesWithPublicIp|automaticRestart|autoDelete|enableVtpm|enableIntegrityMonitoring|ipv4Enabled|storageAutoResize|useLegacySql)$/;
 
 /** A name that Google gives, such as `tagKeys/1`. Steps refer to it by its step. */
-const NUMBERED = /^\w{2,}\/\d+$/;
+const NUMBERED = /^(?:\w{2,}\/\d+|groups\/\w+)$/;
 
 export function listedGeneric(kind: GenericDefinition, found: readonly Found[], isSecretAt = mayBeSecret): Listed {
   const resources = found.map(({ name, body, list }) => ({
@@ -61,7 +61,9 @@ export function listedGeneric(kind: GenericDefinition, found: readonly Found[], 
     const settled = without(imported, item.list.schema, (_, { path }) => setByRollouts?.test(path) === true);
     const { fields, places } = leaveOutSecrets(objectOf(settled), isSecretAt);
     const byKey = withoutName(item, fields);
-    return { item, fields, places, byKey, urn: byKey && new Resource(item.list.collection, byKey).urn };
+    const found = byKey && new Resource(item.list.collection, byKey);
+    const isFoundByUnique = item.list.rules.naming.foundBy === undefined;
+    return { item, fields, places, byKey, urn: found && ((isFoundByUnique && found.uniqueUrn) || found.urn) };
   });
   const byUrn = groupBy(drafts, ({ urn }) => urn);
   // Two resources with the same natural key can only be told apart by their names.
@@ -77,8 +79,11 @@ function shownLabels({ labels = {} }: JsonObject, { schema }: Resource): JsonObj
   return objectOf(mapLeaves(hidden, (leaf, keys) => (isHeldBack(leaf, hidden, keys) ? REDACTED : leaf)));
 }
 
+const TITLES = ['displayName', 'shortName', 'email', 'groupKey.id', 'preferredMemberKey.id'];
+
 function titleOf(name: string, body: JsonObject): string {
-  return textAt(body, 'displayName') || textAt(body, 'shortName') || textAt(body, 'email') || name.replace(/.*\//, '');
+  const titles = TITLES.map((path) => valueAt(body, path));
+  return String(titles.find((title) => typeof title === 'string' && title !== '') ?? name.replace(/.*\//, ''));
 }
 
 type FieldTest = (field: Field) => boolean;

@@ -15,7 +15,7 @@ export function withAuthority(declaration: Declaration): Declaration {
   const { options, desired, action } = declaration;
   if (options[AUTHORITATIVE] === undefined) return declaration;
   const authority = { role: options[AUTHORITATIVE] === 'roles' ? textAt(desired, 'role') : null };
-  if ('member' in desired) return { ...declaration, authority };
+  if ('member' in desired || action.generic !== undefined) return { ...declaration, authority };
   const words = { noun: 'grant', subject: `of ${'role' in desired ? '{role}' : 'any role'} to nobody` };
   return {
     ...declaration,

@@ -11,7 +11,7 @@ import type { ParsedInput } from '../definition/define-resource.ts';
 import { strayPaths } from '../definition/folder-paths.ts';
 import { hasNoMember } from '../definition/grant-inputs.ts';
 import { displayPath, withOrganizationAsParent } from '../definition/inputs.ts';
-import { withLogicalId } from '../generic/keys/logical-id.ts';
+import { isLogicalId, withLogicalId } from '../generic/keys/logical-id.ts';
 import { readWithoutMember, withAuthority } from './authority.ts';
 import { idsAsLinks, withLinkAsHolder } from './compute-ids.ts';
 import { type Identity, identitiesOf, withIds } from './identities.ts';
@@ -77,7 +77,7 @@ function logicalIdProblems({ resource, spec }: GoogleAction, { logicalId }: Step
     return [{ ...at, code: 'UNKNOWN_KEY', detail, hint: 'remove it' }];
   }
   const detail = '"logical_id" may have only letters, digits, ".", "-" and "_".';
-  return /^[\w.-]+$/.test(logicalId) ? [] : [{ ...at, code: 'INVALID_VALUE', detail, hint: 'logical_id: partner' }];
+  return isLogicalId(logicalId) ? [] : [{ ...at, code: 'INVALID_VALUE', detail, hint: 'logical_id: partner' }];
 }
 
 const parsedSteps = new WeakMap<Step, ParsedInput>();

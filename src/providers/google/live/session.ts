@@ -29,7 +29,9 @@ export function openGoogleSession(reads: Reads): ReadSession {
       return { kind: 'done', resource: hideLike(answer.value, [...models, ...listed]) };
     },
     surveyPolicy: async (target, query) =>
-      (await import('../watching/live-grants.ts')).surveyPolicy(target, query, reads),
+      target.declaration.action.generic === undefined
+        ? (await import('../watching/live-grants.ts')).surveyPolicy(target, query, reads)
+        : (await import('../watching/live-members.ts')).surveyMembers(target, query, reads),
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
     ancestryOf: (place, guard) => ancestryOf(place, guard, reads),
   };

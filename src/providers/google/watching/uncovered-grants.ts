@@ -13,12 +13,15 @@ import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
 import type { Reads } from '../reads/reads.ts';
+import { GROUP } from '../services/cloudidentity/group.ts';
+import { MEMBERSHIP, membershipOf } from '../services/cloudidentity/membership.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
 import { liveGrantsIn } from './live-grants.ts';
+import { liveMembers } from './live-members.ts';
 import { isContents } from './services.ts';
 import { subjectOfFact } from './subjects.ts';
 
-/** Finds the live grants that no stack owns. */
+/** Finds the live grants, and the members of groups, that no stack owns. */
 export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): Promise<FoundGrants> {
   const urns = urnsByResourceId(request.all);
   const withProjectId = (name: string) =>
@@ -48,11 +51,15 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
   // An entry that only the create sent is no stranger's either.
   const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
-  const query = { now: request.now ?? Date.now(), resources, granted };
-  const results = await mapSome(sorted, (policy) => liveGrants(policy, query, reads));
+  const memberships = owned.filter(({ resourceType }) => resourceType === MEMBERSHIP);
+  const query = { now: request.now ?? Date.now(), resources, granted, memberships };
+  const results = [
+    ...(await mapSome(sorted, (policy) => liveGrants(policy, query, reads))),
+    ...(await mapSome(groupsOf(request.mine), (group) => membersOf(group, query, reads))),
+  ];
   const isRecorded = (grant: LiveGrant) =>
     covered.has(`${grant.desired['resource']} ${grantKey(grantOf(grant.desired))}`) ||
-    grant.aliases.some((urn) => request.all.owned.has(urn));
+    [grant.urn, ...grant.aliases].some((urn) => request.all.owned.has(urn));
   const isNamed = memberMatcher(request.leaveOut ?? []);
   const whyLeftOut = ({ kept, isFinding, desired }: LiveGrant) => {
     // `--leave-out` takes the place of the list of agents.
@@ -93,6 +100,25 @@ function policyOf(owned: Owned) {
   const name =
     own === undefined || isContents(resourceType) ? '' : policyResource(`//${service}.googleapis.com/${own}`);
   return { name, isOwn: true, isRequired: false };
+}
+
+/** The groups that the stack owns, or in which it owns a membership. */
+function groupsOf(mine: readonly Owned[]): readonly Policy[] {
+  const groups = new Map<string, Policy>();
+  for (const owned of mine.filter(({ resourceType }) => resourceType === GROUP || resourceType === MEMBERSHIP)) {
+    const isOwn = owned.resourceType === GROUP;
+    const resource = isOwn ? (owned.resourceId ?? '') : String(membershipOf(objectOf(owned.lastDesired)).group);
+    const holder = isOwn ? owned : groups.get(resource)?.holder;
+    if (resource.startsWith('groups/'))
+      groups.set(resource, { resource, holder, isRequired: true, stack: owned.stack });
+  }
+  return [...groups.values()].sort((a, b) => compareText(a.resource, b.resource));
+}
+
+async function membersOf(group: Policy, query: PolicyQuery, reads: Reads) {
+  const read = await liveMembers(group.resource, query, reads);
+  if (read.kind === 'ok') return { policy: group, grants: read.value, diagnostics: [] };
+  return { policy: group, grants: [], diagnostics: uncheckedGrants(group.resource, read.why, true).diagnostics };
 }
 
 async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads) {

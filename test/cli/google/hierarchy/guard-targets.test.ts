@@ -34,13 +34,18 @@ const admin = (input = {}, tool = {}) =>
 const topic = (owner: string, tool = {}, beside = {}) =>
   google('topic', 'pubsub.topics.ensure', { name: `projects/${owner}/topics/orders` }, tool, beside);
 const group = (customer: string, description = 'First') =>
-  google('admins', 'cloudidentity.groups.ensure', {
-    parent: `customers/${customer}`,
-    displayName: 'admins',
-    description,
-    groupKey: { id: 'admins@acme.example' },
-    labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
-  });
+  google(
+    'admins',
+    'cloudidentity.groups.ensure',
+    {
+      parent: `customers/${customer}`,
+      displayName: 'admins',
+      description,
+      groupKey: { id: 'admins@acme.example' },
+      labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
+    },
+    { protect: false },
+  );
 const member = (name: string) =>
   google(name, 'cloudidentity.groups.memberships.ensure', {
     parent: '{{ steps.admins.resource.name }}',

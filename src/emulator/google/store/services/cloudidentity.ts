@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { type Json, type JsonObject, objectAt, objectsAt, stringsAt } from '../../../json.ts';
+import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
 import { ApiError, invalidArgument } from '../../wire/errors.ts';
 import { type Host, type StoreRequest, storedBelow } from '../request.ts';
 import { read, save } from '../resources.ts';
@@ -17,18 +16,33 @@ function modifyMembershipRoles(request: StoreRequest): Json {
 }
 
 /** A group has each member once. */
-function refuseSecondMembership(
-  { preferredMemberKey }: JsonObject,
-  live: JsonObject | undefined,
-  request: StoreRequest,
-): void {
-  if (live !== undefined || preferredMemberKey === undefined) return;
+function refuseSecondMembership(membership: JsonObject, live: JsonObject | undefined, request: StoreRequest): void {
+  const address = addressIn(membership, 'preferredMemberKey');
+  if (live !== undefined || address === '') return;
   const others = storedBelow(request, request.name.replace(/[^/]+$/, ''));
-  if (others.some(([, other]) => isDeepStrictEqual(other['preferredMemberKey'], preferredMemberKey)))
+  if (others.some(([, other]) => addressIn(other, 'preferredMemberKey') === address))
     throw new ApiError('ALREADY_EXISTS', 'Cannot create the membership, because it already exists.');
+}
+
+function typeOfMember(membership: JsonObject, request: StoreRequest): string {
+  const address = addressIn(membership, 'preferredMemberKey');
+  if (address.endsWith('.gserviceaccount.com')) return 'SERVICE_ACCOUNT';
+  return storedBelow(request, 'groups/').some(([, one]) => addressIn(one, 'groupKey') === address) ? 'GROUP' : 'USER';
+}
+
+/** Google ignores the case of an address. */
+function addressIn(resource: JsonObject, key: string): string {
+  return (stringAt(objectAt(resource, key) ?? {}, 'id') ?? '').toLowerCase();
 }
 
 export const CLOUD_IDENTITY: Host = {
   operations: 'cud',
-  collections: { memberships: { lacksPatch: true, check: refuseSecondMembership, methods: { modifyMembershipRoles } } },
+  collections: {
+    memberships: {
+      lacksPatch: true,
+      defaults: (membership, request) => ({ roles: [{ name: 'MEMBER' }], type: typeOfMember(membership, request) }),
+      check: refuseSecondMembership,
+      methods: { modifyMembershipRoles },
+    },
+  },
 };

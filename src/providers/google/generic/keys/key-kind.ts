@@ -1,7 +1,7 @@
 import type { JsonObject, ValueObject } from '../../../../core/values/value.ts';
 import type { BuiltKind, Rules } from '../model/refine.ts';
 import type { Resource } from '../model/resource.ts';
-import { logicalIdIn, withLogicalId } from './logical-id.ts';
+import { isLogicalId, logicalIdIn, withLogicalId } from './logical-id.ts';
 import { plannedRequests } from './requests.ts';
 
 /** The parts of a kind whose logged URN need not follow from its fields. */
@@ -12,7 +12,7 @@ export function takingLogicalIds(built: BuiltKind): Partial<BuiltKind> {
     fromForeign: (urn, desired) => (hasLogicalId(urn, desired) ? { urn, desired } : built.fromForeign(urn, desired)),
     removal: (desired, urn) => {
       const step = built.removal?.(desired, urn) ?? {};
-      const needsId = hasLogicalId(urn, desired) && urn !== built.urn(desired);
+      const needsId = hasLogicalId(urn, desired) && urn !== built.urn(desired) && isLogicalId(logicalIdIn(urn));
       return needsId ? { ...step, tool: { ...step.tool, logical_id: logicalIdIn(urn) } } : step;
     },
     takesLogicalId: true,

@@ -1,5 +1,10 @@
 // The URN of a key that Google names ends in a logical id, or else in a digest of the declared fields.
 
+/** Whether a step may have this `logical_id`. */
+export function isLogicalId(text: string): boolean {
+  return /^[\w.-]+$/.test(text);
+}
+
 export function logicalIdIn(urn: string): string {
   return urn.slice(urn.lastIndexOf('/') + 1);
 }

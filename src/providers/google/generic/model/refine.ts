@@ -1,6 +1,7 @@
 import type { Hint } from '../../../../core/advice.ts';
 import type { Diagnostic } from '../../../../core/diagnostics.ts';
 import type { Readiness } from '../../../../core/steps/readiness.ts';
+import type { Words } from '../../../../core/steps/resource.ts';
 import type { Json, JsonObject, Value, ValueObject } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
@@ -53,8 +54,11 @@ interface NamingRules {
   readonly fromName?: ByPath<(name: string) => string>;
   /** The fields that find a resource whose name Google gives. */
   readonly foundBy?: readonly string[];
-  /** As `foundBy`, for a kind whose released URNs have all declared fields. A resource keeps its first URN. */
-  readonly uniqueBy?: readonly string[];
+  /**
+   * The values that identify it, if its URN has others that can change. A resource keeps its first URN. Without
+   * `foundBy`, they also find it. Their case does not count, and only the first one must be declared.
+   */
+  readonly uniqueBy?: Paths;
   /** The name under which Google may keep a resource that was created as `name`, and how to recognise it there. */
   readonly keptAs?: (name: string, fields: JsonObject) => { name: string; matches(live: JsonObject): boolean } | null;
   /** Google's list also has the resources of other parents. */
@@ -288,6 +292,8 @@ interface UpdateRules {
 interface DeletionRules {
   /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
   readonly holdsData?: boolean;
+  /** It is protected by default although it holds no data, because a new one could not take its place. */
+  readonly isIrreplaceable?: true;
   /** A resource with these fields has no data of its own. It keeps the protection of its kind. */
   readonly storesNothing?: (fields: JsonObject) => boolean;
   /** The field that turns Google's own deletion protection on. */
@@ -334,6 +340,8 @@ interface ImportRules {
   readonly reported?: Paths;
   /** For `import`, where the path has no parent: the patterns of the parents that a list takes, such as `tagKeys/*`. */
   readonly listedIn?: readonly string[];
+  /** Options without which the list has only a summary of each resource. */
+  readonly listOptions?: JsonObject;
   /** List and create take the parent as a full resource name, with a project's number. */
   readonly listedByFullName?: boolean;
   /** Top-level fields that `import` leaves out, because they repeat another field or change by themselves. */
@@ -358,6 +366,8 @@ interface Lock {
 export interface Rules {
   /** Its name in messages. Default: the singular of the collection. */
   readonly noun?: string;
+  /** How a plan names one, if no usual field does. */
+  readonly words?: Pick<Words, 'nameKeys' | 'placeKeys' | 'verbs'>;
   /** An `input`, for docs/reference/actions.md and `infra explain`. */
   readonly example?: JsonObject;
   readonly permissions?: Permissions;

@@ -1,4 +1,4 @@
-import { valueAt } from '../../../../core/paths.ts';
+import { textsIn, valueAt } from '../../../../core/paths.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import {
   canonicalJson,
@@ -130,8 +130,23 @@ export class Resource {
 
   /** The fields that find the resource in a list. */
   get searchKey(): readonly string[] {
-    const { uniqueBy } = this.rules.naming;
-    return uniqueBy?.every((field) => this.key.includes(field)) === true ? uniqueBy : this.key;
+    const { foundBy } = this.rules.naming;
+    const [first = ''] = this.#uniqueFields;
+    return foundBy === undefined && this.name === '' && first in this.fields ? this.#uniqueFields : this.key;
+  }
+
+  get #uniqueFields(): readonly string[] {
+    return [...new Set(this.rules.naming.uniqueBy?.map((path) => path.replace(/\..*/, '')))];
+  }
+
+  /** A URN of the values that `uniqueBy` names. Null for a step with a `name`, and while a value is unknown. */
+  get uniqueUrn(): string | null {
+    const { service, kind, parentPattern } = this.collection;
+    const needed = [...this.#uniqueFields, ...(parentPattern.includes('*') ? ['parent'] : [])];
+    if (this.name !== '' || !needed.every((key) => isKnown(this.desired[key] ?? null))) return null;
+    const values = (this.rules.naming.uniqueBy ?? []).map((path) => valueAt(this.fields, path) ?? null);
+    if (values[0] == null) return null;
+    return `google:${service}:${kind}:${this.collectionName}/${textsIn(values).join('/').toLowerCase()}`;
   }
 
   /** Null while a part of the name or key is unknown. */

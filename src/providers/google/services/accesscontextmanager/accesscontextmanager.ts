@@ -23,7 +23,7 @@ const POLICY = 'accessPolicies/1001';
 
 const policy = refine('accesscontextmanager.accessPolicies', {
   example: { parent: 'organizations/123456789012', title: 'default' },
-  naming: { foundBy: ['parent', 'title'] },
+  naming: { foundBy: ['parent', 'title'], uniqueBy: ['parent', 'scopes'] },
   changes: { knownInDepth: true, fixed: ['parent', 'scopes'] },
   deletion: { alsoDeletes: 'its access levels and perimeters' },
   import: { listedIn: ['organizations/*'] },

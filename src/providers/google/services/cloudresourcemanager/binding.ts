@@ -60,6 +60,7 @@ import { idOf } from '../../names.ts';
 import { ABSENT, found, unreadable } from '../../reads/observing.ts';
 import type { Answer, Reads } from '../../reads/reads.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+import { groupNames } from '../cloudidentity/group.ts';
 
 const URN = 'google:iam:binding:';
 
@@ -164,7 +165,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
       },
     ],
     lateFormats: { member: removableMemberProblem },
-    order: { stage: 'access', project: policyProject, policy: resourceOf, references },
+    order: { stage: 'access', project: policyProject, policy: resourceOf, references, uses: groupOfMember },
     traits: { isGrant: true },
     grants: { member: ['member'] },
     urn: bindingUrn,
@@ -213,6 +214,11 @@ function folderFormat(name: string): FormatProblem | null {
 function references(desired: ValueObject): readonly string[] {
   const pool = /work(?:loadIdentity|force)Pools\/[^/]+/.exec(String(display(desired['member'] ?? null))) ?? [];
   return [textAt(desired, 'role'), textAt(desired, 'member'), ...pool];
+}
+
+/** Google refuses a grant to a group that does not exist. */
+function groupOfMember(desired: ValueObject): readonly string[] {
+  return groupNames(/^group:(.+)/.exec(textAt(desired, 'member'))?.[1] ?? '');
 }
 
 export function grantOf(desired: ValueObject): Grant {

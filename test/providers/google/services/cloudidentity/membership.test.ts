@@ -3,12 +3,17 @@ import { expectExit } from '../../../../support/e2e/cloud.ts';
 import { google } from '../../../../support/e2e/playbooks.ts';
 import { applySteps, openProject } from '../../../../support/e2e/resources.ts';
 
-const GROUP = google('staff', 'cloudidentity.groups.ensure', {
-  parent: 'customers/C01',
-  displayName: 'Staff',
-  groupKey: { id: 'staff@acme.example' },
-  labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
-});
+const GROUP = google(
+  'staff',
+  'cloudidentity.groups.ensure',
+  {
+    parent: 'customers/C01',
+    displayName: 'Staff',
+    groupKey: { id: 'staff@acme.example' },
+    labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
+  },
+  { protect: false },
+);
 
 const member = (who: string, names: readonly string[], keys = {}) =>
   google(

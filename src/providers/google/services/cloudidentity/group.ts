@@ -1,0 +1,39 @@
+import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
+import { mapAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { admitsIf } from '../../../kit/widening.ts';
+import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { takingAuthority } from './authority.ts';
+
+export const GROUP = 'cloudidentity.groups';
+
+/** '' if the fields lack it, or it is not known yet. */
+export const addressOfGroup = (fields: ValueObject) => textAt(mapAt(fields, 'groupKey'), 'id');
+
+export function groupAsMember(fields: ValueObject): string | null {
+  return addressOfGroup(fields) === '' ? null : `group:${addressOfGroup(fields).toLowerCase()}`;
+}
+
+/** The names by which `uses` means the group with this address. */
+export function groupNames(address: string): readonly string[] {
+  return address === '' ? [] : [`groups/${address}`, `groups/${address.toLowerCase()}`];
+}
+
+export const refinement = refine(GROUP, {
+  example: {
+    parent: 'customers/C01234567',
+    groupKey: { id: 'admins@acme.example' },
+    displayName: 'Administrators',
+    labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
+  },
+  words: { nameKeys: ['groupKey.id', 'displayName', 'name'] },
+  naming: { uniqueBy: ['groupKey.id', 'groupKey.namespace'] },
+  input: { extraKeys: [AUTHORITATIVE] },
+  changes: { knownInDepth: true, fixed: ['groupKey'] },
+  compare: { same: { 'groupKey.id': ignoreCase } },
+  // Google binds a grant to the group's id, so a new group with the same address has no access.
+  deletion: { isIrreplaceable: true, alsoDeletes: 'its memberships, and ends every grant to it' },
+  import: { listedIn: ['customers/*'], listOptions: { view: 'FULL' } },
+  order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },
+  dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },
+  extend: ({ actions, traits }) => ({ actions: takingAuthority(actions), traits: { ...traits, isGroup: true } }),
+});

@@ -1,0 +1,98 @@
+import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
+import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
+import {
+  isMap,
+  type Json,
+  type JsonObject,
+  listOf,
+  objectOf,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
+import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
+import { type CallsFor, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
+import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import { takingAuthority } from './authority.ts';
+import { groupNames } from './group.ts';
+
+export const MEMBERSHIP = 'cloudidentity.groups.memberships';
+
+/** The group's name and the member's address. Either may be unknown, and a step with a `name` may lack the address. */
+export function membershipOf(fields: ValueObject): { readonly group: Value; readonly member: Value } {
+  const { parent, preferredMemberKey, memberKey } = fields;
+  const key = preferredMemberKey ?? memberKey ?? null;
+  return {
+    group: parent ?? textAt(fields, 'name').replace(/\/memberships\/.*/, ''),
+    member: (isMap(key) ? key['id'] : key) ?? '',
+  };
+}
+
+/** One request adds and removes roles. Google takes a role's new expiry only in another. */
+const roleCalls: CallsFor = (edit) => {
+  const { added, removed, edited } = elementChanges(edit, 'roles');
+  const modify = (body: (role: (position: number) => Json) => JsonObject): MethodCall => ({
+    method: 'modifyMembershipRoles',
+    content: (after) => ({ body: body((position) => elementAt(after, 'roles', position)) }),
+  });
+  const exchange = modify((role) => ({ addRoles: added.map(role), removeRoles: removed.map(({ name = '' }) => name) }));
+  const expire = modify((role) => ({
+    updateRolesParams: edited.map(({ position }) => ({
+      fieldMask: 'expiryDetail.expireTime',
+      membershipRole: role(position),
+    })),
+  }));
+  return [...(added.length + removed.length > 0 ? [exchange] : []), ...(edited.length > 0 ? [expire] : [])];
+};
+
+/** The end of each role of a membership. Every member has the role MEMBER, even if its step names no role. */
+function roleEnds(membership: JsonObject): ReadonlyMap<string, number> {
+  const roles = listOf(membership['roles']).map(objectOf);
+  const endOf = ({ expiryDetail }: JsonObject) => Date.parse(textAt(objectOf(expiryDetail), 'expireTime'));
+  const named = roles.map((role) => [textAt(role, 'name'), endOf(role) || Number.POSITIVE_INFINITY] as const);
+  return new Map(isEmptySide(membership) ? [] : [['MEMBER', Number.POSITIVE_INFINITY], ...named]);
+}
+
+export function rolesOf(membership: JsonObject): readonly string[] {
+  return [...roleEnds(membership).keys()];
+}
+
+const memberIn = (fields: JsonObject) => String(membershipOf(fields).member).toLowerCase() || 'the member';
+
+function grants(fields: JsonObject): readonly FieldGrant[] {
+  const [member, resource] = [memberIn(fields), String(membershipOf(fields).group) || null];
+  return rolesOf(fields).map((role) => ({
+    member,
+    role,
+    resource,
+    condition: null,
+    isPublic: false,
+    isMembership: true,
+  }));
+}
+
+const STAYS_LONGER = wideningOfWhole((had, has) => {
+  const before = roleEnds(had);
+  const longer = [...roleEnds(has)].filter(([role, end]) => end > (before.get(role) ?? end));
+  return longer.map(([role]) => `${memberIn(has)} stays ${role} of the group for longer`);
+});
+
+export const refinement = refine(MEMBERSHIP, {
+  example: { parent: 'groups/01abc', preferredMemberKey: { id: 'ann@acme.example' }, roles: [{ name: 'MEMBER' }] },
+  words: {
+    nameKeys: ['preferredMemberKey.id', 'name'],
+    placeKeys: [{ key: 'parent', words: 'in', isAlwaysTold: true }],
+    verbs: ['add', 'remove'],
+  },
+  naming: { uniqueBy: ['preferredMemberKey.id', 'preferredMemberKey.namespace'] },
+  input: { extraKeys: [AUTHORITATIVE] },
+  changes: { knownInDepth: true },
+  compare: { same: { 'preferredMemberKey.id': ignoreCase } },
+  update: { calls: { roles: roleCalls } },
+  import: { listOptions: { view: 'FULL' } },
+  // The member may be a group itself.
+  order: { uses: (desired) => groupNames(textAt(membershipOf(desired), 'member')) },
+  grants,
+  dangers: { roles: STAYS_LONGER },
+  extend: ({ actions, traits }) => ({ actions: takingAuthority(actions), traits: { ...traits, isMembership: true } }),
+});

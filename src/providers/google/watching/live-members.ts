@@ -1,0 +1,100 @@
+// The members of a live group, as authoritative steps and `--grants` judge them.
+
+import { groupBy } from '../../../core/graph.ts';
+import type { LiveGrant, PolicyQuery, PolicySurvey } from '../../../core/steps/authority.ts';
+import type { Identified } from '../../../core/steps/resource.ts';
+import { type JsonObject, listOf, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { about } from '../../kit/linking.ts';
+import type { Target } from '../../lifecycle-provider.ts';
+import { GENERIC_KINDS } from '../actions.ts';
+import type { Resource } from '../generic/model/resource.ts';
+import { resourceOf } from '../generic/model/step-resource.ts';
+import { listResources, lookUp } from '../generic/read/observe.ts';
+import { GROUP_ROLES } from '../iam/field-grants.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+import { GROUP, groupAsMember } from '../services/cloudidentity/group.ts';
+import { MEMBERSHIP, membershipOf, rolesOf } from '../services/cloudidentity/membership.ts';
+
+const DYNAMIC = 'members of dynamic groups';
+
+function resourceOfKind(kind: string, desired: ValueObject): Resource {
+  const api = GENERIC_KINDS.named(kind)?.api;
+  if (api === undefined) throw new TypeError(`the API tables lack ${kind}`);
+  return resourceOf(api, desired);
+}
+
+/** The members of the group that an authoritative step covers. The step is the group's own, or a membership's. */
+export async function surveyMembers(target: Target, query: PolicyQuery, reads: Reads): Promise<PolicySurvey> {
+  const { declaration, desired, resourceId } = target;
+  const isOfGroup = declaration.action.resourceType === GROUP;
+  const { group: name } = membershipOf(desired);
+  const group = isOfGroup
+    ? resourceOfKind(GROUP, desired)
+    : typeof name === 'string' && resourceOfKind(GROUP, { name });
+  const grantsCreator = group !== false && group.options['initialGroupConfig'] === 'WITH_INITIAL_OWNER';
+  if (group === false || group.urn === null) return { kind: 'absent', grantsCreator };
+  const found = await lookUp(group, reads, group.name, isOfGroup ? resourceId : null);
+  if (found.kind === 'failed') return { kind: 'unreadable', why: about(declaration, found.why) };
+  if (found.kind !== 'found') return { kind: 'absent', grantsCreator };
+  const members = await liveMembers(found.live.name, query, reads);
+  if (members.kind === 'failed') return { kind: 'unreadable', why: about(declaration, members.why) };
+  const urns = new Set(members.value.flatMap(({ urn, aliases }) => [urn, ...aliases]));
+  const has = (fields: JsonObject) => urns.has(urnOf(fields));
+  return { kind: 'read', group: found.live.name, grants: members.value, settings: [], has };
+}
+
+function urnOf(fields: JsonObject): string {
+  const { uniqueUrn, urn } = resourceOfKind(MEMBERSHIP, fields);
+  return uniqueUrn ?? urn ?? '';
+}
+
+/** The direct members of the group with this name, such as `groups/01abc`. */
+export async function liveMembers(
+  name: string,
+  query: Pick<PolicyQuery, 'memberships'>,
+  reads: Reads,
+): Promise<Answer<readonly LiveGrant[]>> {
+  // Only the full view says whether a member is a person, an account or a group.
+  const list = resourceOfKind(MEMBERSHIP, { parent: name, '@options': { view: 'FULL' } });
+  const [found, listed] = await Promise.all([
+    lookUp(resourceOfKind(GROUP, { name }), reads),
+    listResources(list, reads),
+  ]);
+  if (found.kind === 'failed') return found;
+  if (found.kind !== 'found') return { kind: 'ok', value: [] };
+  if (listed.kind === 'failed') return listed;
+  const logged = loggedUrns(query.memberships.filter(({ urn }) => urn.includes(`:${name}/`)));
+  const [group, kept] = [groupAsMember(found.live.body), 'dynamicGroupMetadata' in found.live.body ? DYNAMIC : null];
+  const members = listed.value.map((live): LiveGrant => {
+    const fields = declarableFields(name, live);
+    const own = [urnOf(fields), urnOf({ name: list.nameOf(live) })];
+    const [urn = '', ...aliases] = new Set([...own.flatMap(logged), ...own]);
+    const role = GROUP_ROLES.findLast((one) => rolesOf(fields).includes(one)) ?? 'MEMBER';
+    const desired = { resource: name, role, member: asMember(live) };
+    const membership = { resourceType: MEMBERSHIP, fields, group };
+    return { urn, aliases, desired, membership, kept, isPublic: false, isFinding: false, isLikeAgent: false };
+  });
+  return { kind: 'ok', value: members };
+}
+
+/** Returns a function from a membership's URN by member or by name to the URNs that the log has for it. */
+function loggedUrns(owned: readonly Identified[]): (urn: string) => readonly string[] {
+  const byFields = groupBy(owned, ({ lastDesired }) => urnOf(objectOf(lastDesired)));
+  const byId = groupBy(owned, ({ resourceId }) => resourceId && urnOf({ name: resourceId }));
+  return (urn) => [...(byFields.get(urn) ?? []), ...(byId.get(urn) ?? [])].map((one) => one.urn);
+}
+
+function declarableFields(parent: string, live: JsonObject): JsonObject {
+  const roles = listOf(live['roles']).map((role) => {
+    const { name = '', expiryDetail } = objectOf(role);
+    return { name, ...(expiryDetail !== undefined && { expiryDetail }) };
+  });
+  return { parent, preferredMemberKey: objectOf(live['preferredMemberKey']), ...(roles.length > 0 && { roles }) };
+}
+
+/** The member as a grant would name it. */
+function asMember(live: JsonObject): string {
+  const address = String(membershipOf(live).member).toLowerCase();
+  if (textAt(live, 'type') === 'GROUP') return `group:${address}`;
+  return address.endsWith('.gserviceaccount.com') ? `serviceAccount:${address}` : `user:${address}`;
+}

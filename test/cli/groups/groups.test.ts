@@ -1,0 +1,137 @@
+import { describe, expect, test } from 'vitest';
+import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
+import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applied, at, browser, changes, declare, group, member, membersOf, nameOf } from './support.ts';
+
+const ANN = member('ann', 'admins');
+const OTHER = google('org', 'cloudresourcemanager.organizations.get', { organization: ORG });
+
+async function expectConverged(cloud: Cloud, expected: readonly string[], ...flags: readonly string[]) {
+  const planned = await cloud.plan(...flags);
+  expect(changes(planned)).toEqual(expected);
+  expectExit(await cloud.apply(planned.plan.digest, ...flags), 0);
+  expect(changes(await cloud.plan('--prune'))).toEqual([]);
+}
+
+describe('a new display name', () => {
+  test.each(['Org admins', 'Dev/Ops', '2026'])('is an update under the first URN, from %s too', async (first) => {
+    const cloud = await applied([group('admins', { displayName: first }, { protect: false }), ANN]);
+    const { urn } = stepAt((await cloud.plan()).plan, 'admins');
+    declare(cloud, [group('admins', { displayName: 'New' }, { protect: false }), ANN]);
+    await expectConverged(cloud, ['update admins'], '--prune');
+    expect(stepAt((await cloud.plan()).plan, 'admins').urn).toBe(urn);
+    expectExit(await drift(cloud, '--stack', 'prod', 'playbook.yaml'), 0);
+    declare(cloud, [OTHER]);
+    expectExit(await cloud.converge('--prune'), 0);
+    expect([nameOf(cloud, 'admins'), (await owned(cloud)).document.owned]).toEqual(['', []]);
+  });
+
+  test('may be swapped, or go to a new group', async () => {
+    const named = (name: string, displayName: string) => group(name, { displayName });
+    const cloud = await applied([named('a', 'One'), named('b', 'Two')]);
+    declare(cloud, [named('a', 'Two'), named('b', 'One')]);
+    await expectConverged(cloud, ['update a', 'update b']);
+    declare(cloud, [named('a', 'Old'), named('b', 'One'), named('c', 'One'), named('d', 'New'), named('e', 'New')]);
+    await expectConverged(cloud, ['update a', 'create c', 'create d', 'create e']);
+  });
+
+  test('is undone if somebody gave it by hand, also for a group that the log lacks', async () => {
+    const cloud = await applied([group('admins')]);
+    await cloud.outOfBand('PATCH', `/v1/${nameOf(cloud, 'admins')}`, { displayName: 'x' }, 'cloudidentity');
+    declare(cloud, [group('admins', { groupKey: { id: 'Admins@acme.example' } })]);
+    expect(changes(await cloud.plan('--eventlog', 'other.jsonl'))).toEqual(['update admins']);
+    await expectConverged(cloud, ['update admins']);
+  });
+
+  test('does not keep a destroy from the group', async () => {
+    const cloud = await applied([group('admins', { displayName: 'Org admins' }, { protect: false }), ANN]);
+    declare(cloud, [group('admins', { displayName: 'New' }, { protect: false }), ANN]);
+    expectExit(await cloud.converge(), 0);
+    expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
+    expect((await owned(cloud)).document.owned).toEqual([]);
+  });
+
+  test("is an update as an access policy's title", async () => {
+    const policy = (title: string) =>
+      google('policy', 'accesscontextmanager.accessPolicies.ensure', { parent: ORG, title });
+    const level = google('level', 'accesscontextmanager.accessPolicies.accessLevels.ensure', {
+      policy: '{{ steps.policy.resource.name }}',
+      name: 'office',
+      title: 'Office',
+      basic: { conditions: [{ regions: ['DE'] }] },
+    });
+    const cloud = await applied([policy('default'), level]);
+    declare(cloud, [policy('Main policy'), level]);
+    await expectConverged(cloud, ['update policy'], '--prune');
+    expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
+    expect((await owned(cloud)).document.owned).toEqual([]);
+  });
+});
+
+describe("a group's address", () => {
+  test("can't be changed in place", async () => {
+    const cloud = await applied([group('admins')]);
+    declare(cloud, [group('admins', { groupKey: { id: at('root') } })]);
+    expect(changes(await cloud.plan('--prune'))).toEqual(['blocked admins']);
+  });
+
+  test('is declared by one step only', async () => {
+    const cloud = await openCloudInside();
+    declare(cloud, [group('admins'), group('again', { groupKey: { id: at('admins') } })]);
+    expect(codesOf((await cloud.fail(['plan', 'playbook.yaml'])).failure.diagnostics)).toEqual(['DUPLICATE_URN']);
+  });
+});
+
+test('a prune and a destroy keep a group and its members', async () => {
+  const cloud = await applied([group('admins'), ANN]);
+  await confirmed(cloud, 'destroy', 'playbook.yaml');
+  declare(cloud, [OTHER]);
+  expect(changes(await cloud.plan('--prune')).map((one) => one.split(' ')[0])).toEqual(['held', 'held']);
+  expect([cloud.writes, membersOf(cloud, 'admins')]).toEqual([[], ['ann']]);
+});
+
+describe('a grant to a group', () => {
+  test.each([{}, { guard: { require_org: ORG } }])(
+    'waits for the group, wherever it is written: %j',
+    async (defaults) => {
+      const cloud = await openCloudInside();
+      const grants = [browser('one', `group:${at('Admins')}`), browser('two', `group:${at('staff')}`)];
+      declare(cloud, [...grants, group('admins'), group('staff'), member('admins', 'staff')], defaults);
+      const { plan } = await cloud.plan();
+      expect(['one', 'two'].map((address) => stepAt(plan, address).depends_on)).toEqual([['admins'], ['staff']]);
+      expect(stepAt(plan, 'admins_in_staff').depends_on).toContain('admins');
+      expectExit(await cloud.apply(plan.digest), 0);
+    },
+  );
+
+  test('is sent again while IAM does not know the new group', async () => {
+    const cloud = await openCloudInside();
+    declare(cloud, [group('admins'), browser('grant', `group:${at('admins')}`)]);
+    const error = { code: 400, status: 'INVALID_ARGUMENT', message: `Group ${at('admins')} does not exist.` };
+    cloud.emulator.addFault({
+      path: 'setIamPolicy',
+      times: 1,
+      action: { kind: 'respond', status: 400, body: { error } },
+    });
+    expectExit(await cloud.converge(), 0);
+    expect(cloud.membersOf(ORG, 'roles/browser')).toEqual([`group:${at('admins')}`]);
+  });
+});
+
+test('import writes the groups of an organisation, and their members', async () => {
+  const sameName = { displayName: 'Team' };
+  const cloud = await applied([group('admins', sameName), group('staff', sameName), ANN]);
+  cloud.writeText(
+    '.config/infra/config.yaml',
+    'credentials: { reader: { type: bearer, token_env: INFRA_TEST_TOKEN } }',
+  );
+  const flags = ['--credential', 'reader', '--endpoint', cloud.emulator.url, '--format', 'json'];
+  const { playbook } = JSON.parse((await cloud.run(['import', '--from', ORG, ...flags])).stdout);
+  expect(playbook).toContain(at('ann'));
+  expect(playbook).not.toMatch(/groups\/\d/);
+  cloud.writeText('imported.yaml', playbook);
+  const imported = await cloud.planOf('imported.yaml');
+  expect(changes(imported)).toEqual([]);
+  expect(imported.plan.steps.filter(({ action }) => action.includes('cloudidentity'))).toHaveLength(3);
+});
