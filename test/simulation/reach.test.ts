@@ -8,8 +8,13 @@ import { KINDS } from './kinds/catalogue.ts';
 import { LOOPS } from './kinds/kind.ts';
 import { EXCEPTIONS } from './referee/exceptions.ts';
 
-/** A DNS change is an event, and no resource that a step could keep. */
-const LEFT_OUT = ['google.dns.managedZones.changes.ensure'];
+const LEFT_OUT = [
+  // It has one rule, about its states.
+  'google.compute.images.ensure',
+  // A DNS change is an event, and a Firestore field always exists. No step can make and delete either.
+  'google.dns.managedZones.changes.ensure',
+  'google.firestore.databases.collectionGroups.fields.ensure',
+];
 
 test('lives draw on each kind that is known in depth, each Yandex kind and each write loop', async () => {
   const { stdout } = await infraInside(['schema', 'playbook']);

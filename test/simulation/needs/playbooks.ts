@@ -18,7 +18,7 @@ export interface Repository {
   hasOutputs: boolean;
 }
 
-const ACCESS = {
+export const ACCESS = {
   google: { auth: { type: 'bearer', token_env: 'INFRA_SIMULATED_TOKEN' } },
   yandex: {
     auth: { type: 'yc_profile' },

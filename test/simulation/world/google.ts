@@ -1,4 +1,5 @@
 import { dispatch } from '../../../src/emulator/google/dispatch.ts';
+import { isLagging, LAG } from '../../../src/emulator/google/realistic/delays.ts';
 import { HOSTS } from '../../../src/emulator/google/store/hosts.ts';
 import { withNumber } from '../../../src/emulator/google/store/request.ts';
 import { type Answer, jsonAnswer, parseRequest } from '../../../src/emulator/google/wire/http.ts';
@@ -122,6 +123,15 @@ export class GoogleCloud implements Cloud {
       this.#handles = googleHandles(this.#world).map((thing) => ({ ...thing, secretOf: this.#keyIn(thing) }));
     this.#world.unsaved = null;
     return this.#handles;
+  }
+
+  /** From now on, a resource stays in progress for so long after its operation. */
+  lag(readySeconds: number): void {
+    this.#world.turnKnobs({ readySeconds });
+  }
+
+  isInProgress({ key }: Thing): boolean {
+    return [LAG.creating(key), LAG.updating(key)].some((lag) => isLagging(this.#world, lag));
   }
 
   secrets(): readonly string[] {

@@ -64,6 +64,8 @@ export interface CloudRequest<Answer> {
 export interface Cloud {
   /** The same object until something changes. */
   handles(): readonly Handle[];
+  /** Whether the cloud still works on the thing. Asking is no read. */
+  isInProgress(thing: Thing): boolean;
   /** Every secret that the cloud holds. */
   secrets(): readonly string[];
   /** Sends an earlier create of `infra` again, as somebody in the console. */

@@ -81,6 +81,12 @@ export class YandexCloud implements Cloud {
     return this.#handles;
   }
 
+  /** A status that lags after the operation has ended is only a late read. */
+  isInProgress({ key }: Thing): boolean {
+    const running = Object.values(this.#state.operations).filter(({ pollsLeft }) => pollsLeft > 0);
+    return running.some(({ metadata }) => Object.values(metadata).includes(key));
+  }
+
   secrets(): readonly string[] {
     const entries = Object.values(this.#state.services['lockbox secret'] ?? {})
       .flatMap(({ parts }) => listAt(parts, 'versions'))

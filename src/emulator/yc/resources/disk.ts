@@ -42,7 +42,7 @@ export const diskCommands = commandsOf({
     size: int64(disk.size),
     block_size: int64(disk.blockSize),
     product_ids: disk.sourceImageId === '' ? [] : [`f2e${disk.sourceImageId.slice(3)}`],
-    status: world.status(disk, 'READY'),
+    status: world.status(disk, disk.status ?? 'READY'),
     source_image_id: disk.sourceImageId,
     instance_ids: holders(world, disk.id),
     disk_placement_policy: {},

@@ -63,6 +63,8 @@ export interface Address extends Resource {
 }
 
 export interface Disk extends Resource {
+  /** No command sets it: only an edit of the state makes a disk fail. */
+  readonly status?: 'ERROR';
   readonly zoneId: string;
   readonly typeId: string;
   /** Bytes. */
