@@ -173,8 +173,8 @@ function combineProtection(logs: readonly MarkedModel[]) {
   for (const { model, marks = new Map<string, Mark>() } of logs) {
     // A renamed resource inherits the protection that an older log records for its old URN.
     const inherited = [...marks].flatMap(([urn, { protectedLike, decidedAt }]) => {
-      const [former] = protectedLike.flatMap((name) => newest.get(name) ?? []);
-      return former === undefined ? [] : [{ urn, isProtected: former.isProtected, decidedAt }];
+      const [isProtected] = protectedLike.flatMap((name) => newest.get(name)?.isProtected ?? []);
+      return isProtected === undefined ? [] : [{ urn, isProtected, decidedAt }];
     });
     for (const [urn, isProtected] of model.protection) record(urn, isProtected, marks.get(urn)?.protectedAt ?? null);
     for (const { urn, isProtected, decidedAt } of inherited) record(urn, isProtected, decidedAt);

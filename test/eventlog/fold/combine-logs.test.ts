@@ -45,6 +45,13 @@ test('logs without timestamps fold like their concatenation', () => {
   );
 });
 
+test('a rename from a resource with the default protection changes no protection, also across logs', () => {
+  const older = [factOf('c', { protect: true }), factOf('b', { default_protection: true })];
+  const newer = [factOf('c', { renamed_from: factOf('b').urn })];
+  const { model } = combineModels([older, newer].map((log) => folded(log.map((fact) => [fact, null]))));
+  expect(model.protection.get(factOf('c').urn)).toBe(true);
+});
+
 const EARLY = '2026-01-01T00:00:00Z';
 const LATE = '2026-02-01T00:00:00+00:00';
 const gone = factOf('a', { verb: 'delete', outcome: 'deleted' });
