@@ -30,9 +30,8 @@ const CODES = {
   failed: 'FAILED_STATE',
 } as const satisfies Record<Readiness['kind'], Code>;
 
-/** Only `drift` warns of a halted resource, so this leaves it out. */
 export function readinessWarnings(readiness: Readiness | undefined): Diagnostic[] {
-  if (readiness === undefined || readiness.kind === 'halted') return [];
+  if (readiness === undefined) return [];
   return [diagnostic(CODES[readiness.kind], readiness.reason, { hint: readiness.hint ?? null, severity: 'warning' })];
 }
 
@@ -44,6 +43,8 @@ const PENDING_WORDS: Readonly<Partial<Record<string, string>>> = {
   NOT_READY: 'not ready',
   ACTION_NEEDED: 'waiting for somebody',
   STATE_UNKNOWN: 'in an unknown state',
+  OUT_OF_SERVICE: 'stopped or disabled',
+  MACHINE_STOPPED: 'stopped',
 } satisfies Partial<Record<Code, string>>;
 
 /** A report's words for a warning that a resource is not in effect yet. Undefined for any other diagnostic. */

@@ -427,7 +427,8 @@ function offerReplacement(run: Deciding): void {
 function compareForDelete(run: Deciding, seen: ComparedObservation): void {
   if (seen.kind === 'present' && run.present === true) {
     const outside = liveOutsideGuard(run.item, seen);
-    const found = outside.length > 0 ? outside : [...seen.blockers, ...seen.warnings];
+    const warnings = seen.warnings.filter(({ code }) => code !== 'OUT_OF_SERVICE');
+    const found = outside.length > 0 ? outside : [...seen.blockers, ...warnings];
     decide(run, hasErrors(found) ? 'blocked' : 'delete', ...found);
   } else if (seen.kind === 'not_visible' && !run.ownership.model.tombstones.has(run.urn ?? '')) {
     block(run, {

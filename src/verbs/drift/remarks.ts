@@ -13,6 +13,7 @@ const REMARKS: readonly string[] = [
   'NOT_READY',
   'ACTION_NEEDED',
   'STATE_UNKNOWN',
+  'OUT_OF_SERVICE',
   'FIELD_DROPPED',
   'FIELD_MOVED',
   'ADDRESS_LOST',
@@ -38,7 +39,6 @@ interface Checked {
 export function remarksOn({ urn, step, owned }: Checked, seen: Observation, declaredBy?: Step): readonly Diagnostic[] {
   if (seen.kind !== 'present') return [];
   const remarks = seen.warnings.filter(({ code }) => FAULTS.includes(code) || REMARKS.includes(code));
-  if (seen.readiness?.kind === 'halted') remarks.push(diagnostic('OUT_OF_SERVICE', seen.readiness.reason));
   const unmet = declaredBy && unmetCondition(declaredBy, seen.resource, () => undefined);
   if (unmet) remarks.push({ ...unmet, severity: 'warning' });
   if (hasOtherMark(owned ?? undefined, seen)) remarks.push(MADE_AGAIN);

@@ -34,6 +34,19 @@ describe('on Google', () => {
     expect((await cloud.plan()).plan.steps).toMatchObject([{ change: 'none' }]);
   });
 
+  test('a plan and an apply name a stopped resource, and a destroy does not mind it', async () => {
+    const cloud = await standing();
+    const body = { ...((await cloud.outOfBand('GET', `/compute/v1/${MACHINE}`)) as object), status: 'TERMINATED' };
+    cloud.emulator.addFault({ method: 'GET', path: 'instances/vm$', action: { kind: 'respond', status: 200, body } });
+    const planned = await cloud.run(['plan', 'playbook.yaml']);
+    expectExit(planned, 0);
+    expect(planned.stdout).toContain('1 stopped or disabled');
+    const { plan } = await cloud.plan();
+    const applied = await cloud.run(['apply', 'playbook.yaml', '--confirm', plan.digest ?? '']);
+    expect(applied.stdout).toContain('Still open: vm (stopped or disabled)');
+    expect((await cloud.run(['destroy', 'playbook.yaml'])).stdout).not.toContain('OUT_OF_SERVICE');
+  });
+
   test("drift tells of a secret's version that somebody has added", async () => {
     const secret = `${SHOP}/secrets/key`;
     const cloud = await openShop([

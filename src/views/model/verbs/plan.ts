@@ -239,7 +239,8 @@ const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
   ADDRESS_LOST: ['lost address', 'lost addresses'],
   ROLE_REMAINS: ['role that is held under another condition', 'roles that are held under another condition'],
   BILLING_DISABLED: ['project whose billing is disabled', 'projects whose billing is disabled'],
-  MACHINE_STOPPED: ['stopped machine', 'stopped machines'],
+  BILLING_CLOSED: ['link to a closed billing account', 'links to a closed billing account'],
+  KEY_STAYS: ['old key', 'old keys'],
   COVERS_NOTHING: ['authoritative step that covers nothing', 'authoritative steps that cover nothing'],
 };
 

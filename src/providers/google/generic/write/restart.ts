@@ -26,7 +26,9 @@ export function noteRestart(resource: Resource, seen: PresentObservation, wasRes
   const { input, merged } = mergeBehind(seen);
   const { live } = input;
   const isAllowed = resource.desired['@allow_restart'] === true;
-  const warned = (warning: Diagnostic) => ({ ...seen, warnings: [...seen.warnings, warning] });
+  // Each warning here says more than that the machine is stopped.
+  const others = seen.warnings.filter(({ code }) => code !== 'OUT_OF_SERVICE');
+  const warned = (warning: Diagnostic) => ({ ...seen, warnings: [...others, warning] });
   if (wasRestarting && hasStatus(live, [...STOPPED, ...STOPPING])) {
     const detail = 'Another run stopped the machine, and has not started it. `apply` starts it.';
     return {
