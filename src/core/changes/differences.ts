@@ -31,6 +31,9 @@ export function isModifier(path: string): boolean {
   return path.startsWith('@');
 }
 
+/** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
+export const SOURCE_CONTENT = '@source_content';
+
 function splitMap(path: string, { desired, actual }: FieldDiff): readonly Difference[] {
   const whole = [{ path, desired, actual }];
   if (!isMapOrNull(desired) || !isMapOrNull(actual)) return whole;

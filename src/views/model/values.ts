@@ -1,4 +1,4 @@
-import { isModifier } from '../../core/changes/differences.ts';
+import { isModifier, SOURCE_CONTENT } from '../../core/changes/differences.ts';
 import { SOURCES } from '../../core/secrets/secret-sources.ts';
 import { inlineValue } from '../../core/text/inline-value.ts';
 import { isJsonObject, type Json, objectOf } from '../../core/values/value.ts';
@@ -51,6 +51,7 @@ export function unquoted(line: string): string {
 
 /** A field's path in the playbook's words. */
 export function fieldName(path: string): string {
+  if (path === SOURCE_CONTENT) return 'the checksum of its source';
   return escapeText(isModifier(path) ? `the step's ${path.slice(1)}` : path);
 }
 

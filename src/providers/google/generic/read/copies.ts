@@ -3,6 +3,7 @@
 
 import { createHash } from 'node:crypto';
 import type { Diff } from '../../../../core/changes/change.ts';
+import { SOURCE_CONTENT } from '../../../../core/changes/differences.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Copy } from '../../../../core/log/facts.ts';
 import type { Keys } from '../../../../core/paths.ts';
@@ -43,8 +44,6 @@ export interface Copies {
   readonly written?: readonly Copy[];
 }
 
-/** The key of a diff that deploys new content. No `desired` has it, so facts and released digests stay as they are. */
-const SOURCE_CONTENT = '@source_content';
 const TIMES = ['updateTime', 'createTime', 'creationTimestamp'];
 
 /** The sources that the resource follows. One that is pinned to a generation, or is under `create_only`, is not. */
