@@ -90,7 +90,6 @@ function diskOf(index: number) {
     size: 10 * 2 ** 30,
     blockSize: 4096,
     sourceImageId: IMAGE,
-    status: 'READY',
   };
 }
 

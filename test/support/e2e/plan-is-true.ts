@@ -10,7 +10,8 @@ type Resources = Readonly<Record<string, JsonObject>>;
 type Step = Pick<PlanDocument['steps'][number], 'address' | 'urn' | 'change' | 'diff' | 'desired'>;
 
 /** Fields that Google moves with every write. */
-const BOOKKEEPING = /^(etag|fingerprint|generation|observedGeneration|settings\.settingsVersion|template\.revision)$/;
+const BOOKKEEPING =
+  /^(etag|fingerprint|generation|observedGeneration|latest(Created|Ready)Revision|settings\.settingsVersion|template\.revision)$/;
 
 /** Each plain value by its path. A list element goes by its name, or else by its position. */
 function leaves(value: Json | undefined, path = ''): readonly (readonly [string, Json])[] {
