@@ -2285,6 +2285,8 @@ type Call =
   | GoogleCloudkmsKeyRingsListCall
   | GoogleCloudkmsKeyRingsCryptoKeysEnsureCall
   | GoogleCloudkmsKeyRingsCryptoKeysListCall
+  | GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsEnsureCall
+  | GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListCall
   | GoogleCloudquotasQuotaPreferencesEnsureCall
   | GoogleCloudquotasQuotaPreferencesListCall
   | GoogleCloudresourcemanagerLiensEnsureCall
@@ -2343,6 +2345,10 @@ type Call =
   | GoogleComputeReservationsListCall
   | GoogleComputeRoutersEnsureCall
   | GoogleComputeRoutersListCall
+  | GoogleComputeRoutersBgpPeersEnsureCall
+  | GoogleComputeRoutersBgpPeersListCall
+  | GoogleComputeRoutersInterfacesEnsureCall
+  | GoogleComputeRoutersInterfacesListCall
   | GoogleComputeRoutersNatsEnsureCall
   | GoogleComputeRoutersNatsListCall
   | GoogleComputeRoutesEnsureCall
@@ -2457,6 +2463,8 @@ type Call =
   | GoogleSqladminInstancesListCall
   | GoogleSqladminInstancesDatabasesEnsureCall
   | GoogleSqladminInstancesDatabasesListCall
+  | GoogleSqladminInstancesSslCertsEnsureCall
+  | GoogleSqladminInstancesSslCertsListCall
   | GoogleSqladminInstancesUsersEnsureCall
   | GoogleSqladminInstancesUsersListCall
   | GoogleStorageBucketsEnsureCall
@@ -2571,7 +2579,7 @@ type Call =
   | GenericCall<'binaryauthorization', WithVerb<'platforms.policies' | 'policy'>>
   | GenericCall<'cloudbilling', WithVerb<'billingAccounts' | 'billingInfo' | 'services' | 'skuGroups' | 'skuGroups.skus' | 'skus'>>
   | GenericCall<'cloudidentity', WithVerb<'allowlistedDomains' | 'customers.userinvitations' | 'devices' | 'devices.deviceUsers' | 'devices.deviceUsers.clientStates' | 'groups.securitySettings' | 'inboundOidcSsoProfiles' | 'inboundSamlSsoProfiles' | 'inboundSamlSsoProfiles.idpCredentials' | 'inboundSsoAssignments' | 'policies'>>
-  | GenericCall<'cloudkms', WithVerb<'autokeyConfig' | 'kajPolicyConfig' | 'ekmConfig' | 'ekmConnections' | 'keyHandles' | 'keyRings.cryptoKeys.cryptoKeyVersions' | 'keyRings.importJobs' | 'retiredResources' | 'singleTenantHsmInstances' | 'singleTenantHsmInstances.proposals'>>
+  | GenericCall<'cloudkms', WithVerb<'autokeyConfig' | 'kajPolicyConfig' | 'ekmConfig' | 'ekmConnections' | 'keyHandles' | 'keyRings.importJobs' | 'retiredResources' | 'singleTenantHsmInstances' | 'singleTenantHsmInstances.proposals'>>
   | GenericCall<'cloudquotas', WithVerb<'quotaAdjusterSettings' | 'services.quotaInfos'>>
   | GenericCall<'cloudresourcemanager', WithVerb<'boundaries' | 'boundaryConfig' | 'capabilities' | 'capabilityConfigs' | 'effectiveTagBindingCollections' | 'tagBindingCollections' | 'organizations' | 'tagValues.tagHolds' | 'v2.folders' | 'v2'> | 'folders.describe' | 'projects.list'>
   | GenericCall<'cloudscheduler', WithVerb<'cmekConfig'>>
@@ -2596,7 +2604,7 @@ type Call =
   | GenericCall<'servicenetworking', WithVerb<'services.networks' | 'services.networks.dnsZones' | 'services.networks.peeredDnsDomains'>>
   | GenericCall<'serviceusage', WithVerb<'services' | 'services.consumerQuotaMetrics' | 'services.consumerQuotaMetrics.limits' | 'services.consumerQuotaMetrics.limits.adminOverrides' | 'services.consumerQuotaMetrics.limits.consumerOverrides'>>
   | GenericCall<'spanner', WithVerb<'instanceConfigs' | 'instances.backups' | 'instances.databases.backupSchedules' | 'instances.databases.sessions' | 'instances.instancePartitions'>>
-  | GenericCall<'sqladmin', WithVerb<'backups' | 'instances.backupRuns' | 'instances.sslCerts' | 'blueGreenDeployments'>>
+  | GenericCall<'sqladmin', WithVerb<'backups' | 'instances.backupRuns' | 'blueGreenDeployments'>>
   | GenericCall<'storage', WithVerb<'buckets.acl' | 'buckets.anywhereCaches' | 'buckets.defaultObjectAcl' | 'buckets.folders' | 'buckets.managedFolders' | 'buckets.notificationConfigs' | 'buckets.objects.acl' | 'buckets.rapidCaches'>>
   | GenericCall<'tpu', WithVerb<'acceleratorTypes' | 'queuedResources' | 'runtimeVersions' | 'tensorflowVersions'>>
   | OtherServiceCall
@@ -3059,6 +3067,18 @@ interface GoogleCloudkmsKeyRingsCryptoKeysListCall {
   service?: Service<'cloudkms'>;
 }
 
+interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsEnsureCall {
+  action: 'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.ensure' | 'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.delete' | 'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.describe' | 'keyRings.cryptoKeys.cryptoKeyVersions.ensure' | 'keyRings.cryptoKeys.cryptoKeyVersions.delete' | 'keyRings.cryptoKeys.cryptoKeyVersions.describe';
+  input?: GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersions | Open;
+  service?: Service<'cloudkms'>;
+}
+
+interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListCall {
+  action: 'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.list' | 'keyRings.cryptoKeys.cryptoKeyVersions.list';
+  input?: GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListInput | Open;
+  service?: Service<'cloudkms'>;
+}
+
 interface GoogleCloudquotasQuotaPreferencesEnsureCall {
   action: 'google.cloudquotas.quotaPreferences.ensure' | 'google.cloudquotas.quotaPreferences.delete' | 'google.cloudquotas.quotaPreferences.describe' | 'quotaPreferences.ensure' | 'quotaPreferences.delete' | 'quotaPreferences.describe';
   input?: GoogleCloudquotasQuotaPreferences | Open;
@@ -3404,6 +3424,30 @@ interface GoogleComputeRoutersEnsureCall {
 interface GoogleComputeRoutersListCall {
   action: 'google.compute.routers.list' | 'routers.list';
   input?: GoogleComputeRoutersListInput | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeRoutersBgpPeersEnsureCall {
+  action: 'google.compute.routers.bgpPeers.ensure' | 'google.compute.routers.bgpPeers.delete' | 'google.compute.routers.bgpPeers.describe' | 'routers.bgpPeers.ensure' | 'routers.bgpPeers.delete' | 'routers.bgpPeers.describe';
+  input?: GoogleComputeRoutersBgpPeers | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeRoutersBgpPeersListCall {
+  action: 'google.compute.routers.bgpPeers.list' | 'routers.bgpPeers.list';
+  input?: GoogleComputeRoutersBgpPeersListInput | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeRoutersInterfacesEnsureCall {
+  action: 'google.compute.routers.interfaces.ensure' | 'google.compute.routers.interfaces.delete' | 'google.compute.routers.interfaces.describe' | 'routers.interfaces.ensure' | 'routers.interfaces.delete' | 'routers.interfaces.describe';
+  input?: GoogleComputeRoutersInterfaces | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeRoutersInterfacesListCall {
+  action: 'google.compute.routers.interfaces.list' | 'routers.interfaces.list';
+  input?: GoogleComputeRoutersInterfacesListInput | Open;
   service?: Service<'compute'>;
 }
 
@@ -4088,6 +4132,18 @@ interface GoogleSqladminInstancesDatabasesEnsureCall {
 interface GoogleSqladminInstancesDatabasesListCall {
   action: 'google.sqladmin.instances.databases.list' | 'instances.databases.list';
   input?: GoogleSqladminInstancesDatabasesListInput | Open;
+  service?: Service<'sqladmin'>;
+}
+
+interface GoogleSqladminInstancesSslCertsEnsureCall {
+  action: 'google.sqladmin.instances.sslCerts.ensure' | 'google.sqladmin.instances.sslCerts.delete' | 'google.sqladmin.instances.sslCerts.describe' | 'instances.sslCerts.ensure' | 'instances.sslCerts.delete' | 'instances.sslCerts.describe';
+  input?: GoogleSqladminInstancesSslCerts | Open;
+  service?: Service<'sqladmin'>;
+}
+
+interface GoogleSqladminInstancesSslCertsListCall {
+  action: 'google.sqladmin.instances.sslCerts.list' | 'instances.sslCerts.list';
+  input?: GoogleSqladminInstancesSslCertsListInput | Open;
   service?: Service<'sqladmin'>;
 }
 
@@ -5997,6 +6053,18 @@ interface GoogleCloudkmsKeyRingsCryptoKeysListInput {
   parent?: Scalar;
 }
 
+interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersions {
+  name?: Scalar;
+  parent?: Scalar;
+  externalProtectionLevelOptions?: CloudkmsV1ExternalProtectionLevelOptions | Open;
+  state?: 'PENDING_GENERATION' | 'ENABLED' | 'DISABLED' | 'DESTROYED' | 'DESTROY_SCHEDULED' | 'PENDING_IMPORT' | 'IMPORT_FAILED' | 'GENERATION_FAILED' | 'PENDING_EXTERNAL_DESTRUCTION' | 'EXTERNAL_DESTRUCTION_FAILED' | Unspecified | Open;
+  trustedWrappingEnabled?: Flag;
+}
+
+interface GoogleCloudkmsKeyRingsCryptoKeysCryptoKeyVersionsListInput {
+  parent?: Scalar;
+}
+
 interface GoogleCloudquotasQuotaPreferences {
   name?: Scalar;
   contactEmail?: Scalar;
@@ -6678,6 +6746,59 @@ interface GoogleComputeRouters {
 }
 
 interface GoogleComputeRoutersListInput {
+  parent?: Scalar;
+}
+
+interface GoogleComputeRoutersBgpPeers {
+  name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  router?: Scalar;
+  advertiseMode?: 'CUSTOM' | 'DEFAULT' | Open;
+  advertisedGroups?: List<'ALL_SUBNETS'>;
+  advertisedIpRanges?: List<ComputeV1RouterAdvertisedIpRange>;
+  advertisedRoutePriority?: Numeric;
+  bfd?: ComputeV1RouterBgpPeerBfd | Open;
+  customLearnedIpRanges?: List<ComputeV1RouterBgpPeerCustomLearnedIpRange>;
+  customLearnedRoutePriority?: Numeric;
+  enable?: 'FALSE' | 'TRUE' | Open;
+  enableIpv4?: Flag;
+  enableIpv6?: Flag;
+  exportPolicies?: List<Scalar>;
+  importPolicies?: List<Scalar>;
+  interfaceName?: Scalar;
+  ipAddress?: Scalar;
+  ipv4NexthopAddress?: Scalar;
+  ipv6NexthopAddress?: Scalar;
+  md5AuthenticationKeyName?: Scalar;
+  peerAsn?: Numeric;
+  peerIpAddress?: Scalar;
+  peerIpv4NexthopAddress?: Scalar;
+  peerIpv6NexthopAddress?: Scalar;
+  routerApplianceInstance?: Scalar;
+  parent?: Scalar;
+}
+
+interface GoogleComputeRoutersBgpPeersListInput {
+  parent?: Scalar;
+}
+
+interface GoogleComputeRoutersInterfaces {
+  name?: Scalar;
+  project?: Scalar;
+  region?: Scalar;
+  router?: Scalar;
+  ipRange?: Scalar;
+  ipVersion?: 'IPV4' | 'IPV6' | Open;
+  linkedInterconnectAttachment?: Scalar;
+  linkedVpnTunnel?: Scalar;
+  privateIpAddress?: Scalar;
+  redundantInterface?: Scalar;
+  subnetwork?: Scalar;
+  parent?: Scalar;
+}
+
+interface GoogleComputeRoutersInterfacesListInput {
   parent?: Scalar;
 }
 
@@ -7943,6 +8064,24 @@ interface GoogleSqladminInstancesDatabases {
 }
 
 interface GoogleSqladminInstancesDatabasesListInput {
+  parent?: Scalar;
+}
+
+interface GoogleSqladminInstancesSslCerts {
+  name?: Scalar;
+  parent?: Scalar;
+  cert?: Scalar;
+  certSerialNumber?: Scalar;
+  commonName?: Scalar;
+  createTime?: string | null;
+  expirationTime?: string | null;
+  instance?: Scalar;
+  kind?: Scalar;
+  selfLink?: Scalar;
+  sha1Fingerprint?: Scalar;
+}
+
+interface GoogleSqladminInstancesSslCertsListInput {
   parent?: Scalar;
 }
 
@@ -9678,6 +9817,12 @@ interface CloudkmsV1CryptoKeyVersionTemplate {
   protectionLevel?: 'SOFTWARE' | 'HSM' | 'EXTERNAL' | 'EXTERNAL_VPC' | 'HSM_SINGLE_TENANT' | Unspecified | Open;
 }
 
+interface CloudkmsV1ExternalProtectionLevelOptions {
+  ekmConnectionBackendOverride?: Scalar;
+  ekmConnectionKeyPath?: Scalar;
+  externalKeyUri?: Scalar;
+}
+
 interface CloudquotasV1QuotaConfig {
   annotations?: Mapping<Scalar> | Open;
   /** Required. */
@@ -10513,6 +10658,22 @@ interface ComputeV1RouterNat {
 
 interface ComputeV1RouterParams {
   resourceManagerTags?: Mapping<Scalar> | Open;
+}
+
+interface ComputeV1RouterAdvertisedIpRange {
+  description?: Scalar;
+  range?: Scalar;
+}
+
+interface ComputeV1RouterBgpPeerBfd {
+  minReceiveInterval?: Numeric;
+  minTransmitInterval?: Numeric;
+  multiplier?: Numeric;
+  sessionInitializationMode?: 'ACTIVE' | 'DISABLED' | 'PASSIVE' | Open;
+}
+
+interface ComputeV1RouterBgpPeerCustomLearnedIpRange {
+  range?: Scalar;
 }
 
 interface ComputeV1RouterNatLogConfig {
@@ -13184,22 +13345,6 @@ interface ComputeV1InterconnectMacsecPreSharedKey {
   /** Required. */
   name?: Scalar;
   startTime?: Scalar;
-}
-
-interface ComputeV1RouterAdvertisedIpRange {
-  description?: Scalar;
-  range?: Scalar;
-}
-
-interface ComputeV1RouterBgpPeerBfd {
-  minReceiveInterval?: Numeric;
-  minTransmitInterval?: Numeric;
-  multiplier?: Numeric;
-  sessionInitializationMode?: 'ACTIVE' | 'DISABLED' | 'PASSIVE' | Open;
-}
-
-interface ComputeV1RouterBgpPeerCustomLearnedIpRange {
-  range?: Scalar;
 }
 
 interface ComputeV1RouterNatRuleAction {

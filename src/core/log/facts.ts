@@ -101,6 +101,10 @@ export type FieldMemory = {
   readonly open_changes?: readonly OpenChange[];
   /** Set from the create of a new key until its secret is stored and the step's older keys are deleted. */
   readonly keys?: KeyMemory;
+  /** The step's earlier revisions, where each new one makes a version. Releases up to 0.5.0 did not write this key. */
+  readonly revisions?: readonly string[];
+  /** Set while such a version is being made: the number of the newest version before it. */
+  readonly last_version?: number;
 };
 
 /** A declared empty value that the cloud has, and whether its responses show it. */

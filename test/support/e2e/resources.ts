@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import type { Ended } from '../cli-process.ts';
 import { type Cloud, expectExit, ORG, openCloudInside } from './cloud.ts';
 import type { Step } from './playbooks.ts';
 
@@ -29,4 +30,12 @@ export async function applySteps(cloud: Cloud, steps: readonly Step[], defaults 
   const changing = (await cloud.plan()).plan.steps.filter(({ change }) => change !== 'none' && change !== 'read');
   expect(changing.map(({ address, diff }) => ({ address, diff }))).toEqual([]);
   return { plan: planned.plan, writes };
+}
+
+/** Plans the destroy of the playbook, and confirms it. */
+export async function destroyAll(cloud: Cloud, ...flags: readonly string[]): Promise<Ended> {
+  const destroy = ['destroy', 'playbook.yaml', '--format', 'json', ...flags];
+  const planned = await cloud.run(destroy);
+  expectExit(planned, 0);
+  return cloud.run([...destroy, '--confirm', JSON.parse(planned.stdout).digest]);
 }

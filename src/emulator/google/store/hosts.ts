@@ -6,6 +6,7 @@ import { BIGQUERY } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { CLOUD_BUILD } from './services/cloudbuild.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
+import { CLOUD_KMS } from './services/cloudkms.ts';
 import { COMPUTE } from './services/compute.ts';
 import { GKE } from './services/container.ts';
 import { DNS } from './services/dns.ts';
@@ -124,15 +125,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       budgets: { guard: 'etag', defaults: () => ({ budgetFilter: { creditTypesTreatment: 'INCLUDE_ALL_CREDITS' } }) },
     },
   },
-  cloudkms: {
-    keepsZeros: [],
-    operations: 'd',
-    collections: {
-      keyRings: {},
-      keyHandles: LONG,
-      cryptoKeys: { defaults: () => ({ destroyScheduledDuration: '2592000s' }) },
-    },
-  },
+  cloudkms: CLOUD_KMS,
   essentialcontacts: { collections: { contacts: NUMBER } },
   orgpolicy: {
     ...NUMBER,

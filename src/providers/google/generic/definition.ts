@@ -45,7 +45,8 @@ export class GenericKinds {
       const built = /^\w+\.\w/.test(name) && api.collections().length > 0 ? define(api, this.#book) : null;
       const ofKey = built && asKey(built, api.rules, (desired) => resourceOf(api, desired));
       const ofUnique = built && api.rules.naming.uniqueBy && takingLogicalIds(built);
-      this.#built.set(name, built && { ...built, ...ofKey, ...ofUnique, ...api.rules.extend?.(built) });
+      const whole = built && { ...built, ...ofKey, ...ofUnique };
+      this.#built.set(name, whole && { ...whole, ...api.rules.extend?.(whole) });
     }
     return this.#built.get(name) ?? null;
   }

@@ -12,7 +12,7 @@ import { withPathsAsReferences } from '../definition/folder-paths.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
 import { parseStep, shortInputs, type Verb, type Written, writtenAs } from './input/parse.ts';
-import { type ApiKind, type Collection, isFoundByFact, mayOmitName } from './model/collections.ts';
+import { type ApiKind, type Collection, mayOmitName } from './model/collections.ts';
 import { Field } from './model/field.ts';
 import { getRequest, listMember, listRequest } from './model/requests.ts';
 import { REVISION, type Resource } from './model/resource.ts';
@@ -131,7 +131,7 @@ function inputsOf(api: ApiKind, verb: Verb): InputField[] {
 }
 
 async function describe(resource: Resource, reads: Reads): Promise<Answer<JsonObject>> {
-  if (resource.name === '' && isFoundByFact(resource.collection))
+  if (resource.name === '' && resource.isFoundByFact)
     return {
       kind: 'failed',
       status: null,

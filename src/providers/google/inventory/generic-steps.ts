@@ -27,7 +27,7 @@ import { parseStep, writtenAs } from '../generic/input/parse.ts';
 import { mayOmitName } from '../generic/model/collections.ts';
 import type { Field } from '../generic/model/field.ts';
 import { filtered } from '../generic/model/requests.ts';
-import { Resource } from '../generic/model/resource.ts';
+import { isMadeByRevision, Resource } from '../generic/model/resource.ts';
 import { withoutSecrets } from '../generic/secrets/live-secrets.ts';
 import { hasPolicy, policyResource, readPolicy } from '../iam/requests.ts';
 import { idOf } from '../names.ts';
@@ -139,6 +139,7 @@ export function withoutName(
 ): JsonObject | null {
   if (
     !mayOmitName(collection) ||
+    isMadeByRevision(collection.rules) ||
     (collection.create?.carries !== undefined && collection.rules.naming.foundBy === undefined)
   )
     return null;

@@ -1,7 +1,17 @@
 import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
 import { refusal } from '../fields.ts';
 import { linkTo } from '../operations.ts';
-import { type Habits, type Host, idOf, isStrict, ownerNumber, type StoreRequest, storedBelow } from '../request.ts';
+import {
+  about,
+  type Habits,
+  type Host,
+  idOf,
+  isStrict,
+  ownerNumber,
+  type StoreRequest,
+  storedBelow,
+} from '../request.ts';
+import { remove } from '../resources.ts';
 
 const BASIC_ROLES = {
   'roles/bigquery.dataOwner': 'OWNER',
@@ -98,6 +108,10 @@ const TABLES: Habits = {
 
 export const BIGQUERY: Host = {
   names: 'none',
+  intercept: (request) => {
+    const job = /^(.+\/jobs\/[^/]+)\/delete$/.exec(request.name)?.[1];
+    return job !== undefined && request.method === 'DELETE' ? remove(about(request, job)) : undefined;
+  },
   id: (resource, { collection }) => {
     const noun = collection.slice(0, -1);
     return stringAt(objectAt(resource, `${noun}Reference`) ?? {}, `${noun}Id`);

@@ -76,7 +76,9 @@ export function refuseInUse(live: JsonObject, request: StoreRequest): void {
   const uses = ({ selfLink: _self, instanceGroup: _own, peerings: _peers, ...other }: JsonObject) => {
     if (!isStrict(request)) return Object.values(other).includes(link);
     const hasAddress = live['address'] !== undefined && other['IPAddress'] === live['address'];
-    return hasAddress || JSON.stringify(other).includes(`"${link}"`);
+    // A router's interface does not keep its tunnel or attachment.
+    const uncounted = (key: string, value: Json) => (/^linked(VpnTunnel|Interconnect)/.test(key) ? null : value);
+    return hasAddress || JSON.stringify(other, uncounted).includes(`"${link}"`);
   };
   const user = storedBelow(request, '').find(([name, other]) => name !== request.name && uses(other));
   if (user === undefined) return;

@@ -8,6 +8,7 @@ import { familyImage, PLACES, publicImage } from './compute-catalog.ts';
 import { refuseInUse, respelled, setLabels } from './compute-common.ts';
 import { MACHINE_KINDS } from './compute-machines.ts';
 import { COMPUTE_PROJECTS } from './compute-projects.ts';
+import { ROUTERS } from './compute-routers.ts';
 import { refuseWithDnsPolicy } from './dns.ts';
 
 /** The three methods that add, change and remove one element of a list field. */
@@ -130,6 +131,7 @@ export const COMPUTE: Host = {
       },
     },
     projects: COMPUTE_PROJECTS,
+    routers: ROUTERS,
     routes: { defaults: () => ({ priority: 1000 }) },
     subnetworks: {
       fixed: ['network'],

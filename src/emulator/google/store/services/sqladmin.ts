@@ -18,6 +18,7 @@ import {
   storeKey,
 } from '../request.ts';
 import { remove, saveNew, update } from '../resources.ts';
+import { CLIENT_CERTIFICATES, serverCaCert } from './sqladmin-certificates.ts';
 
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
 
@@ -76,6 +77,7 @@ const INSTANCES: Habits = {
     project: idOf(request, 'projects'),
     state: 'RUNNABLE',
     backendType: 'SECOND_GEN',
+    serverCaCert: serverCaCert(request),
     connectionName: `${idOf(request, 'projects')}:${region}:${request.id}`,
     serviceAccountEmailAddress: `p${ownerNumber(request.world, request.name)}-sql@gcp-sa-cloud-sql.iam.gserviceaccount.com`,
     selfLink: linkTo(request, request.name),
@@ -180,5 +182,5 @@ export const CLOUD_SQL: Host = {
         'operationInProgress',
       ),
   },
-  collections: { instances: INSTANCES, databases: DATABASES, users: USERS },
+  collections: { instances: INSTANCES, databases: DATABASES, users: USERS, sslCerts: CLIENT_CERTIFICATES },
 };

@@ -18,7 +18,7 @@ import { type ApiKind, type Collection, mayOmitName } from '../model/collections
 import { Field } from '../model/field.ts';
 import type { Rules } from '../model/refine.ts';
 import { carriedName } from '../model/requests.ts';
-import { MODIFIER, Resource } from '../model/resource.ts';
+import { isMadeByRevision, MODIFIER, Resource } from '../model/resource.ts';
 import { Validator } from './validate.ts';
 
 export type Verb = 'ensure' | 'delete' | 'describe' | 'list';
@@ -194,6 +194,10 @@ function locate(kind: ApiKind, verb: Verb, written: ValueObject, validator: Vali
     return refuse('WILDCARD', [key], `${given()} has a wildcard, and a step changes exactly one resource.`);
 
   if (!lacksFieldsToFind(resource, verb)) return resource;
+  if (isMadeByRevision(resource.rules)) {
+    const hint = 'write revision: 1 beside "input" to make one, or the "name" of one that exists';
+    return validator.report('MISSING_KEY', [], 'Google numbers these resources, so the step needs a "revision".', hint);
+  }
   const needed =
     resource.rules.naming.foundBy?.join(', ') ?? 'displayName, or the other fields that tell it from its siblings';
   const detail = 'Google gives this resource its name, so infra finds it by its fields.';

@@ -72,7 +72,7 @@ function withNextWrite(resource: Resource, target: Target, seen: PresentObservat
   const oldKeys = needsNewKey ? namesOf(live) : older;
   const rotation = oldKeys.length === 0 ? undefined : { makesKey: needsNewKey, oldKeys };
   if (!needsNewKey) return { ...shown, rotation, warnings: [...seen.warnings, ...keysThatGo(older, false, own)] };
-  const uncreatable = whyNotCreatable(resource);
+  const uncreatable = whyNotCreatable(resource, alike);
   if (uncreatable !== undefined) return { ...shown, blockers: [uncreatable] };
   const warnings = [...seen.warnings, ...keysThatGo(namesOf(live), true, own)];
   return { ...shown, rotation, warnings, blockers: [], issuing: intentOf(namesOf(live), [...alike, ...live]) };
@@ -83,11 +83,17 @@ function intentOf(older: readonly string[], existing: readonly Live[]): KeyMemor
 }
 
 function absent(resource: Resource, existing: readonly Live[]): Observation {
-  const uncreatable = whyNotCreatable(resource);
+  const uncreatable = whyNotCreatable(resource, existing);
   return { kind: 'absent', issuing: intentOf([], existing), ...(uncreatable && { uncreatable }) };
 }
 
-function whyNotCreatable(resource: Resource): Diagnostic | undefined {
+function whyNotCreatable(resource: Resource, [namesake]: readonly Live[]): Diagnostic | undefined {
+  const { uniqueField } = resource.rules.secrets.issued ?? {};
+  if (uniqueField !== undefined && namesake !== undefined) {
+    const detail = `The step has to make a new key, but ${namesake.name} has its ${uniqueField}, and Google refuses a second one.`;
+    const hint = `Give the step another "${uniqueField}" with each new "revision". Its old key goes once the new one is stored.`;
+    return diagnostic('ALREADY_EXISTS', detail, { hint });
+  }
   const values = unlikeNew(resource, resource.fields).map(([field, value]) => `${field}: ${value}`);
   if (values.length === 0) return undefined;
   const hint = 'Declare that, or leave the field out until the key exists.';

@@ -1,7 +1,8 @@
 import { staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { valueAt } from '../../../../core/paths.ts';
 import { Secret } from '../../../../core/secrets/secret.ts';
-import { jsonEquals, mapAt, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { jsonEquals, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { isTimeUp } from '../../../../http/client.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writer, Writing } from '../../definition/define-resource.ts';
@@ -9,6 +10,7 @@ import { LOOKS_MS, looksWithin } from '../../reads/observing.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { OperationReader } from '../../transport/operations.ts';
 import { sendPastCollisions } from '../../writes/busy.ts';
+import { operationReader } from '../../writes/operation-reader.ts';
 import { done, failed, uncertain, unfinished } from '../../writes/results.ts';
 import { freshReads, sleep } from '../../writes/writing.ts';
 import { compareLive } from '../merge/comparison.ts';
@@ -47,13 +49,12 @@ async function issue(resource: Resource, issued: IssuedSecret, { operation, writ
   const sent = await sendPastCollisions(writing, operation, request, { repeatability: 'once', read: answeredAtOnce });
   if (sent.kind !== 'ok') return unfinished(operation, sent);
   const answer = sent.body ?? {};
-  const body = omit(objectOf(issued.resourceIn === undefined ? answer : mapAt(answer, issued.resourceIn)), [
-    issued.field,
-  ]);
+  const partAt = (path: string | undefined) => (path === undefined ? answer : objectOf(valueAt(answer, path)));
+  const body = omit(partAt(issued.resourceIn), [issued.field]);
   const id = resource.name || nameOfKey(resource, body);
   if (id === '')
     return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', "Google's answer does not name the new key."));
-  const secret = textAt(answer, issued.field);
+  const secret = textAt(partAt(issued.secretIn), issued.field);
   return {
     kind: 'done',
     id,
@@ -111,6 +112,7 @@ async function awaitKey(resource: Resource, id: string, { operation, writing }: 
 /** Null once all are gone. */
 async function deleteKeys(resource: Resource, ids: readonly string[], write: KeyWrite): Promise<WriteResult | null> {
   const { operation, writing } = write;
+  const readDelete = resource.collection.delete?.operation === true ? operationReader(resource) : answeredAtOnce;
   for (const id of ids) {
     const read = await readKey(resource, id, freshReads(writing));
     if (read.kind === 'failed') return failed(operation, read.why);
@@ -119,7 +121,7 @@ async function deleteKeys(resource: Resource, ids: readonly string[], write: Key
     const requests: ApiRequest[] = [deactivation(resource, key) ?? [], deleteWrite(resource).build(key)].flat();
     for (const request of requests) {
       const renew = async () => (await whyNotDeleted(resource, key, writing)) ?? request;
-      const sent = await sendPastCollisions(writing, operation, request, { read: answeredAtOnce, renew });
+      const sent = await sendPastCollisions(writing, operation, request, { read: readDelete, renew });
       if (sent.kind === 'ok') continue;
       const now = await readKey(resource, id, freshReads(writing));
       if (now.kind === 'failed' || now.value !== null) return unfinished(operation, sent);

@@ -104,6 +104,7 @@ function withFacts(collection: Omit<Collection, 'facts'>): Collection {
   const further = Object.values(methods).map(({ suffix, verb }) => [suffix, { verb }]);
   return {
     ...collection,
+    ...(rules.deletion.method && { delete: rules.deletion.method }),
     facts,
     own: { ...Object.fromEntries(further), ...own },
     rules: { ...(lock && { lock }), ...rules, compare: { ...rules.compare, notReturned } },

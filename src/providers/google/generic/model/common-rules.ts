@@ -1,6 +1,7 @@
-import type { Json, JsonObject, Value } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, objectOf, type Value } from '../../../../core/values/value.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
-import type { Same } from './refine.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import type { Completion, Same } from './refine.ts';
 
 // Rules that the refinements of several services use.
 
@@ -81,4 +82,18 @@ export function warnIfShort(value: Value | undefined, path: readonly string[], p
   if (typeof value !== 'string' || !/^[a-z][\w.-]*$/.test(value)) return [];
   const detail = `"${value}" is a short name of Terraform and gcloud. It is sent as it is, and Google may refuse it.`;
   return [formatProblem(path, { detail, hint: `Write ${prefix}/${value}`, isDoubt: true })];
+}
+
+/** Completes a request's body by the top-level fields that `implied` finds. A field that is sent already stays. */
+export function withFields(implied: (body: JsonObject, desired: JsonObject) => JsonObject | false): Completion {
+  return (request, desired) => {
+    const body = objectOf(request.body);
+    return { ...request, body: { ...implied(body, desired), ...body } };
+  };
+}
+
+/** Completes an update by rewriting the paths of its mask. */
+export function withMask(request: ApiRequest, edit: (paths: readonly string[]) => readonly string[]): ApiRequest {
+  const updateMask = [...new Set(edit(String(request.query?.['updateMask']).split(',')))].join(',');
+  return { ...request, query: { ...request.query, updateMask } };
 }

@@ -4,12 +4,16 @@ import type { JsonObject } from '../../../../core/values/value.ts';
 export interface IssuedSecret {
   /** The secret's member in the create's answer, and in `steps.<step>.resource`. */
   readonly field: string;
-  /** The member of that answer that has the resource. Default: the answer is the resource. */
+  /** The path of the object that has `field` in that answer. Default: the answer itself. */
+  readonly secretIn?: string;
+  /** The path in that answer that has the resource. Default: the answer is the resource. */
   readonly resourceIn?: string;
   /** The field with a key's id, for a key without `name`. */
   readonly idField?: string;
   /** The field with the time of the create, for a key that Google names. */
   readonly createdAt?: string;
+  /** The one field that a step declares, if Google refuses a second key with its value. */
+  readonly uniqueField?: string;
   /** The time that a new key may need before it works. An old key is deleted only after that. */
   readonly worksAfterMs?: number;
   /** The defaults of the fields that no read answers. */

@@ -8,6 +8,7 @@ import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
 import type { Answer } from '../../reads/reads.ts';
+import type { Method } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor } from './calls.ts';
 import type { IssuedSecret } from './issued-secret.ts';
@@ -57,6 +58,7 @@ interface NamingRules {
   /**
    * The values that identify it, if its URN has others that can change. A resource keeps its first URN. Without
    * `foundBy`, they also find it. Their case does not count, and only the first one must be declared.
+   * With `@revision`, each revision of a step is a resource of its own, which only the log finds.
    */
   readonly uniqueBy?: Paths;
   /** The name under which Google may keep a resource that was created as `name`, and how to recognise it there. */
@@ -80,6 +82,8 @@ interface NamingRules {
     readonly key: string;
     /** The element's type in the API table. */
     readonly type: string;
+    /** The holder's other fields, as the patch that deletes the element has to leave them. */
+    readonly afterDelete?: (element: JsonObject, holder: JsonObject) => JsonObject;
     readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
   };
 }
@@ -238,6 +242,9 @@ interface CopyRules {
   readonly isFinal?: true;
 }
 
+/** Takes a request as the declared fields make it, and the step's desired value. */
+export type Completion = (request: ApiRequest, desired: JsonObject) => ApiRequest;
+
 /** Additions to every request. */
 interface RequestRules {
   /** Fields that a create sends unless the step declares them. */
@@ -250,10 +257,18 @@ interface RequestRules {
   readonly rewrite?: (request: ApiRequest, desired: JsonObject) => ApiRequest;
   /** Puts declared values into the form that Google reads them in. Facts and digests keep them as declared. */
   readonly encode?: ((body: Json) => Json) | undefined;
+  /** Adds what Google needs, and what follows from the declared fields. Facts and digests have only those. */
+  readonly complete?:
+    | Readonly<Partial<Record<'get' | 'list' | 'create' | 'update' | 'delete', Completion>>>
+    | undefined;
 }
 
-/** The requests that many creates of the kind can do without. A kind in doubt has neither rule. */
+/** What a create takes, and the requests that many creates can do without. A kind in doubt does without none. */
 interface CreateRules {
+  /** Why Google would refuse to create the declared resource. One that exists is not asked about. */
+  readonly refusal?: (fields: JsonObject, name: string) => { detail: string; hint: string } | null;
+  /** The top-level fields that Google refuses in the create of this resource. An update sets them afterwards. */
+  readonly setsLater?: (fields: JsonObject) => Paths;
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
    * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.
@@ -290,6 +305,8 @@ interface UpdateRules {
 
 /** The effects of a delete. */
 interface DeletionRules {
+  /** Its delete, where the API table has none. */
+  readonly method?: Method;
   /** A delete loses data, so it is protected by default. Google's API descriptions don't mark this. */
   readonly holdsData?: boolean;
   /** It is protected by default although it holds no data, because a new one could not take its place. */

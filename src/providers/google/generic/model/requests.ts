@@ -56,12 +56,9 @@ type Content = Omit<Call, 'method' | 'verb' | 'always'>;
 
 export function standardRequest(resource: Resource, which: keyof typeof USUAL_VERBS, content: Content): ApiRequest {
   const method = resource.collection[which] ?? {};
-  return requestOf(resource, {
-    method,
-    verb: USUAL_VERBS[which],
-    always: resource.rules.requests.options?.[which],
-    ...content,
-  });
+  const { options, complete } = resource.rules.requests;
+  const request = requestOf(resource, { method, verb: USUAL_VERBS[which], always: options?.[which], ...content });
+  return complete?.[which]?.(request, displayObject(resource.desired)) ?? request;
 }
 
 function requestOf(resource: Resource, call: Call): ApiRequest {
@@ -132,13 +129,14 @@ export function filtered(values: JsonObject, schema: Field, keep: (value: Json, 
 }
 
 /** The top-level fields that a create does not take, and that an update sets after it. */
-export function setAfterCreate({ collection, fields, schema }: Resource): string[] {
+export function setAfterCreate({ collection, fields, schema, rules }: Resource): string[] {
   const { create, api, type = '' } = collection;
   const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
   // A declared field that is marked as output only is one that the create takes in spite of the mark.
   const isTaken = (key: string) =>
     (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly;
-  return Object.keys(fields).filter((key) => !isTaken(key));
+  const refused = rules.create.setsLater?.(fields) ?? [];
+  return Object.keys(fields).filter((key) => !isTaken(key) || refused.includes(key));
 }
 
 export function createWrite(resource: Resource): Write {
@@ -195,7 +193,7 @@ export function partWrite(
   fieldsOf: (live: Live) => JsonObject,
 ): Write {
   const { collection, rules, schema, name } = resource;
-  const { list = '', key = '', calls } = rules.naming.part ?? {};
+  const { list = '', key = '', calls, afterDelete } = rules.naming.part ?? {};
   const method = collection.update ?? {};
   const id = name.slice(resource.collectionName.length + 1);
   const path = encodeName(resource.parent);
@@ -211,7 +209,8 @@ export function partWrite(
     const index = elements.findIndex((other) => String(objectOf(other)[key]) === id);
     elements.splice(index < 0 ? elements.length : index, 1, ...(change === 'delete' ? [] : [element]));
     const slots: Slots = method.mask === undefined ? [] : [[method.mask, list]];
-    const body = { [list]: elements, ...guardsOf(live.holder ?? {}) };
+    const others = change === 'delete' ? afterDelete?.(element, live.holder ?? {}) : {};
+    const body = { [list]: elements, ...others, ...guardsOf(live.holder ?? {}) };
     return requestOf(resource, { method, verb: 'PATCH', path, name, slots, body });
   };
   return { method, build };

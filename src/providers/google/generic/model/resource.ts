@@ -14,7 +14,7 @@ import {
   type ValueObject,
 } from '../../../../core/values/value.ts';
 import { idsIn, projectOf, relativeName } from '../../tables/names.ts';
-import type { ApiKind, Collection } from './collections.ts';
+import { type ApiKind, type Collection, isFoundByFact } from './collections.ts';
 import { Field } from './field.ts';
 import type { Rules } from './refine.ts';
 
@@ -23,6 +23,10 @@ export const MODIFIER = '@';
 export const REVISION = '@revision';
 
 const NATURAL_KEYS = ['displayName', 'shortName', 'title', 'email'];
+
+export function isMadeByRevision({ naming }: Rules): boolean {
+  return naming.uniqueBy?.includes(REVISION) === true;
+}
 
 /** A declared resource in its collection. Values that are not known yet appear as placeholders. */
 export class Resource {
@@ -116,9 +120,20 @@ export class Resource {
     );
   }
 
+  /** Each revision of the step is a resource of its own. */
+  get isOfRevision(): boolean {
+    return this.name === '' && REVISION in this.desired && isMadeByRevision(this.rules);
+  }
+
+  /** No list tells it from its siblings, so only the create's response and the log have its name. */
+  get isFoundByFact(): boolean {
+    return this.isOfRevision || isFoundByFact(this.collection);
+  }
+
   /** The fields that identify the resource, and make its URN. Empty if it has a name. */
   get key(): readonly string[] {
     if (this.name !== '') return [];
+    if (this.isOfRevision) return [REVISION];
     const natural = NATURAL_KEYS.find((key) => key in this.fields);
     const declared = (keys: readonly string[]) => keys.filter((key) => key in this.fields);
     if (this.rules.naming.foundBy !== undefined) return declared(this.rules.naming.foundBy);
@@ -141,6 +156,7 @@ export class Resource {
 
   /** A URN of the values that `uniqueBy` names. Null for a step with a `name`, and while a value is unknown. */
   get uniqueUrn(): string | null {
+    if (this.isOfRevision) return this.urn;
     const { service, kind, parentPattern } = this.collection;
     const needed = [...this.#uniqueFields, ...(parentPattern.includes('*') ? ['parent'] : [])];
     if (this.name !== '' || !needed.every((key) => isKnown(this.desired[key] ?? null))) return null;
@@ -158,6 +174,7 @@ export class Resource {
   }
 
   get #keyText(): string {
+    if (this.isOfRevision) return `revision-${encodeURIComponent(scalarText(display(this.desired[REVISION] ?? null)))}`;
     const values = this.key.map((key) => this.fields[key] ?? null);
     const owner = this.key.includes('parent') || this.owner === '' ? '' : `${this.owner}/`;
     const isNatural = this.rules.naming.foundBy !== undefined || NATURAL_KEYS.some((key) => key in this.fields);

@@ -13,7 +13,7 @@ import { hasDelete } from '../deletion/obstacles.ts';
 import { unbindingWarnings } from '../deletion/unbinding.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
-import { ApiKind, isFoundByFact } from '../model/collections.ts';
+import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
 import { getRequest, type Live, listMember, listRequest, ownWrite } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
@@ -64,8 +64,7 @@ export async function lookUp(
   name = resource.name,
   recordedName: string | null = null,
 ): Promise<Lookup> {
-  if (name === '' && isFoundByFact(resource.collection))
-    return recordedName ? lookUp(resource, reads, recordedName) : MISSING;
+  if (name === '' && resource.isFoundByFact) return recordedName ? lookUp(resource, reads, recordedName) : MISSING;
   if (name === '' || resource.collection.get === undefined) return findInList(resource, reads, recordedName);
   const answer = await reads.get(getRequest(resource, name));
   if (answer.kind === 'failed')
@@ -169,7 +168,7 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
 async function byLoggedId(resource: Resource, target: Target, reads: Reads): Promise<Lookup | null> {
   const { resourceId, history, recorded } = target;
   const isOfFact = history !== undefined && recorded === undefined && resourceId !== null;
-  if (!isOfFact || resource.name !== '' || isFoundByFact(resource.collection)) return null;
+  if (!isOfFact || resource.name !== '' || resource.isFoundByFact) return null;
   const listed = await listResources(resource, reads);
   const isListed = listed.kind === 'ok' && listed.value.some((body) => resource.nameOf(body) === resourceId);
   return isListed ? findInList(resource, reads, resourceId, true) : null;
@@ -236,15 +235,14 @@ function unansweredWrite({ interrupted }: Target): MergeHistory['unanswered'] {
 }
 
 /** A create was sent and its answer never recorded. No read can find that resource, and a second create would double it. */
-function isNameLost({ name, collection }: Resource, target: Target): boolean {
-  return name === '' && unansweredWrite(target) === 'create' && !target.pendingCreate && isFoundByFact(collection);
+function isNameLost({ name, isFoundByFact }: Resource, target: Target): boolean {
+  return name === '' && unansweredWrite(target) === 'create' && !target.pendingCreate && isFoundByFact;
 }
 
-function nameLost({ urn }: Resource): Diagnostic {
+function nameLost({ urn, isOfRevision }: Resource): Diagnostic {
   const hint = advice`Look for it in the console. If it exists, give the step its "name". Then: ${infra('recover', '--abandon', urn ?? SOME_URN)}`;
-  return diagnostic('OUTCOME_UNKNOWN', 'An earlier create got no answer, and Google has no list of this kind.', {
-    hint,
-  });
+  const reason = isOfRevision ? 'nothing tells its resource from the others' : 'Google has no list of this kind';
+  return diagnostic('OUTCOME_UNKNOWN', `An earlier create got no answer, and ${reason}.`, { hint });
 }
 
 export function canRestore(resource: Resource): boolean {
@@ -257,7 +255,10 @@ const RESTORED = diagnostic(
 );
 
 function absent(resource: Resource, target: Target, warnings: readonly Diagnostic[] = []): Absence {
-  const { name, collection, isSingleton } = resource;
+  const { name, collection, isSingleton, rules, fields } = resource;
+  const refusal = target.forDelete ? null : rules.create.refusal?.(fields, name);
+  if (refusal != null)
+    return { kind: 'absent', uncreatable: diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }) };
   if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
     return { kind: 'absent', warnings: [...warnings, ...writeOnlyNotes(resource)] };
   const detail = `${name} does not exist, and a create can't choose its name: Google gives it.`;

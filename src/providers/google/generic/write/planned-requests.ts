@@ -1,10 +1,11 @@
 // The requests of a change, as a plan shows and digests them.
 
 import type { ChangeContext } from '../../../../core/steps/resource.ts';
-import { objectOf } from '../../../../core/values/value.ts';
+import { objectOf, once } from '../../../../core/values/value.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
+import type { Collection } from '../model/collections.ts';
 import { createWrite, deleteWrite, setAfterCreate, type Write } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { editOfFields, editToShow, logicalEdit } from './edit.ts';
@@ -44,9 +45,14 @@ export function plannedRequests(resource: Resource, context: ChangeContext): Api
 
 function withoutEncoding(resource: Resource): Resource {
   const { collection, rules, desired } = resource;
-  if (rules.requests.encode === undefined) return resource;
-  return new Resource(
-    { ...collection, rules: { ...rules, requests: { ...rules.requests, encode: undefined } } },
-    desired,
-  );
+  const { encode, complete } = rules.requests;
+  return encode === undefined && complete === undefined ? resource : new Resource(asDeclared(collection), desired);
 }
+
+const asDeclared = once((collection: Collection): Collection => {
+  const { rules } = collection;
+  return {
+    ...collection,
+    rules: { ...rules, requests: { ...rules.requests, encode: undefined, complete: undefined } },
+  };
+});

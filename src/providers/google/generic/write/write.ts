@@ -18,7 +18,6 @@ import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { isFoundByFact } from '../model/collections.ts';
 import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
@@ -270,7 +269,7 @@ class Writer {
     if (read.kind === 'found') this.#keepAnsweredMark(answer ?? {}, read);
     if (read.kind === 'found') return this.#update(read, { rounds: 1 });
     // No later run could find this name, so it is recorded on Google's word.
-    if (given !== '' && isFoundByFact(this.#resource.collection)) return done({ id: given, resource: { name: given } });
+    if (given !== '' && this.#resource.isFoundByFact) return done({ id: given, resource: { name: given } });
     const isRenamed = given !== '' && given !== this.#reader.name;
     const hint = isRenamed ? `Google named it ${given}. Write that "name", or declare it by "parent".` : null;
     const detail = 'Google accepted the create, but a read does not show the resource.';
@@ -412,7 +411,7 @@ class Writer {
       if (now.kind === 'failed') return now.status === 403 && lost === null;
       return now.kind !== 'found' || isOtherMark(this.#operation.observation?.creationMark, now.seen.creationMark);
     };
-    if (lost !== null && !isFoundByFact(this.#resource.collection)) this.#reader.name = this.#resource.name;
+    if (lost !== null && !this.#resource.isFoundByFact) this.#reader.name = this.#resource.name;
     const now = await this.#reader.readUntil(isGone, lost === null ? LOOKS_MS : SHORT_LOOKS_MS);
     return isGone(now) ? done({ id: deleted.name }) : uncertain(this.#operation, lost ?? UNCONFIRMED);
   }

@@ -2,7 +2,7 @@ import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../.
 import { expiresAfter, keepsFor, protects } from '../../../kit/dangers.ts';
 import { admitsIf, allowsEach, guardsUntilDeleted } from '../../../kit/widening.ts';
 import { synonyms } from '../../generic/model/common-rules.ts';
-import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { type Completion, ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd } from '../../generic/model/service-rules.ts';
 import { fieldGrants } from '../../iam/field-grants.ts';
 import { authorizedIn, grantedEntries, guardingAccess, iamRole } from './dataset-access.ts';
@@ -162,8 +162,22 @@ const table = refine('bigquery.datasets.tables', {
   deletion: { holdsData: true, storesNothing: storesNoRows },
 });
 
+/** Without its location, Google finds only a job that ran in the US or the EU. */
+const inJobLocation: Completion = (request, { jobReference }) => {
+  const location = textAt(objectOf(jobReference), 'location');
+  return location === '' ? request : { ...request, query: { location, ...request.query } };
+};
+
+const job = refine('bigquery.jobs', {
+  requests: { complete: { get: inJobLocation, delete: inJobLocation } },
+  // The delete removes the record of the job, and leaves its results.
+  deletion: { method: { path: 'projects/*/jobs/*/delete', options: { location: 's' } } },
+  replacement: { reservesName: true },
+});
+
 export const refinement = [
   dataset,
+  job,
   table,
   refine('bigquery.datasets.models', { deletion: { holdsData: true } }),
   refine('bigquery.datasets.tables.rowAccessPolicies', {

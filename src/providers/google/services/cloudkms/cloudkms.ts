@@ -1,7 +1,11 @@
 import { protects } from '../../../kit/dangers.ts';
 import { rotated } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import { REVISION } from '../../generic/model/resource.ts';
 import { describeService, lettersAnd, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { withDestruction } from './destruction.ts';
+import { withFirstRotation, withNextRotation, withRevisions } from './rotation.ts';
+import { previousVersion, withNamedCreate } from './versions.ts';
 
 export const service = describeService('cloudkms', {
   product: 'Cloud KMS',
@@ -29,18 +33,26 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
     changeable: ['nextRotationTime'],
     fixed: ['purpose', 'importOnly', 'destroyScheduledDuration', 'cryptoKeyBackend', 'versionTemplate.protectionLevel'],
   },
+  requests: { complete: { create: withFirstRotation, update: withNextRotation } },
   compare: { movedByGoogle: { nextRotationTime: rotated } },
   dangers: { rotationPeriod: protects() },
-  deletion: {
-    alsoDeletes: 'access to all data that it encrypted',
-    holdsData: true,
-    refused: { contents: ['cryptoKeyVersions'] },
-  },
+  deletion: { alsoDeletes: 'access to all data that it encrypted', holdsData: true },
   replacement: { reservesName: true },
+  extend: (built) => withDestruction(withRevisions(built)),
 });
 
-export const refinement = [
-  ring,
-  key,
-  refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', { deletion: { holdsData: true } }),
-];
+const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
+  noun: 'key version',
+  naming: { uniqueBy: [REVISION] },
+  order: { uses: previousVersion },
+  deletion: { holdsData: true, yieldsToContainer: true },
+  replacement: {
+    refusal: () => ({
+      detail: 'A replacement would destroy the version, and with it access to the data that it encrypted.',
+      hint: 'Change the step\'s "revision" instead.',
+    }),
+  },
+  extend: (built) => withDestruction(withNamedCreate(built)),
+});
+
+export const refinement = [ring, key, version];

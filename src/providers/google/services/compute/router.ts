@@ -1,7 +1,17 @@
+import {
+  type Json,
+  type JsonObject,
+  listAt,
+  listOf,
+  objectOf,
+  textAt,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { unless } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { type KindRules, refine } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
+import { withOwnLists } from './router-lists.ts';
 import { usersAmong } from './users.ts';
 
 const router = refine('compute.routers', {
@@ -20,9 +30,23 @@ const router = refine('compute.routers', {
   },
   deletion: { refused: { users: usersAmong(['vpnTunnels']) } },
   replacement: { needs: ['network'] },
+  extend: withOwnLists,
 });
 
 const CHANGE = ['compute.routers.update'];
+
+/** The rules of an element of one of the router's lists. */
+function partOfRouter(list: string, type: string, afterDelete?: typeof withoutItsKey): KindRules {
+  return {
+    naming: {
+      templates: [`projects/{project}/regions/{region}/routers/{router}/${list}/{name}`, `{router}/${list}/{name}`],
+      part: { of: router.kind, list, key: 'name', type, ...(afterDelete && { afterDelete }) },
+    },
+    permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
+    lock: { per: 'routers', with: 'routers' },
+    extend: ({ traits }) => ({ traits: { ...traits, isElement: true } }),
+  };
+}
 
 const nat = refine('compute.routers.nats', {
   noun: 'NAT gateway',
@@ -34,10 +58,7 @@ const nat = refine('compute.routers.nats', {
     natIpAllocateOption: 'AUTO_ONLY',
     sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_IP_RANGES',
   },
-  naming: {
-    templates: ['projects/{project}/regions/{region}/routers/{router}/nats/{name}', '{router}/nats/{name}'],
-    part: { of: router.kind, list: 'nats', key: 'name', type: 'RouterNat' },
-  },
+  ...partOfRouter('nats', 'RouterNat'),
   changes: { knownInDepth: true, fixed: ['type', 'endpointTypes'] },
   compare: {
     // Google rounds up to a power of two.
@@ -49,8 +70,69 @@ const nat = refine('compute.routers.nats', {
       subnetworks: unless('sourceSubnetworkIpRangesToNat', 'LIST_OF_SUBNETWORKS'),
     },
   },
-  permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
+  create: { refusal: whyRuleLacksRanges },
   dangers: { 'logConfig.enable': protects() },
 });
 
-export const refinement = [router, nat];
+const routerInterface = refine('compute.routers.interfaces', {
+  noun: 'router interface',
+  example: { project: 'acme-net', region: 'europe-west1', router: 'egress', name: 'office', ipRange: '169.254.7.1/30' },
+  ...partOfRouter('interfaces', 'RouterInterface'),
+  order: {
+    references: (desired) => sibling(desired, 'interfaces', 'redundantInterface'),
+  },
+  import: { isBuiltIn: isOfAttachment },
+});
+
+const peer = refine('compute.routers.bgpPeers', {
+  noun: 'BGP peer',
+  example: {
+    project: 'acme-net',
+    region: 'europe-west1',
+    router: 'egress',
+    name: 'office',
+    interfaceName: 'office',
+    peerAsn: 64601,
+    peerIpAddress: '169.254.7.2',
+  },
+  ...partOfRouter('bgpPeers', 'RouterBgpPeer', withoutItsKey),
+  order: { references: (desired) => sibling(desired, 'interfaces', 'interfaceName') },
+  create: {
+    refusal: ({ md5AuthenticationKeyName }) =>
+      md5AuthenticationKeyName == null
+        ? null
+        : {
+            detail: 'Google takes a peer with an MD5 key only in the request that adds the key to the router.',
+            hint: "Declare this peer under bgpPeers in the router's step, beside md5AuthenticationKeys.",
+          },
+  },
+  dangers: { md5AuthenticationKeyName: protects() },
+  import: { isBuiltIn: isOfAttachment },
+});
+
+/** The name of the element of the same router that a field names. */
+function sibling(desired: ValueObject, list: string, field: string): string[] {
+  const id = textAt(desired, field);
+  return id === '' ? [] : [textAt(desired, 'name').replace(/[^/]+\/[^/]+$/, `${list}/${id}`)];
+}
+
+/** Google refuses a key that no peer uses. */
+function withoutItsKey({ md5AuthenticationKeyName: name }: JsonObject, holder: JsonObject): JsonObject {
+  const others = listOf(holder['md5AuthenticationKeys']).filter((key) => objectOf(key)['name'] !== name);
+  return name === undefined ? {} : { md5AuthenticationKeys: others };
+}
+
+/** A private NAT has no addresses but those of its rules. */
+function whyRuleLacksRanges({ type, rules }: JsonObject) {
+  const hasRanges = (rule: Json) => listAt(objectOf(objectOf(rule)['action']), 'sourceNatActiveRanges').length > 0;
+  if (type !== 'PRIVATE' || listOf(rules).every(hasRanges)) return null;
+  const hint = 'Give each rule action.sourceNatActiveRanges, a list of subnets for private NAT.';
+  return { detail: 'Google refuses a rule of a private NAT that has no ranges.', hint };
+}
+
+/** Google adds an interface and a peer for a partner's attachment, and removes them with it. */
+function isOfAttachment({ managementType }: JsonObject): boolean {
+  return managementType === 'MANAGED_BY_ATTACHMENT';
+}
+
+export const refinement = [router, nat, routerInterface, peer];

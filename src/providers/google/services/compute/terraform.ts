@@ -4,6 +4,7 @@ import { named, type TerraformRules, type TypeRule, within } from '../../definit
 import { withDisksAsCreated } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
 
+const ROUTER = 'projects/{project}/regions/{region}/routers/{router}';
 const KEY = { kms_key_self_link: 'kmsKeyName' };
 
 /** Compute types that have a `compute_region_` twin. */
@@ -104,10 +105,15 @@ export const terraform: TerraformRules = {
     },
     compute_subnetwork: { ...LOGS_BY_BLOCK, computed: ['subnetwork_id'] },
     compute_firewall: { ...LOGS_BY_BLOCK, computed: ['enable_logging'] },
-    compute_router_nat: named(
-      'compute.routers.nats',
-      'projects/{project}/regions/{region}/routers/{router}/nats/{name}',
-    ),
+    compute_router_nat: named('compute.routers.nats', `${ROUTER}/nats/{name}`),
+    compute_router_interface: named('compute.routers.interfaces', `${ROUTER}/interfaces/{name}`, {
+      rename: { vpn_tunnel: 'linkedVpnTunnel', interconnect_attachment: 'linkedInterconnectAttachment' },
+    }),
+    compute_router_peer: named('compute.routers.bgpPeers', `${ROUTER}/bgpPeers/{name}`, {
+      rename: { interface: 'interfaceName' },
+      computed: ['management_type', 'is_advertised_route_priority_set', 'is_custom_learned_priority_set'],
+      reshape: { '': withPeerSwitches },
+    }),
     compute_network_peering: named('compute.networks.peerings', '{network}/peerings/{name}', {
       rename: { peer_network: 'network' },
     }),
@@ -143,6 +149,8 @@ export const terraform: TerraformRules = {
     [/^compute.instances:machineType$/, '{scope}/machineTypes'],
     [/^compute.*:sourceSnapshot$/, 'global/snapshots'],
     [/^compute.*:resourcePolicies$/, '{region}/resourcePolicies'],
+    [/^compute.*:linkedVpnTunnel$/, '{region}/vpnTunnels'],
+    [/^compute.*:linkedInterconnectAttachment$/, '{region}/interconnectAttachments'],
     [/^compute.*:router$/, '{region}/routers'],
     [/^compute.*:(natIps|drainNatIps)$/, '{region}/addresses'],
     [/^compute.*:nextHopGateway$/, 'global/gateways'],
@@ -235,6 +243,17 @@ function withInterfaces(tunnel: Block): Block {
   const gateways = ['vpn_gateway', 'peer_external_gateway'].filter((key) => !isEmpty(tunnel[key]));
   const firsts = gateways.map((key) => `${key}_interface`).filter((key) => tunnel[key] === 0);
   return { ...tunnel, ...Object.fromEntries(firsts.map((key) => [key, '0'])) };
+}
+
+/** Google takes `enable` as a word. A priority of 0 is meant only beside its switch. */
+function withPeerSwitches(block: Block): Block {
+  const { zero_advertised_route_priority: advertised, zero_custom_learned_route_priority: learned, ...peer } = block;
+  return {
+    ...peer,
+    enable: typeof peer['enable'] === 'boolean' ? String(peer['enable']).toUpperCase() : (peer['enable'] ?? null),
+    advertised_route_priority: advertised === true ? '0' : peer['advertised_route_priority'] || null,
+    custom_learned_route_priority: learned === true ? '0' : peer['custom_learned_route_priority'] || null,
+  };
 }
 
 /** A state has 0 for the TTLs that the cache mode forbids. */

@@ -1,7 +1,7 @@
 import { objectOf } from '../../../../core/values/value.ts';
 import { protects, turnsOff } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
-import { within } from '../../generic/model/common-rules.ts';
+import { withFields, within } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 
@@ -77,7 +77,19 @@ const metricDescriptor = refine('monitoring.metricDescriptors', {
   },
 });
 
+/** Every other field of a service says what kind of service it is. */
+const COMMON_FIELDS = ['name', 'displayName', 'telemetry', 'userLabels'];
+
+const monitoredService = refine('monitoring.services', {
+  requests: {
+    complete: {
+      create: withFields((body) => Object.keys(body).every((key) => COMMON_FIELDS.includes(key)) && { custom: {} }),
+    },
+  },
+});
+
 export const refinement = [
+  monitoredService,
   dashboard,
   alertPolicy,
   channel,

@@ -2,8 +2,10 @@ import { diagnostic } from '../../../../core/diagnostics.ts';
 import type { StoppedBy } from '../../../../core/steps/catalogue.ts';
 import { type JsonObject, jsonEquals, objectOf, textAt } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects, stopsAt } from '../../../kit/dangers.ts';
+import { problem } from '../../../kit/inputs.ts';
 import { allowsEach, loosens } from '../../../kit/widening.ts';
 import { isUpgrade, maintained, within } from '../../generic/model/common-rules.ts';
+import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
@@ -198,6 +200,28 @@ const user = refine('sqladmin.instances.users', {
   dangers: { 'passwordPolicy.enableFailedAttemptsCheck': protects(), databaseRoles: allowsEach() },
 });
 
+const clientCertificate = refine('sqladmin.instances.sslCerts', {
+  noun: 'client certificate',
+  input: {
+    check: (desired) =>
+      'name' in desired || 'commonName' in desired
+        ? []
+        : [problem([], 'A client certificate needs "commonName".', 'MISSING_KEY', 'write it in "input"')],
+  },
+  secrets: {
+    issued: {
+      field: 'certPrivateKey',
+      secretIn: 'clientCert',
+      resourceIn: 'clientCert.certInfo',
+      idField: 'sha1Fingerprint',
+      createdAt: 'createTime',
+      uniqueField: 'commonName',
+    },
+  },
+  lock: { per: 'instances', with: 'instances' },
+  replacement: NO_REPLACEMENT,
+});
+
 export const refinement = [
   instance,
   database,
@@ -207,5 +231,5 @@ export const refinement = [
     deletion: { holdsData: true },
     lock: { per: 'instances', with: 'instances' },
   }),
-  refine('sqladmin.instances.sslCerts', { lock: { per: 'instances', with: 'instances' } }),
+  clientCertificate,
 ];

@@ -1,0 +1,96 @@
+import { advice } from '../../../../core/advice.ts';
+import { heldByCloud } from '../../../../core/steps/occupants.ts';
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
+import type { Writing } from '../../definition/define-resource.ts';
+import type { BuiltKind } from '../../generic/model/refine.ts';
+import { REVISION } from '../../generic/model/resource.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import type { OperationReader } from '../../transport/operations.ts';
+import { sendWhenFree } from '../../writes/busy.ts';
+import { operationReader } from '../../writes/operation-reader.ts';
+import { done, failed, partlyDone, stale, unfinished } from '../../writes/results.ts';
+import { freshReads } from '../../writes/writing.ts';
+import { deleteOf, destructionOf, hasMaterial, plannedVersions, versionsIn } from './destruction.ts';
+import { rotationOf } from './rotation.ts';
+import { numberOf } from './versions.ts';
+
+const atOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
+
+/** Updates the fields first, so that a new version follows a new `versionTemplate`. */
+export async function updateKey(built: BuiltKind, operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+  const { observation } = operation;
+  const updated = await built.write(operation, writing);
+  if (observation === null) return updated;
+  const { revisions } = observation.change.memory;
+  const memory = {
+    ...(('memory' in updated && updated.memory) || observation.change.memory),
+    ...(revisions && { revisions }),
+  };
+  const rotation = rotationOf(observation);
+  if (rotation === undefined) return 'memory' in updated ? { ...updated, memory } : updated;
+  const applied = { [REVISION]: observation.change.normalized[REVISION] ?? null };
+  if (updated.kind !== 'done' && updated.kind !== 'noop')
+    return 'reached' in updated ? { ...updated, memory, reached: { ...updated.reached, ...applied } } : updated;
+
+  // Google refuses no second version, so the create is never repeated. The next plan finds it by `last_version`.
+  const send = (request: ApiRequest, repeatability: 'once' | 'idempotent') =>
+    sendWhenFree(writing, operation, request, { repeatability, read: atOnce });
+  const created = rotation.create && (await send(rotation.create, 'once'));
+  if (created !== null && created.kind !== 'ok') return unfinished(operation, created);
+  const version = created === null ? rotation.newest : numberOf(created.body ?? {});
+  const promoted = rotation.promote && (await send(rotation.promote(String(version)), 'idempotent'));
+  if (promoted !== null && promoted.kind !== 'ok') {
+    const stopped = unfinished(operation, promoted);
+    if (!('why' in stopped) || rotation.create === null) return stopped;
+    const unfinishedMemory = { ...memory, last_version: rotation.newest };
+    return { ...partlyDone(stopped, [rotation.create], observation.change.normalized), memory: unfinishedMemory };
+  }
+  const { last_version: _before, ...kept } = memory;
+  const resource = { ...objectOf(updated.resource), ...promoted?.body };
+  return { kind: 'done', id: updated.id, resource, warnings: [], undeclared: updated.undeclared, memory: kept };
+}
+
+/** Destroys and deletes the versions of a key, or one version. */
+export async function deleteVersions(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+  const { observation } = operation;
+  const id = observation?.id ?? '';
+  const listed = await versionsIn(id, freshReads(writing));
+  if (listed.kind === 'failed') return listed.status === 404 ? done({ id }) : failed(operation, listed.why);
+  const planned = plannedVersions(observation);
+  const isPlanned = (version: JsonObject) =>
+    planned.some((one) => one['name'] === version['name'] && (hasMaterial(one) || !hasMaterial(version)));
+  const further = listed.value.find((version) => !isPlanned(version));
+  if (further !== undefined) return stale(operation, `version ${numberOf(further)} was made or restored`);
+
+  const succeeded: ApiRequest[] = [];
+  const stop = (result: WriteResult) =>
+    'why' in result && succeeded.length > 0 ? partlyDone(result, succeeded, null) : result;
+  const scheduled = listed.value.filter(({ state }) => state === 'DESTROY_SCHEDULED');
+  for (const request of observation === null ? [] : destructionOf(observation, listed.value)) {
+    const sent = await sendWhenFree(writing, operation, request, { read: atOnce });
+    if (sent.kind !== 'ok') return stop(unfinished(operation, sent));
+    succeeded.push(request);
+    if (sent.body?.['state'] === 'DESTROY_SCHEDULED') scheduled.push(sent.body);
+  }
+  const read = operationReader({ collection: { api: { prefix: 'v1/' }, base: '' }, name: id, collectionName: id });
+  for (const version of listed.value) {
+    const sent = await sendWhenFree(writing, operation, deleteOf(version), { read });
+    if (sent.kind === 'ok' || (sent.kind === 'refused' && sent.failure.status === 404)) continue;
+    const awaitsDestruction = scheduled.some(({ name }) => name === version['name']);
+    const isHeld = awaitsDestruction && sent.kind === 'refused' && sent.failure.status === 400;
+    return stop(isHeld ? failed(operation, heldUntilDestroyed(scheduled)) : unfinished(operation, sent));
+  }
+  return done({ id });
+}
+
+function heldUntilDestroyed(scheduled: readonly JsonObject[]) {
+  const last = scheduled
+    .map((version) => textAt(version, 'destroyTime'))
+    .sort()
+    .at(-1);
+  return heldByCloud(
+    `Google deletes only versions that it has destroyed. It destroys the last one at ${last}.`,
+    advice`Run the same command again after that time. Until then, Google's console can restore the versions.`,
+  );
+}

@@ -1,0 +1,142 @@
+// A key's rotation: by Google's schedule, and by a new `revision` of the key's step.
+
+import { withDiff } from '../../../../core/changes/diff.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { FieldMemory } from '../../../../core/log/facts.ts';
+import { valueAt } from '../../../../core/paths.ts';
+import type { Observation, PresentObservation } from '../../../../core/steps/resource.ts';
+import { display, isJsonObject, type JsonObject, objectOf, scalarText } from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import { withFields, withMask } from '../../generic/model/common-rules.ts';
+import type { BuiltKind, Completion } from '../../generic/model/refine.ts';
+import { REVISION } from '../../generic/model/resource.ts';
+import { unreadable } from '../../reads/observing.ts';
+import type { Reads } from '../../reads/reads.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { kmsRequest, lastNumber, listVersions } from './versions.ts';
+
+/** Google takes a period only with the time of the next rotation. */
+export const withFirstRotation = withFields(({ rotationPeriod }) => {
+  const due = new Date(Date.now() + Number.parseFloat(String(rotationPeriod)) * 1000);
+  return !Number.isNaN(due.getTime()) && { nextRotationTime: due.toISOString().replace(/\.\d+/, '') };
+});
+
+/** A new period starts now, and a cleared one ends the schedule, unless the step declares the time. */
+export const withNextRotation: Completion = (request, desired) => {
+  const changesPeriod = String(request.query?.['updateMask']).split(',').includes('rotationPeriod');
+  if (!changesPeriod || desired['nextRotationTime'] != null) return request;
+  return withMask(withFirstRotation(request, desired), (paths) => [...paths, 'nextRotationTime']);
+};
+
+/** The requests that are left of a rotation. `create` is null if an earlier run has made the version. */
+export interface Rotation {
+  readonly create: ApiRequest | null;
+  /** Null for a key that has no primary version. */
+  readonly promote: ((version: string) => ApiRequest) | null;
+  /** The number of the key's newest version. */
+  readonly newest: number;
+}
+
+type RotatingChange = NonNullable<PresentObservation['change']> & { readonly rotation?: Rotation };
+
+export function rotationOf(observation: PresentObservation | null): Rotation | undefined {
+  const change: RotatingChange | undefined = observation?.change;
+  return change?.rotation;
+}
+
+export function withRevisions(built: BuiltKind): BuiltKind {
+  return {
+    ...built,
+    observe: async (target, reads) => {
+      const seen = await built.observe(target, reads);
+      return seen.kind === 'present' && !target.forDelete ? observeRevision(seen, target, reads) : seen;
+    },
+    requests: (context) => {
+      const { create, promote } = rotationOf(context.observation) ?? {};
+      const further = [create ?? [], promote?.('(known after apply: version)') ?? []].flat();
+      return [...built.requests(context), ...further];
+    },
+    write: async (operation, writing) => {
+      if (operation.change !== 'update') return built.write(operation, writing);
+      const { updateKey } = await import('./key-write.ts');
+      return updateKey(built, operation, writing);
+    },
+  };
+}
+
+/** A revision is new if the log has the key, and has never had that revision for it. */
+async function observeRevision(seen: PresentObservation, target: Target, reads: Reads): Promise<Observation> {
+  const { desired, recorded, history, interrupted } = target;
+  if (!isJsonObject(recorded) || seen.change === undefined) return seen;
+  const wanted = REVISION in desired ? scalarText(display(desired[REVISION] ?? null)) : null;
+  const applied = recorded[REVISION] == null ? [] : [scalarText(recorded[REVISION])];
+  const logged = [...new Set([...(history?.memory?.revisions ?? []), ...applied])];
+  const revisions = logged.filter((revision) => revision !== wanted);
+  const remembering = withMemory(seen, revisions.length === 0 ? {} : { revisions });
+  if (wanted === null || target.adopts === true) return remembering;
+  if (logged.includes(wanted)) return { ...remembering, whyUnsent: whyUnsent(seen, LOGGED) };
+
+  const versions = await listVersions(seen.id ?? '', reads);
+  if (versions.kind === 'failed') return unreadable(versions, target);
+  const newest = lastNumber(versions.value);
+  const before = (interrupted?.memory ?? history?.memory)?.last_version ?? newest;
+  const rotation = rotationFor(seen, newest, newest > before);
+  const revised = { ...remembering, whyUnsent: whyUnsent(seen, null) };
+  if (rotation.create === null && rotation.promote === null) return revised;
+  return rotating(withMemory(revised, { last_version: before }), rotation, target);
+}
+
+const LOGGED = {
+  reason: 'The log has this revision already, so it makes no version.',
+  remedy: 'To make a version, write a revision that the key has never had.',
+};
+
+function whyUnsent(seen: PresentObservation, ofRevision: typeof LOGGED | null) {
+  const why: PresentObservation['whyUnsent'] = (edit) =>
+    edit.field === REVISION ? ofRevision : (seen.whyUnsent?.(edit) ?? null);
+  return why;
+}
+
+function withMemory(seen: PresentObservation, memory: FieldMemory): PresentObservation {
+  const { change } = seen;
+  return change === undefined ? seen : { ...seen, change: { ...change, memory: { ...change.memory, ...memory } } };
+}
+
+function rotationFor({ id, resource }: PresentObservation, newest: number, isMade: boolean): Rotation {
+  const [name, key] = [id ?? '', objectOf(resource)];
+  const isPromoted = isMade && String(valueAt(key, 'primary.name')).endsWith(`/${newest}`);
+  const promote = (cryptoKeyVersionId: string) =>
+    kmsRequest('POST', name, ':updatePrimaryVersion', { cryptoKeyVersionId });
+  return {
+    create: isMade ? null : kmsRequest('POST', `${name}/cryptoKeyVersions`, '', {}),
+    promote: key['purpose'] === 'ENCRYPT_DECRYPT' && !isPromoted ? promote : null,
+    newest,
+  };
+}
+
+function rotating(seen: PresentObservation, rotation: Rotation, { desired, recorded }: Target): Observation {
+  if (seen.change === undefined) return seen;
+  const applied = { [REVISION]: objectOf(recorded)[REVISION] ?? null };
+  const before = { ...seen.change.before, ...applied };
+  const revision = { [REVISION]: { desired: display(desired[REVISION] ?? null), actual: applied[REVISION] } };
+  const change: RotatingChange = {
+    ...seen.change,
+    kind: 'update',
+    before,
+    after: withDiff(seen.change.after, revision),
+    diff: { ...seen.change.diff, ...revision },
+    normalized: { ...seen.change.normalized, ...applied },
+    rotation,
+  };
+  const blockers = [...seen.blockers, ...whyGoogleMakesNone(objectOf(seen.resource))];
+  return { ...seen, actual: { ...seen.actual, ...applied }, change, blockers };
+}
+
+function whyGoogleMakesNone(key: JsonObject): Diagnostic[] {
+  const isExternal = String(valueAt(key, 'versionTemplate.protectionLevel')).startsWith('EXTERNAL');
+  if (key['importOnly'] !== true && !isExternal) return [];
+  const detail = 'A new revision makes a version, but the material of this key does not come from Google.';
+  return [
+    diagnostic('UNSUPPORTED', detail, { hint: 'Put the last applied "revision" back, and add the version yourself.' }),
+  ];
+}

@@ -1,0 +1,71 @@
+// The versions of a key. Google numbers them from 1, and never gives a number twice.
+
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import { displayObject, type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import type { BuiltKind } from '../../generic/model/refine.ts';
+import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
+import { encodeName } from '../../tables/names.ts';
+import type { ApiRequest } from '../../transport/client.ts';
+import { failed } from '../../writes/results.ts';
+
+export function kmsRequest(method: ApiRequest['method'], name: string, verb = '', body?: JsonObject): ApiRequest {
+  return { service: 'cloudkms.googleapis.com', method, path: `v1/${encodeName(name)}${verb}`, ...(body && { body }) };
+}
+
+export const numberOf = (version: JsonObject) => Number(textAt(version, 'name').replace(/.*\//, ''));
+
+/** The oldest first. */
+export async function listVersions(key: string, reads: Reads): Promise<ListAnswer> {
+  const listed = await reads.list(kmsRequest('GET', `${key}/cryptoKeyVersions`), 'cryptoKeyVersions');
+  return mapAnswer(listed, (versions) => versions.toSorted((a, b) => numberOf(a) - numberOf(b)));
+}
+
+export const lastNumber = (versions: readonly JsonObject[]) => Math.max(0, ...versions.map(numberOf));
+
+/** Null unless the step names its version. */
+function namedVersion(desired: ValueObject): { key: string; number: number } | null {
+  const [, key, number] = /^(.+)\/cryptoKeyVersions\/(\d+)$/.exec(textAt(displayObject(desired), 'name')) ?? [];
+  return key === undefined ? null : { key, number: Number(number) };
+}
+
+export function previousVersion(desired: ValueObject): readonly string[] {
+  const named = namedVersion(desired);
+  return named === null ? [] : [`${named.key}/cryptoKeyVersions/${named.number - 1}`];
+}
+
+/** A step that names a version can create it, if that version is the key's next one. Imported steps name theirs. */
+export function withNamedCreate(built: BuiltKind): BuiltKind {
+  return {
+    ...built,
+    observe: async (target, reads) => {
+      const [seen, named] = [await built.observe(target, reads), namedVersion(target.desired)];
+      if (seen.kind !== 'absent' || seen.uncreatable === undefined || named === null) return seen;
+      // The key or the previous version is yet to be made, so the write checks the number.
+      if (target.pending.size > 0) return { kind: 'absent' };
+      const versions = await listVersions(named.key, reads);
+      if (versions.kind === 'failed') return seen;
+      const last = lastNumber(versions.value);
+      return named.number === last + 1 ? { kind: 'absent' } : { ...seen, uncreatable: notNext(named.number, last) };
+    },
+    write: async (operation, writing) => {
+      const named = operation.change === 'create' ? namedVersion(operation.desired) : null;
+      if (named === null) return built.write(operation, writing);
+      const { patientReads } = await import('../../writes/writing.ts');
+      const versions = await listVersions(named.key, patientReads(writing));
+      if (versions.kind === 'failed') return failed(operation, versions.why);
+      const last = lastNumber(versions.value);
+      // The first version usually comes with its key.
+      if (versions.value.some((version) => numberOf(version) === named.number))
+        return built.write({ ...operation, isBuiltInPart: true }, writing);
+      return named.number === last + 1
+        ? built.write(operation, writing)
+        : failed(operation, notNext(named.number, last));
+    },
+  };
+}
+
+function notNext(wanted: number, last: number) {
+  return diagnostic('NOT_FOUND', `Version ${wanted} does not exist, and the key's next version would be ${last + 1}.`, {
+    hint: 'To make a version, write the key as "parent" in place of "name", and revision: 1 beside "input".',
+  });
+}

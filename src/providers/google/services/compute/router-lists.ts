@@ -1,0 +1,63 @@
+// A router's step may declare elements of its lists, and so may steps of their own.
+
+import { diagnostic } from '../../../../core/diagnostics.ts';
+import {
+  displayObject,
+  isJsonObject,
+  type Json,
+  listAt,
+  mapMembers,
+  objectOf,
+  textAt,
+} from '../../../../core/values/value.ts';
+import type { Target } from '../../../lifecycle-provider.ts';
+import type { BuiltKind } from '../../generic/model/refine.ts';
+
+/** A tunnel or an attachment needs its router, so the router can't wait for it. */
+const NEEDS_ROUTER = /(^|\/)(vpnTunnels|interconnectAttachments)\/[^/]+$/;
+
+const LINKS_TOO_EARLY = diagnostic(
+  'DOUBTFUL_VALUE',
+  'An interface links to a tunnel or attachment that can exist only after the router, so Google may refuse the create.',
+  {
+    hint: 'Move it to a google.compute.routers.interfaces.ensure step, and its peer to google.compute.routers.bgpPeers.ensure.',
+  },
+);
+
+export function withOwnLists(built: BuiltKind): Partial<BuiltKind> {
+  const { references, uses } = built.order;
+  const comesFirst = (name: string) => !NEEDS_ROUTER.test(name);
+  return {
+    order: {
+      ...built.order,
+      references: (desired) => references?.(desired).filter(comesFirst) ?? [],
+      uses: (desired) => uses?.(desired).filter(comesFirst) ?? [],
+    },
+    observe: async (target, reads) => {
+      const seen = await built.observe(withoutHandedOver(target), reads);
+      const interfaces = listAt(displayObject(target.desired), 'interfaces').map(objectOf);
+      const isLinked = interfaces.some((one) => one['linkedVpnTunnel'] ?? one['linkedInterconnectAttachment']);
+      const isDoubtful = seen.kind === 'absent' && isLinked && !target.forDelete;
+      return isDoubtful ? { ...seen, warnings: [...(seen.warnings ?? []), LINKS_TOO_EARLY] } : seen;
+    },
+  };
+}
+
+/** Forgets that the router's step has applied the elements that now have steps, so that no update removes them. */
+function withoutHandedOver(target: Target): Target {
+  const { desired, recorded, history } = target;
+  const inside = `${textAt(desired, 'name')}/`;
+  const names = (target.entries?.() ?? []).map((entry) => textAt(entry, 'name'));
+  const paths = names.flatMap((name) =>
+    name.startsWith(inside) ? `${name.slice(inside.length).replace('/', '[')}]` : [],
+  );
+  if (paths.length === 0 || !isJsonObject(recorded)) return target;
+  const own = (value: Json, list: string) =>
+    Array.isArray(value) ? value.filter((one) => !paths.includes(`${list}[${objectOf(one)['name']}]`)) : value;
+  const dropped = history?.memory?.dropped?.filter(({ path }) => !paths.includes(path));
+  return {
+    ...target,
+    recorded: mapMembers(recorded, own),
+    history: history && dropped ? { ...history, memory: { ...history.memory, dropped } } : history,
+  };
+}
