@@ -27,6 +27,15 @@ function eligibleGrants(entitlement: JsonObject): FieldGrant[] {
 }
 
 export const refinement = refine('privilegedaccessmanager.entitlements', {
+  // Google updates the members of a workflow, but neither adds nor removes a workflow or one of its steps.
+  changes: {
+    changeable: [
+      'approvalWorkflow.manualApprovals.requireApproverJustification',
+      ...['approvers', 'approvalsNeeded', 'approverEmailRecipients'].map((member) => `${STEPS}.${member}`),
+    ],
+  },
+  // Without force, even a grant that has ended stops the delete. The plan still refuses it while a grant is active.
+  requests: { options: { delete: { force: true } } },
   lists: { sets: ['eligibleUsers.principals', `${STEPS}.approvers.principals`] },
   grants: eligibleGrants,
   dangers: {
