@@ -11,6 +11,10 @@ The names of Terraform's types and arguments come from there, from https://githu
 and from https://github.com/yandex-cloud/terraform-provider-yandex. Both providers are under the Mozilla Public License 2.0.
 `;
 
+const ROLE_TABLES = `The names of Google's roles, and their permissions to set IAM policies, come from https://github.com/iann0036/iam-dataset.
+
+${readFileSync(new URL('./iam-dataset-licence.txt', import.meta.url), 'utf8')}`;
+
 /** Words that only the full text of each licence has. A notice that merely links to its licence lacks them. */
 const TERMS = {
   'Apache-2.0': 'TERMS AND CONDITIONS FOR USE, REPRODUCTION, AND DISTRIBUTION',
@@ -24,7 +28,7 @@ const APACHE = readFileSync(new URL('../LICENSE', import.meta.url), 'utf8');
 
 /** The licence texts of the bundled packages, which must ship with their code. Throws if a text is not found. */
 export function thirdPartyLicences(packages) {
-  return [...packages.map(noticeOf), PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
+  return [...packages.map(noticeOf), ROLE_TABLES, PROVIDER_FACTS].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
 function noticeOf(found) {

@@ -314,7 +314,7 @@ function endOf(run: StepRun, result: WriteResult, facts: readonly ProviderFact[]
   const outcome = SUCCESS[result.kind][run.change === 'delete' ? 'delete' : 'ensure'];
   const isNew = ({ code, detail }: Diagnostic) =>
     !run.diagnostics.some((one) => one.code === code && one.detail === detail);
-  const diagnostics = result.kind === 'done' ? result.warnings.filter(isNew) : [];
+  const diagnostics = result.warnings?.filter(isNew) ?? [];
   const { resource, readiness } = result;
   return { outcome, diagnostics, resource, readiness, isReadAnew: true, fact: ownFact(facts), durationMs };
 }

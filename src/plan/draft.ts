@@ -2,8 +2,10 @@ import type { Diagnostic } from '../core/diagnostics.ts';
 import type { PlanStep } from '../core/documents/plan.ts';
 import { closureOf, reversed } from '../core/graph.ts';
 import { once } from '../core/values/value.ts';
+import { mayEndAccess } from './access-review.ts';
 import type { Authorities } from './authority/authority.ts';
 import type { PlanContext, Planning } from './context.ts';
+import { blockersOf } from './decide/blocked-dependants.ts';
 import { planResource } from './decide/plan-resource.ts';
 import type { Leaving } from './deletion/collisions.ts';
 import type { Undeclared } from './deletion/undeclared.ts';
@@ -38,6 +40,8 @@ export class PlanDraft {
   isReordered = false;
   /** The addresses of the authoritative steps, and of all the steps that depend on them. */
   readonly underAuthority: ReadonlySet<string>;
+  /** The addresses of the steps that the review of access may still block. They are announced after it. */
+  readonly underAccessReview = new Set<string>();
   /** Each announced step, as the plan shows it. */
   readonly shown = new Map<StepRun, PlanStep>();
   readonly #started = new Map<string, Promise<StepRun>>();
@@ -80,7 +84,9 @@ export class PlanDraft {
   ): Promise<readonly StepRun[]> {
     const planOne = async (item: PreparedStep) => {
       const run = await planResource(contextOf(item), item);
-      if (!this.isProvisional(run)) await this.announce(run);
+      const isUnderReview = mayEndAccess(run) || blockersOf(run).some((one) => this.underAccessReview.has(one));
+      if (isUnderReview) this.underAccessReview.add(run.address);
+      else if (!this.isProvisional(run)) await this.announce(run);
       return run;
     };
     for (const item of items) this.#started.set(item.step.address, planOne(item));

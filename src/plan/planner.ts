@@ -1,6 +1,7 @@
 import type { PlanVerb } from '../core/documents/plan.ts';
 import type { Planning } from './context.ts';
 import { PlanDraft } from './draft.ts';
+import { refuseLockouts } from './passes/access.ts';
 import {
   awaitDeletedUsers,
   awaitUpdatedUsers,
@@ -42,7 +43,7 @@ const PASSES: readonly Pass[] = [
   // The review may block an update. That step's resource then still needs what it uses now.
   blockNeededDeletes,
   warnOfUsedDeletes,
-  // The decisions on the playbook's steps are final from here on. A pass that calls `revise` belongs above.
+  // Only `refuseLockouts` revises a step from here on. Any other pass that calls `revise` belongs above.
   announceProvisionalSteps,
 
   // The reads have shown which resource each step means.
@@ -53,6 +54,7 @@ const PASSES: readonly Pass[] = [
   planPrunes,
 
   // The plan has all its steps from here on.
+  refuseLockouts,
   findLeavingResources,
   warnOfOutages,
   // A resource that must be deleted first takes its users' deletes with it...

@@ -13,6 +13,7 @@ import type { Translator } from '../core/documents/translation.ts';
 import type { FieldMemory, ProviderFact } from '../core/log/facts.ts';
 import type { OwnershipModel } from '../core/log/fold.ts';
 import type { Secret } from '../core/secrets/secret.ts';
+import type { AccessFinding, AccessQuery } from '../core/steps/access.ts';
 import type { PolicyQuery, PolicySurvey } from '../core/steps/authority.ts';
 import type { CreationMark } from '../core/steps/creation-mark.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
@@ -129,6 +130,8 @@ export interface ReadSession {
   read(declaration: Declaration, desired: ValueObject): Promise<ReadResult>;
   /** The policy that an authoritative step covers. Only for clouds whose grants take that input. */
   surveyPolicy?(target: Target, query: PolicyQuery): Promise<PolicySurvey>;
+  /** Judges the policies as they would be after all of a plan's writes. Only for clouds that can lock one out. */
+  reviewAccess?(query: AccessQuery): Promise<readonly AccessFinding[]>;
   /**
    * The live pass of the guard: organisation's name, billing account's parent, ancestry of the given parents. A failed
    * read gives a warning, which refuses a write but no plan.
@@ -256,6 +259,7 @@ export type WriteResult =
       readonly kind: 'noop';
       /** The cloud made it together with its container, so it is the step's own and not a found one. */
       readonly cameWithContainer?: true;
+      readonly warnings?: readonly Diagnostic[];
       readonly readiness?: Readiness | undefined;
       readonly creationMark?: CreationMark | undefined;
       readonly id: string | null;

@@ -20,8 +20,9 @@ import type { Step } from '../core/steps/step.ts';
 import { display, type Reference, referencesIn, type Value, type ValueObject } from '../core/values/value.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import { readSessions } from '../ownership/readers.ts';
+import { reviewAccess } from '../plan/access-review.ts';
 import { blockUnresolved, type PlanContext, type Planning, startPlanning } from '../plan/context.ts';
-import { planRequests } from '../plan/decide/decide.ts';
+import { planRequests, revise } from '../plan/decide/decide.ts';
 import { dropWarningsForLiveValues } from '../plan/decide/live-value-warnings.ts';
 import { planStep } from '../plan/decide/plan-step.ts';
 import { ownDigest } from '../plan/digest/entries.ts';
@@ -127,6 +128,7 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   // Planning a read sends it, so the guard comes first. It runs again below, for names that were looked up.
   if (run.kind === 'read') await guardStep(run, session);
   await planStep(context, run);
+  revise((await reviewAccess(context, [run])).revisions);
   await recordSettlement(exec, run);
   const why = run.diagnostics.find(isError) ?? run.diagnostics[0] ?? diagnostic('BLOCKED', "the step can't be done.");
   // A dry report may lack the input that says where to look a name up.

@@ -90,6 +90,14 @@ export const GOOGLE = {
     'The service was used recently',
     'Google refuses to disable an API that was used in the last 30 days. `--allow-used-services` skips that check.',
   ),
+  MEMBER_ALIAS: warn(
+    'Google stores the member under another address',
+    "The step names an alias, and Google has put the member's primary address into the policy. The stack owns that grant if this write added it. Otherwise the grant counts as found.",
+  ),
+  MEMBER_FORMS_GO: warn(
+    'The policy lists the member in another form',
+    'Google keeps the grant of a deleted member as `deleted:<member>?uid=<number>`, and that of an alias under the primary address. The removal takes these entries too, so that restoring the member does not restore its access.',
+  ),
   ROLE_REMAINS: warn(
     'The member keeps the role',
     'A grant is known by its role, its member and its whole condition. The grant that this step removes does not exist, but the member has the same role under another condition, or without one.',

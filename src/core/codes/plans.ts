@@ -15,7 +15,7 @@ export const PLANS = {
   ),
   COVERS_NOTHING: warn(
     'An authoritative step covers nothing',
-    "The step's loop is empty, so no step is left to read the IAM policy. Whoever has the role keeps it.",
+    "The step's loop is empty, so no step is left to read the IAM policy. Or the step allows nobody a role that does not exist, such as `roles/Editor`. Whoever has the role keeps it.",
   ),
   REMOVALS_UNKNOWN: warn(
     "An authoritative step's removals are not known",

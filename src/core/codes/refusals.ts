@@ -72,7 +72,17 @@ export const REFUSALS = {
   SELF_LOCKOUT: entry(
     'refused',
     'The change would lock the caller out',
-    'The change removes the last grant that allows you to change this IAM policy, so you could not undo the change. `--allow-self-lockout` permits the change.',
+    'The change removes the last grant that allows you to change this IAM policy, or deletes the member or the custom role of that grant. So you could not undo the change. `--allow-self-lockout` permits the change.',
+  ),
+  LAST_OWNER: entry(
+    'refused',
+    'The dataset would have no owner',
+    'BigQuery refuses a change after which a dataset has no owner. A grant under a condition, or to a deleted member, does not count.',
+  ),
+  POLICY_TOO_LARGE: entry(
+    'refused',
+    'The IAM policy would be too large',
+    'An IAM policy takes 1,500 principals, and each grant and audit exemption counts. Of these, 250 may be groups and domains; for that limit a group counts once. The plan warns. If Google refuses the write, the apply adds none of its grants.',
   ),
   UNKNOWN_AGENT: entry(
     'refused',

@@ -35,6 +35,8 @@ export interface PolicyQuery {
   readonly granted: readonly string[];
   /** The memberships that any stack owns. A live one takes their URNs. */
   readonly memberships: readonly Identified[];
+  /** The URNs that the log has for a cloud id. */
+  urnsOf(id: string): readonly string[];
 }
 
 /** A live member of a group, in the form in which a step would declare it. */
@@ -51,7 +53,7 @@ export interface LiveMembership {
  */
 export interface LiveGrant {
   readonly urn: string;
-  /** The URNs that the same grant has under the other names of its resource, such as a project's number. */
+  /** The URNs that the same grant has under other names, such as its project's number or its member's alias. */
   readonly aliases: readonly string[];
   /** The grant's `resource`, `role`, `member` and `condition`, as a step would declare them. */
   readonly desired: JsonObject;
@@ -80,6 +82,8 @@ export type PolicySurvey =
        * declare.
        */
       has(grant: JsonObject): boolean;
+      /** A warning if no role of this name seems to exist. */
+      checkRole?(role: string): Promise<Diagnostic | null>;
       /** The parts of the IAM policy that grant nothing and are left alone, such as audit configurations. */
       readonly settings: readonly { readonly kept: string; readonly text: string }[];
     }

@@ -258,6 +258,8 @@ export interface PlanCatalogue extends DangerCatalogue {
    * names another organisation, billing account or Yandex folder than the guard pins. Empty if there is none.
    */
   checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[];
+  /** Whether a write of this type can change who may set an IAM policy. A session's `reviewAccess` judges those. */
+  affectsAccess?(resourceType: string): boolean;
   /** How many steps with the same batch key may share one request. Default: no limit. */
   batchLimit?(declaration: Declaration, change: WriteChange): number;
   /** The write requests that the change would send, with the main request last. `step` supplies the endpoint. */

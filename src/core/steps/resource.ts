@@ -158,17 +158,13 @@ export interface Declaration {
    * deleted. The resources of one loop share one array.
    */
   readonly successors?: readonly string[];
-  /** For a pruned grant: the grants that this plan adds to the same IAM policy. */
-  readonly alongside?: readonly ValueObject[];
-  /** For a grant that `destroy` or `--prune` removes: all the grants that the run removes from the same IAM policy. */
-  readonly leavingWith?: readonly ValueObject[];
   /**
    * Set for a grant step with the input `authoritative`: the role whose other members it removes, or null for all
    * roles.
    */
   readonly authority?: { readonly role: string | null };
-  /** For a grant that an authoritative step removes: all the grants that this plan removes from the same IAM policy. */
-  readonly removedWith?: readonly ValueObject[];
+  /** Set for a grant that an authoritative step removes. */
+  readonly isByAuthority?: boolean;
   /** For a grant that an authoritative step removes: the grant's URN under each name of its resource. */
   readonly sameAs?: readonly string[];
   /**

@@ -4,12 +4,13 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
-import { closureOf, groupBy, reversed } from '../../core/graph.ts';
+import { groupBy } from '../../core/graph.ts';
 import { isMade } from '../../core/log/fold.ts';
 import { grantText, type LiveGrant, namesNobody } from '../../core/steps/authority.ts';
 import { displayObject, objectOf } from '../../core/values/value.ts';
 import { namesakeOf } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
+import { withDependants } from '../decide/blocked-dependants.ts';
 import type { Revision } from '../decide/decide.ts';
 import { readAsDeclared } from '../decide/live-steps.ts';
 import { isInEphemeralStack } from '../facts/creation.ts';
@@ -60,11 +61,12 @@ export async function reviewAuthorities(context: PlanContext, own: readonly Step
     return { run, item: run.item, session: context.sessionOf(run.provider), target };
   });
   const all = await reviewPolicies(readable, declared);
-  const blocks = new Map<StepRun, Diagnostic>();
+  const blocks = new Map<StepRun, readonly Diagnostic[]>();
   for (const review of all) {
     const why = obstacleTo(review, declared);
-    if (why !== null) for (const { run } of review.instances) blocks.set(run, why);
+    if (why !== null) for (const { run } of review.instances) blocks.set(run, [why]);
     else for (const remark of remarksOn(review, declared)) shownInstance(review).note(remark);
+    for (const { instance, why: unknown } of review.unknownRoles) instance.run.note(unknown);
   }
   const blocked = withDependants(own, blocks);
   const reviews = all.filter(({ lead }) => !blocked.some(({ run }) => run === lead.run));
@@ -167,21 +169,4 @@ function remarksOn(review: PlannedReview, declared: DeclaredGrants): readonly Di
   }
   const unlisted = unlistedAgents(review, declared);
   return unlisted === null ? [] : [{ ...unlisted, severity: 'warning' }];
-}
-
-function withDependants(own: readonly StepRun[], blocks: ReadonlyMap<StepRun, Diagnostic>): readonly Revision[] {
-  if (blocks.size === 0) return [];
-  const dependants = reversed(new Map(own.map(({ address, item }) => [address, item.dependsOn])));
-  const blocked = closureOf(
-    [...blocks.keys()].map(({ address }) => address),
-    dependants,
-  );
-  return own
-    .filter(({ address, change }) => blocked.has(address) && change !== 'blocked')
-    .map((run) => {
-      const first = run.item.dependsOn.find((address) => blocked.has(address));
-      const behind = () =>
-        diagnostic('BLOCKED', `it depends on ${first}, which is blocked.`, { hint: `See ${first} first.` });
-      return { run, change: 'blocked', diagnostics: [blocks.get(run) ?? behind()] };
-    });
 }

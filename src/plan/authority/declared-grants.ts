@@ -121,13 +121,14 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     })),
     ...owned.flatMap(claimsOn).filter((claim) => !isOurs(claim) && !ownership.hasTrait(claim, 'isGrant')),
   ];
+  const urnsOf = (id: string) => ownership.withId(id).map(({ urn }) => urn);
   const lateMembers = late.filter(isMembership);
   const lateByRole = groupBy(
     late.filter((one) => !isMembership(one)),
     ({ desired: { role } }) => (isUnknown(role) ? null : role),
   );
   return {
-    query: { now: request.now, resources, granted, memberships },
+    query: { now: request.now, resources, granted, memberships, urnsOf },
     unloaded: errors[0] ?? null,
     isAllowed: (grant, { stack, playbook: name }) => {
       const isOthers = (claim: { readonly stack: string; readonly playbook?: string | null }) =>

@@ -4,7 +4,6 @@
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
-import type { Owned } from '../../core/log/fold.ts';
 import { grantText, type LiveGrant } from '../../core/steps/authority.ts';
 import type { Hold } from '../../core/steps/hold.ts';
 import { phrase } from '../../core/steps/phrases.ts';
@@ -39,15 +38,9 @@ interface RemovalSteps {
  * the provider keeps, such as most grants of service agents, that `--exclude` names, or that a delete step in `own`,
  * the playbook's planned steps, removes anyway. A step is held if its authoritative step is. A declared grant that is
  * not fully known may turn out to be the same grant: if this run writes it, the removal waits for it, and otherwise the
- * removal is held. `pruned` has the resources that `--prune` is to delete; it serves only to tell each step which other
- * grants leave its policy.
+ * removal is held.
  */
-export function removalSteps(
-  context: PlanContext,
-  authorities: Authorities,
-  own: readonly StepRun[],
-  pruned: readonly Owned[],
-): RemovalSteps {
+export function removalSteps(context: PlanContext, authorities: Authorities, own: readonly StepRun[]): RemovalSteps {
   const { ownership, prepared } = context;
   const deletes = own.filter(({ kind, held }) => kind === 'delete' && held === null);
   const taken = new Set(deletes.map(({ urn }) => ownership.keyOf(urn ?? '')));
@@ -63,20 +56,11 @@ export function removalSteps(
     .toSorted((a, b) => Number(a.held !== null) - Number(b.held !== null))
     .filter(({ urn, aliases }) => {
       const isTaken = [urn, ...aliases].some((one) => taken.has(ownership.keyOf(one)));
-      taken.add(ownership.keyOf(urn));
+      for (const one of [urn, ...aliases]) taken.add(ownership.keyOf(one));
       return !isTaken;
     })
     .sort((a, b) => compareText(a.urn, b.urn));
   const removals = wanted.filter(({ urn }) => !isExcluded(urn));
-  const isSent = ({ urn }: { readonly urn: string }) => ownership.model.protection.get(urn) !== true;
-  const going = [
-    ...removals.filter((one) => one.held === null && isSent(one)).map(({ desired }) => desired),
-    ...deletes.filter((run) => run.item.spec.isGrant && hasPendingWrite(run)).map(({ desired }) => desired),
-    ...pruned
-      .filter((one) => ownership.hasTrait(one, 'isGrant') && isSent(one))
-      .map((one) => objectOf(one.lastDesired)),
-  ];
-  const together = groupBy(going, (desired) => textAt(desired, 'resource'));
   const gains = grantsByPolicy(own.filter((run) => run.change === 'create' && hasPendingWrite(run)));
   const joining = joiningByGroup(own);
   const steps: PreparedStep[] = [];
@@ -98,9 +82,8 @@ export function removalSteps(
     const declaration = {
       ...item.declaration,
       successors: [...new Set([...added.map(({ address }) => address), ...sparedFor])],
-      alongside: added.map(({ desired }) => desired),
       sameAs: [removal.urn, ...removal.aliases],
-      removedWith: together.get(textAt(removal.desired, 'resource')) ?? [],
+      isByAuthority: true,
     };
     steps.push({ ...item, declaration });
     if (sparedFor.length === 0 || removal.held !== null) continue;
@@ -121,7 +104,7 @@ function joiningByGroup(own: readonly StepRun[]) {
 function afterJoining(item: PreparedStep, removal: Removal, joining: ReturnType<typeof joiningByGroup>): PreparedStep {
   const { urn, aliases, desired } = removal;
   const added = (joining.get(textAt(desired, 'resource')) ?? []).map(({ address }) => address);
-  const declaration = { ...item.declaration, sameAs: [urn, ...aliases], removedWith: [] };
+  const declaration = { ...item.declaration, sameAs: [urn, ...aliases], isByAuthority: true };
   return { ...item, declaration, dependsOn: [...new Set([...item.dependsOn, ...added])].sort() };
 }
 

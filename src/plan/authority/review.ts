@@ -1,7 +1,8 @@
 // Compares live IAM policies with the authoritative steps that cover them. Both `plan` and `drift` use this comparison.
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import type { LeftOut } from '../../core/documents/inventory.ts';
 import { groupBy } from '../../core/graph.ts';
-import type { LiveGrant, PolicySurvey } from '../../core/steps/authority.ts';
+import { type LiveGrant, namesNobody, type PolicySurvey } from '../../core/steps/authority.ts';
 import { display, type JsonObject } from '../../core/values/value.ts';
 import type { ReadSession, Target } from '../../providers/lifecycle-provider.ts';
 import { fullStepName, type PreparedStep } from '../prepare/link.ts';
@@ -29,6 +30,8 @@ export interface PolicyReview<Instance extends Covering = Covering> {
    * such as a service agent's.
    */
   readonly undeclared: readonly LiveGrant[];
+  /** A warning for each instance that allows nobody a role which does not seem to exist. */
+  readonly unknownRoles: readonly { readonly instance: Instance; readonly why: Diagnostic }[];
 }
 
 export function reviewPolicies<Instance extends Covering>(
@@ -56,10 +59,22 @@ export function reviewPolicies<Instance extends Covering>(
       const covers = ({ role }: JsonObject) => roles.has(null) || roles.has(String(role));
       const covered = survey.kind === 'read' ? survey.grants.filter(({ desired }) => covers(desired)) : [];
       const undeclared = covered.filter((grant) => !declared.isAllowed(grant, lead.item));
-      return { lead, instances, survey, covers, undeclared };
+      return { lead, instances, survey, covers, undeclared, unknownRoles: await unknownRolesOf(instances, survey) };
     }),
   );
   return Promise.all(reviews);
+}
+
+/** The cloud refuses a grant of a mistyped role. So only a role without members can go unnoticed. */
+async function unknownRolesOf<Instance extends Covering>(instances: readonly Instance[], survey: PolicySurvey) {
+  if (survey.kind !== 'read') return [];
+  const checks = instances.map(async (instance) => {
+    const { declaration } = instance.item;
+    const role = namesNobody(declaration) ? declaration.authority?.role : null;
+    const why = role == null ? null : await survey.checkRole?.(role);
+    return why == null ? [] : [{ instance, why }];
+  });
+  return (await Promise.all(checks)).flat();
 }
 
 const NO_POLICY: PolicySurvey = { kind: 'absent', grantsCreator: false };

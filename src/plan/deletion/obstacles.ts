@@ -91,18 +91,13 @@ function removesObstacle(other: StepRun, run: StepRun): boolean {
 }
 
 /**
- * Adjusts the blockers in the step's read, if the resource exists. A `SELF_LOCKOUT`, which says that the caller would
- * lose their own access, becomes an error unless `--allow-self-lockout` is set. A delete step also gets diagnostics
- * about the owned resources that its delete would take along: those of other stacks, those without a step, and the data
- * stores in a container such as a project.
+ * Adds to the blockers in a delete step's read the warnings about the owned resources that its delete would take along:
+ * those of other stacks, those without a step, and the data stores in a container such as a project.
  */
 export function addDeletionRisks(context: PlanContext, run: StepRun): void {
   const { live } = run;
-  if (live === null) return;
-  const { allowSelfLockout } = context.prepared.options;
-  const isRefused = ({ code }: Diagnostic) => code === 'SELF_LOCKOUT' && !allowSelfLockout;
-  const blockers = live.blockers.map((one): Diagnostic => (isRefused(one) ? { ...one, severity: 'error' } : one));
-  if (run.kind === 'delete') blockers.push(...contentsWarnings(context, run));
+  if (live === null || run.kind !== 'delete') return;
+  const blockers = [...live.blockers, ...contentsWarnings(context, run)];
   if (blockers.length > 0) run.observation = { ...live, blockers };
 }
 

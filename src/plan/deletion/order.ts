@@ -1,8 +1,7 @@
 // The order among the deletes of a plan. A step brings the order that its playbook or its provider states. The log adds
 // the rest: contents go before their container, and a user before the resource that it uses.
-import { append, closureOf, type Edges, groupBy } from '../../core/graph.ts';
+import { append, closureOf, type Edges } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
-import { textAt } from '../../core/values/value.ts';
 import { Containment } from '../../ownership/containment.ts';
 import type { Related } from '../../ownership/deletion.ts';
 import type { ResourceKey } from '../../ownership/identity.ts';
@@ -24,7 +23,7 @@ export function orderDeletes(steps: readonly PreparedStep[], deletion: Related):
   const firm = deletion.way === 'destroy' ? steps : order.withFirmDependencies();
   return [order.byDependencies(), order.byNeeds()].reduce(
     (ordered, first) => withSoftDependencies(ordered, ({ step }) => first.get(step.address) ?? []),
-    withSoftDependencies(withLeavingGrants(firm), (item) => order.statedSoftly(item)),
+    withSoftDependencies(firm, (item) => order.statedSoftly(item)),
   );
 }
 
@@ -124,22 +123,6 @@ class LogOrder {
     const items = keys.flatMap((key) => this.#byKey.get(key)?.item ?? []);
     return items.flatMap(({ verdict, step }) => (verdict?.kind === 'within' ? [] : step.address));
   }
-}
-
-/**
- * Gives each of the `deletions` that will send the removal of a grant the list `leavingWith`: all the grants that those
- * steps remove from the same resource, including its own. The provider needs the list to detect a lockout that no
- * single removal would cause. Other steps are returned unchanged.
- */
-export function withLeavingGrants(deletions: readonly PreparedStep[]): readonly PreparedStep[] {
-  const isSent = ({ spec, held, verdict }: PreparedStep) => spec.isGrant === true && held === null && verdict === null;
-  const grants = deletions.filter(isSent).map(({ declaration }) => declaration.desired);
-  const byResource = groupBy(grants, (desired) => textAt(desired, 'resource'));
-  return deletions.map((item) => {
-    if (!isSent(item)) return item;
-    const leavingWith = byResource.get(textAt(item.declaration.desired, 'resource')) ?? [];
-    return { ...item, declaration: { ...item.declaration, leavingWith } };
-  });
 }
 
 function senderOf({ step, verdict }: PreparedStep): string {

@@ -273,7 +273,7 @@ function withStatedOrder(going: readonly PreparedStep[], planned: readonly StepR
  * Gives each of the `deletions` its successors: the `planned` steps that create new resources under the step name that
  * once declared the pruned resource. The delete runs only if they succeed: if step `logs` now declares bucket b, its
  * former bucket a is deleted only once b exists. A grant waits only for the successors in its own IAM policy if it has
- * any, so that the policy is written once. A grant also gets the lists of the grants that join and leave its policy.
+ * any, so that the policy is written once.
  */
 function withSuccessors(deletions: readonly PreparedStep[], planned: readonly StepRun[]): readonly PreparedStep[] {
   const creates = planned.filter((run) => run.change === 'create' && hasPendingWrite(run));
@@ -281,13 +281,10 @@ function withSuccessors(deletions: readonly PreparedStep[], planned: readonly St
   const byPolicy = grantsByPolicy(creates);
   // The deletes of one loop share their lists. A copy for each would take memory quadratic in the loop's length.
   const addressesOf = once((runs: readonly StepRun[] = []) => runs.map(({ address }) => address));
-  const gainsOf = once((runs: readonly StepRun[] = []) => ({
-    byStep: groupBy(runs, (run) => fullStepName(run.item)),
-    alongside: runs.map(({ desired }) => desired),
-  }));
+  const gainsOf = once((runs: readonly StepRun[] = []) => groupBy(runs, (run) => fullStepName(run.item)));
   return deletions.map((item) => {
     const gains = gainsOf(item.spec.isGrant ? byPolicy.get(item.declaration.batchKey) : undefined);
-    const successors = addressesOf(gains.byStep.get(fullStepName(item)) ?? byStep.get(fullStepName(item)));
-    return { ...item, declaration: { ...item.declaration, successors, alongside: gains.alongside } };
+    const successors = addressesOf(gains.get(fullStepName(item)) ?? byStep.get(fullStepName(item)));
+    return { ...item, declaration: { ...item.declaration, successors } };
   });
 }

@@ -101,7 +101,8 @@ export async function blockNeededDeletes(draft: PlanDraft): Promise<void> {
 }
 
 export async function announceProvisionalSteps(draft: PlanDraft): Promise<void> {
-  for (const run of draft.own) if (draft.isProvisional(run)) await draft.announce(run);
+  for (const run of draft.own)
+    if (draft.isProvisional(run) && !draft.underAccessReview.has(run.address)) await draft.announce(run);
 }
 
 /** A delete step waives the needs of the resources that stay, so it warns of each such user. */

@@ -52,7 +52,7 @@ export async function planRevocations(draft: PlanDraft): Promise<void> {
   const { context, authorities, own } = draft;
   if (authorities === null) return;
   const { removalSteps } = await import('../authority/removals.ts');
-  const { steps, notes, excluded, diagnostics } = removalSteps(context, authorities, own, resourcesToPrune(draft));
+  const { steps, notes, excluded, diagnostics } = removalSteps(context, authorities, own);
   for (const run of await draft.planAdded(steps)) for (const note of notes.get(run.address) ?? []) run.note(note);
   draft.excluded = excluded;
   draft.diagnostics.push(...diagnostics);

@@ -161,7 +161,7 @@ export function reconcileOf(step: Step, { reconcile: flag }: VerbOptions): Recon
  * adds the IAM policy's new grants.
  */
 export function isByAuthority({ declaration }: PreparedStep): boolean {
-  return declaration.removedWith !== undefined;
+  return declaration.isByAuthority === true;
 }
 
 /** `playbook/step`: a name that all the elements of one step's loop share, and that differs between playbooks and stacks. */

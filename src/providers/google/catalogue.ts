@@ -127,6 +127,7 @@ export const googleCatalogue: ProviderCatalogue = {
   complete,
   placesOf,
   createdPlace,
+  affectsAccess: once((resourceType) => definitionOf(resourceType, '')?.accessEffect !== undefined),
   readsBeforeWrite: ({ action }) => action.isGrant === true,
   checkGuard: checkGuardOffline,
   dangersOf: (resourceType, before, after) =>

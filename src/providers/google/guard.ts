@@ -45,8 +45,8 @@ export function checkGuardOffline(
 }
 
 /** An authoritative step exists to remove strangers, so the guard does not ask where those come from. */
-function grantedIn({ removedWith }: Declaration, { role, member }: ValueObject): NamedPlaces {
-  return removedWith === undefined ? { role, member } : {};
+function grantedIn({ isByAuthority }: Declaration, { role, member }: ValueObject): NamedPlaces {
+  return isByAuthority ? {} : { role, member };
 }
 
 function matchesIn(value: Value | undefined, pattern: RegExp): readonly string[] {

@@ -78,6 +78,9 @@ async function findUnallowedGrants(
     ).diagnostics;
   });
   const unloaded = declared.unloaded === null ? [] : [invalidPlaybook(declared.unloaded)];
+  const unknownRoles = reviews
+    .flatMap((review) => review.unknownRoles)
+    .map(({ instance: { item }, why }) => ({ ...why, address: item.step.address, source: item.step.source }));
   const isFinding = (grant: LiveGrant) => grant.kept === null || grant.isFinding;
   const grants = reviews.flatMap(({ undeclared, lead }) =>
     undeclared.filter(isFinding).map((grant) => uncoveredGrant(grant, stackName(lead.item.stack), null)),
@@ -85,6 +88,6 @@ async function findUnallowedGrants(
   return {
     grants,
     leftOut: keptIn(reviews, (grant) => (isFinding(grant) ? null : grant.urn)),
-    diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded],
+    diagnostics: [...new Map(diagnostics.map((one) => [one.detail, one])).values(), ...unloaded, ...unknownRoles],
   };
 }

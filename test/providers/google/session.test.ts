@@ -356,20 +356,6 @@ describe('a grant', () => {
       why: { code: 'POLICY_DOWNGRADED' },
     });
   });
-
-  it('that is the last able to set the policy is reported before its removal', async () => {
-    const cloud = await cloudOf(
-      withPolicy([{ role: 'roles/resourcemanager.organizationAdmin', members: ['user:a@example.com'] }]),
-    );
-    const step = stepOf('d', 'cloudresourcemanager.organizations.iam.remove_binding', {
-      organization: ORG,
-      role: 'roles/resourcemanager.organizationAdmin',
-      member: 'user:a@example.com',
-    });
-    expect((await see(cloud, step)).observation).toMatchObject({
-      blockers: [{ code: 'SELF_LOCKOUT', severity: 'warning' }],
-    });
-  });
 });
 
 it('values from results are normalised like literal ones', async () => {

@@ -20,6 +20,7 @@ import type { Json, JsonObject, Value, ValueObject } from '../../../core/values/
 import type { DangerRules } from '../../kit/dangers.ts';
 import type { FormatProblem, InputField, LinkProblem } from '../../kit/inputs.ts';
 import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { AccessRule } from '../iam/access-effect.ts';
 import type { GrantFields } from '../iam/field-grants.ts';
 import type { PolicyEdit } from '../iam/policy.ts';
 import { projectUrn } from '../names.ts';
@@ -177,6 +178,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly dangers?: DangerRules;
   /** The fields that give roles, which a plan lists as gained or lost. */
   readonly grants?: GrantFields;
+  /** For a kind whose writes can change who may set a policy. */
+  readonly accessEffect?: AccessRule;
   /** The time in which a deleted resource can be restored. */
   readonly retention?: { readonly days: number; readonly undelete: boolean };
 

@@ -104,6 +104,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
     isBuiltInPart: (desired, container) => isBuiltInPart(of(desired), container),
     dangers: dangersOf(rules),
     ...(rules.grants === undefined ? {} : { grants: rules.grants }),
+    ...(rules.accessEffect === undefined ? {} : { accessEffect: rules.accessEffect }),
     order: {
       stage: 'resource',
       api: `${service}.googleapis.com`,

@@ -2,9 +2,10 @@
 import { textAt } from '../../../core/values/value.ts';
 import { isProject, type Reads } from '../reads/reads.ts';
 import { CONVENTIONS } from '../tables/conventions.ts';
+import { isDeletedMember } from './members.ts';
 import { administersAccess, type PlacedGrant } from './policy.ts';
 import { splitFullName } from './requests.ts';
-import { isServiceAgent } from './service-agents.ts';
+import { isExportAccount, isServiceAgent } from './service-agents.ts';
 
 export const KEPT = {
   agents: "grants of Google's service agents",
@@ -26,8 +27,9 @@ interface KeptQuery {
 
 /** One of `KEPT`, or null for an ordinary grant. */
 export async function whyKept(grant: PlacedGrant, query: KeptQuery): Promise<string | null> {
-  if (grant.member.startsWith('deleted:')) return null;
-  if (isServiceAgent(grant.member) && !administersAccess(grant.role)) return KEPT.agents;
+  if (isDeletedMember(grant.member)) return null;
+  const isManaged = isServiceAgent(grant.member) || isExportAccount(grant.member);
+  if (isManaged && !administersAccess(grant.role)) return KEPT.agents;
   if (isTemporary(grant, query.now)) return KEPT.temporary;
   return await whyDefault(grant, query);
 }

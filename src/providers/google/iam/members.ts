@@ -40,6 +40,15 @@ export function sameMember(a: string, b: string): boolean {
   return a === b || (a.toLowerCase() === b.toLowerCase() && normalizeMember(a) === normalizeMember(b));
 }
 
+export function isDeletedMember(member: string): boolean {
+  return member.startsWith('deleted:');
+}
+
+/** Google keeps the grants of a deleted member as `deleted:<member>?uid=<number>`, and an undelete restores them. */
+export function isDeletedFormOf(listed: string, member: string): boolean {
+  return isDeletedMember(listed) && sameMember(listed.replace(/^deleted:|\?uid=\w+$/g, ''), member);
+}
+
 /** Checks the member of a new grant. Only Google creates `deleted:` members, so they are refused. */
 export function memberProblem(member: string, limits: PolicyLimits): FormatProblem | null {
   if (PUBLIC_MEMBERS.includes(member))

@@ -2,7 +2,7 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
 import { implies } from '../../kit/narrowing.ts';
-import { normalizeMember, sameMember } from './members.ts';
+import { isDeletedFormOf, normalizeMember, sameMember } from './members.ts';
 
 export interface Grant {
   readonly role: string;
@@ -37,6 +37,20 @@ function holds(binding: JsonObject, member: string): boolean {
 /** Whether the member has the role under this condition, in any of the policy's bindings. */
 export function hasGrant(policy: JsonObject, grant: Grant): boolean {
   return bindingsOf(policy).some((binding) => fits(binding, grant) && holds(binding, grant.member));
+}
+
+/** All members that have the grant's role under the grant's condition. */
+export function membersLike(policy: JsonObject, grant: Grant): readonly string[] {
+  return bindingsOf(policy).flatMap((binding) => (fits(binding, grant) ? membersOf(binding).map(String) : []));
+}
+
+/** The `deleted:` members under which the policy keeps this grant. */
+export function deletedForms(policy: JsonObject, grant: Grant): readonly string[] {
+  return membersLike(policy, grant).filter((listed) => isDeletedFormOf(listed, grant.member));
+}
+
+export function hasConditions(policy: JsonObject): boolean {
+  return bindingsOf(policy).some((binding) => isJsonObject(objectOf(binding)['condition']));
 }
 
 /** The bindings that give the member the grant's role, under any condition or none. */
@@ -89,24 +103,12 @@ export function policyDowngraded(resource: string): Diagnostic {
   return diagnostic('POLICY_DOWNGRADED', detail);
 }
 
-/** The roles that let their holder set a container's policy, beside those in `SET_ANY_POLICY`. */
-const SETTERS: Readonly<Record<string, readonly string[]>> = {
-  organizations: ['roles/resourcemanager.organizationAdmin'],
-  folders: ['roles/resourcemanager.folderAdmin', 'roles/resourcemanager.folderIamAdmin'],
-  projects: ['roles/resourcemanager.projectIamAdmin'],
-  billingAccounts: ['roles/billing.admin'],
-};
-export const SET_ANY_POLICY = ['roles/owner', 'roles/iam.securityAdmin'];
+const ADMINISTRATOR =
+  /^roles\/(?:owner|admin|iam\.(?:admin|securityAdmin)|billing\.admin|resourcemanager\.(?:organization|folder)Admin|[\w.]+IamAdmin)$/;
 
-/** Whether the grant lets its member set a container's policy. The permissions of custom roles are not known here. */
-export function grantsSetting({ role }: { readonly role?: Json }, resource: string): boolean {
-  return SETTERS[resource.split('/')[0] ?? '']?.concat(SET_ANY_POLICY).includes(String(role)) ?? false;
-}
-
-/** Whether the role makes its member an owner or an IAM administrator, on any resource. */
+/** Whether the role is meant for owners and IAM administrators. Google gives none of these to its own accounts. */
 export function administersAccess(role: string): boolean {
-  const setters = [...SET_ANY_POLICY, ...Object.values(SETTERS).flat()];
-  return setters.includes(role) || /^roles\/(?:admin|iam\.admin|[\w.]+IamAdmin)$/.test(role);
+  return ADMINISTRATOR.test(role);
 }
 
 /** Takes the bindings as they are. `grantsIn` checks them first. */
@@ -117,13 +119,6 @@ export function listedGrantsOf(policy: JsonObject): readonly Grant[] {
       const condition = isJsonObject(binding['condition']) ? binding['condition'] : null;
       return membersOf(binding).map((member) => ({ role: textAt(binding, 'role'), member: String(member), condition }));
     });
-}
-
-/** Whether any binding still lets someone set the policy. */
-export function isSettable(policy: JsonObject, resource: string): boolean {
-  const isAlive = (member: Json) => typeof member === 'string' && !member.startsWith('deleted:');
-  const bindings = bindingsOf(policy).map(objectOf);
-  return bindings.some((binding) => grantsSetting(binding, resource) && membersOf(binding).some(isAlive));
 }
 
 /** Two grants have the same key if Google treats them as one. */
@@ -146,4 +141,6 @@ export interface PolicyEdit {
   /** The step's result: its own entry, never the whole policy. */
   readonly result: JsonObject;
   readonly grant?: Grant;
+  /** The id of the step's grant if Google stores it for this other member. */
+  readonly idAs?: (member: string) => string | null;
 }

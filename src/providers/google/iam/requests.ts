@@ -4,8 +4,13 @@ import { type Answer, mapAnswer, type Reads } from '../reads/reads.ts';
 import { CONVENTIONS, type GrantsInField } from '../tables/conventions.ts';
 import type { ApiRequest } from '../transport/client.ts';
 import { type PolicyMethods, policyMethods } from './methods.ts';
+import { hasConditions, isDowngraded } from './policy.ts';
 
 // A policy's resource is a container (`projects/p`) or a full name (`//pubsub.googleapis.com/projects/p/topics/t`).
+
+export function isContainer(resource: string): boolean {
+  return /^(?:organizations|folders|projects|billingAccounts)\/[^/]+$/.test(resource);
+}
 
 /** Any lower version hides conditions. */
 const POLICY_VERSION = 3;
@@ -62,19 +67,33 @@ function methodsOf(resource: string): PolicyMethods {
   };
 }
 
-export function policyRead(resource: string): ApiRequest {
+/** A resource whose policy takes no conditions may refuse the version that has them. */
+function usualVersion(resource: string): number {
+  return CONVENTIONS.some(({ plainPolicies }) => plainPolicies?.test(resource)) ? 1 : POLICY_VERSION;
+}
+
+export function policyRead(resource: string, version = usualVersion(resource)): ApiRequest {
   const inField = grantsInField(resource);
   if (inField !== undefined) return inField.read(resource);
   const { get, versionParameter } = methodsOf(resource);
-  if (versionParameter !== null) return { ...get, query: { [versionParameter]: String(POLICY_VERSION) } };
-  return get.method === 'GET' ? get : { ...get, body: { options: { requestedPolicyVersion: POLICY_VERSION } } };
+  if (versionParameter !== null) return { ...get, query: { [versionParameter]: String(version) } };
+  return get.method === 'GET' ? get : { ...get, body: { options: { requestedPolicyVersion: version } } };
 }
 
 export function readPolicy(resource: string, reads: Reads): Promise<Answer<JsonObject>> {
   const shape = { etag: 'string', version: 'number', bindings: 'list' } as const;
-  return reads.cached(`policy ${resource}`, async () =>
-    mapAnswer(await reads.get(policyRead(resource), shape), (body) => policyIn(body, resource)),
-  );
+  const read = async (version: number) =>
+    mapAnswer(await reads.get(policyRead(resource, version), shape), (body) => policyIn(body, resource));
+  return reads.cached(`policy ${resource}`, async () => {
+    const version = usualVersion(resource);
+    const answer = await read(version);
+    const hidesConditions = version < POLICY_VERSION && answer.kind === 'ok' && isDowngraded(answer.value);
+    return hidesConditions ? read(POLICY_VERSION) : answer;
+  });
+}
+
+export function wasPolicyRead(resource: string, reads: Reads): boolean {
+  return reads.isCached(`policy ${resource}`);
 }
 
 /** The policy in the answer to `policyRead` or `policyWrite`. */
@@ -87,7 +106,8 @@ export function policyWrite(resource: string, members: JsonObject, fields: reado
   const inField = grantsInField(resource);
   if (inField !== undefined) return inField.write(resource, members);
   const { set } = methodsOf(resource);
-  const policy = { ...members, version: POLICY_VERSION };
+  const isConditional = members['version'] === POLICY_VERSION || hasConditions(members);
+  const policy = { ...members, version: isConditional ? POLICY_VERSION : usualVersion(resource) };
   const mask =
     fields.length === 0 || resource.startsWith('//') ? {} : { updateMask: [...new Set(fields), 'etag'].join(',') };
   return { ...set, body: set.method === 'PUT' ? policy : { policy, ...mask } };

@@ -1,13 +1,26 @@
 import { staleBecause } from '../../../core/changes/as-planned.ts';
-import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic, isError } from '../../../core/diagnostics.ts';
+import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
 import { withChange } from '../../kit/change.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
 import type { Writing } from '../definition/define-resource.ts';
-import { lockoutHint, locksCallerOut, locksEverybodyOut, setsPolicy } from '../iam/lockout.ts';
-import { type Grant, isDowngraded, listedGrantsOf, type PolicyEdit, policyDowngraded } from '../iam/policy.ts';
+import { type AcceptedWrite, type StandIns, standInsFor, storedAsOther } from '../iam/aliases.ts';
+import { LockoutCheck } from '../iam/lockout.ts';
+import {
+  type Grant,
+  grantKey,
+  hasGrant,
+  isDowngraded,
+  listedGrantsOf,
+  type PolicyEdit,
+  policyDowngraded,
+  removeGrant,
+} from '../iam/policy.ts';
 import { policyIn, policyWrite, readPolicy } from '../iam/requests.ts';
+import { exceededLimit, SMALLER_POLICY } from '../iam/size.ts';
+import { Reads } from '../reads/reads.ts';
 import type { ApiFailure, ApiRequest } from '../transport/client.ts';
 import { missingMember, unsupportedRole } from '../transport/failure-details.ts';
 import { whyNotToSend } from '../writes/rereading.ts';
@@ -32,6 +45,10 @@ interface Progress {
   /** Once a write was sent, a grant found as desired counts as this run's change. */
   sent: boolean;
   conflicts: number;
+  /** The last write, if its answer lacked some of the changes. */
+  accepted?: AcceptedWrite | undefined;
+  /** The grants that the last write made for aliases which can't be told apart. The next write takes them back. */
+  strays?: readonly Grant[] | undefined;
 }
 
 /** Writes all grants and removals of one policy in one read-modify-write, repeated after a conflict. */
@@ -58,9 +75,10 @@ async function writeEntries(progress: Progress): Promise<void> {
     const danger = unsafeToWrite(policy, resource);
     if (danger !== null) return fail(progress, danger);
     closeSatisfied(progress, policy);
+    if (await closeAliases(progress, policy)) continue;
     closeStale(progress, policy);
     keepUnreplaced(progress);
-    refuseLockouts(progress, policy);
+    await refuseLockouts(progress, policy);
     if (openEntries(progress).length > 0) await writeRound(progress, policy);
   }
 }
@@ -97,22 +115,62 @@ function keepUnreplaced(progress: Progress): void {
   }
 }
 
-/** Refuses a removal after which nobody could set this policy, or under an authoritative step not the caller. */
-function refuseLockouts(progress: Progress, before: JsonObject): void {
+/** The plan has judged the removals, but the policy may have changed since, or an addition may have failed. */
+async function refuseLockouts(progress: Progress, before: JsonObject): Promise<void> {
   const { resource, results, writing } = progress;
   const entries = openEntries(progress);
-  const risky = entries.filter(
-    ({ operation, removes, grant }) => removes && !operation.allowSelfLockout && grant && setsPolicy(grant, resource),
-  );
-  if (risky.length === 0) return;
-  const policy = { resource, before, after: edited(before, entries) };
-  for (const { operation, grant } of risky) {
-    if (grant === undefined) continue;
-    const isOwnLast = operation.declaration.removedWith !== undefined && locksCallerOut(grant, policy, writing.caller);
-    if (!isOwnLast && !locksEverybodyOut(grant, policy)) continue;
-    const detail = `${grant.role} for ${grant.member} is the last grant that allows ${isOwnLast ? 'the caller to change' : 'changing'} the policy of ${resource}.`;
-    results.set(operation, failed(operation, diagnostic('SELF_LOCKOUT', detail, { hint: lockoutHint(isOwnLast) })));
+  const removals = entries.flatMap(({ operation, removes, grant }) => (removes && grant ? { operation, grant } : []));
+  if (removals.length === 0) return;
+  const policy = { resource, lost: removals.map(({ grant }) => grant), after: listedGrantsOf(edited(before, entries)) };
+  // A custom role that can't be read is not worth a wait.
+  const reads = new Reads(writing.client, { caller: writing.caller, signal: writing.hooks.signal });
+  const check = await LockoutCheck.of(policy, reads);
+  for (const { operation, grant } of removals) {
+    const why = check.judge(grant, operation.declaration.isByAuthority === true);
+    const isAllowed = why?.code === 'SELF_LOCKOUT' && operation.allowSelfLockout;
+    if (why !== null && isError(why) && !isAllowed) results.set(operation, failed(operation, why));
   }
+}
+
+/**
+ * Ends the additions that Google has stored under another address, which the read of `policy` must confirm. True if it
+ * has written the policy again.
+ */
+async function closeAliases(progress: Progress, policy: JsonObject): Promise<boolean> {
+  const { accepted } = progress;
+  progress.accepted = undefined;
+  if (accepted === undefined) return false;
+  const aliases = openEntries(progress).flatMap((entry) => {
+    const { grant, removes } = entry;
+    const standIns = grant === undefined || removes ? null : standInsFor(grant, accepted);
+    if (grant === undefined || standIns === null) return [];
+    const stored = standIns.members.map((member) => ({ ...grant, member }));
+    return stored.every((one) => hasGrant(policy, one)) ? { entry, grant, standIns, stored } : [];
+  });
+  const rivals = groupBy(aliases, ({ stored }) => stored.map(grantKey).join());
+  const mixed = [...rivals.values()].filter((all) => all.length > 1 && all[0]?.standIns.areNew).flat();
+  for (const alias of aliases)
+    if (!mixed.includes(alias)) closeAlias(progress, alias.entry, alias.grant, alias.standIns);
+  // Only a write with one alias shows whose address each new member is.
+  let strays = mixed.flatMap(({ stored }) => stored);
+  for (const { entry } of mixed) {
+    const alone = { ...progress, entries: [entry], strays };
+    await writeEntries(alone);
+    strays = alone.strays ?? [];
+  }
+  return mixed.length > 0;
+}
+
+function closeAlias(progress: Progress, entry: Entry, grant: Grant, standIns: StandIns): void {
+  const { operation, idAs, result: resource } = entry;
+  const [member, ...others] = standIns.members;
+  const id = member === undefined || others.length > 0 ? null : (idAs?.(member) ?? null);
+  const why = storedAsOther(grant, standIns);
+  progress.results.set(operation, { kind: standIns.areNew ? 'done' : 'noop', id, resource, warnings: [why] });
+  const keys = standIns.members.map((one) => grantKey({ ...grant, member: one }));
+  const undone = openEntries(progress).filter((one) => one.removes && one.grant && keys.includes(grantKey(one.grant)));
+  const detail = `This grant stays, because ${operation.declaration.address} declares it. ${why.detail}`;
+  fail(progress, { ...why, severity: 'error', detail }, undone);
 }
 
 function edited(policy: JsonObject, entries: readonly Entry[]): JsonObject {
@@ -123,7 +181,9 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   const { resource, writing } = progress;
   const entries = openEntries(progress);
   const fields = entries.map(({ field }) => field);
-  const request = policyWrite(resource, edited(policy, entries), fields);
+  const before = (progress.strays ?? []).reduce(removeGrant, policy);
+  const next = edited(before, entries);
+  const request = policyWrite(resource, next, fields);
   // A policy that was never set has no etag that would protect a first grant of somebody else.
   const renew = textAt(policy, 'etag') === '' ? () => whileUnset(progress, request) : undefined;
   const sent = await sendOnce(writing, batchOf(entries), request, { renew });
@@ -135,7 +195,10 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   progress.lost = sent.kind === 'lost' ? sent.why : null;
   if (sent.kind === 'lost') return afterConflict(progress, sent.why.detail);
   // Google returns the written policy. A change that is missing from it is checked by the next round's read.
-  closeSatisfied(progress, policyIn(sent.body ?? {}, resource));
+  const answer = policyIn(sent.body ?? {}, resource);
+  closeSatisfied(progress, answer);
+  progress.accepted = { before, sent: next, answer };
+  progress.strays = undefined;
   if (openEntries(progress).length > 0)
     await afterConflict(progress, `The policy of ${resource} was written, and the answer does not show the change.`);
 }
@@ -169,6 +232,15 @@ async function afterRefusal(progress: Progress, policy: JsonObject, failure: Api
     const detail = `The policy of ${resource} already grants ${named}. That is not an entry of this playbook, but it blocks the write. ${why.detail}`;
     return fail(progress, { ...why, detail, hint: 'Remove that entry from the policy, then run again.' });
   }
+  const additions = open.filter(({ grant, removes }) => grant && !removes);
+  const limit = status === 400 ? exceededLimit(resource, policy, listedGrantsOf(edited(policy, open))) : null;
+  // Bisecting would fill the policy with whichever grants come first.
+  if (limit !== null && additions.length > 0)
+    return fail(
+      progress,
+      diagnostic('POLICY_TOO_LARGE', `${limit} ${why.detail}`, { hint: SMALLER_POLICY }),
+      additions,
+    );
   if (open.length === 1 || missingMember(failure) !== null || [401, 403].includes(status)) return fail(progress, why);
   // Google blames no entry, so bisect.
   const half = Math.ceil(open.length / 2);

@@ -32,6 +32,7 @@ export function openGoogleSession(reads: Reads): ReadSession {
       target.declaration.action.generic === undefined
         ? (await import('../watching/live-grants.ts')).surveyPolicy(target, query, reads)
         : (await import('../watching/live-members.ts')).surveyMembers(target, query, reads),
+    reviewAccess: async (query) => (await import('./access-review.ts')).reviewAccess(query, reads),
     checkGuard: (guard, parents) => checkGuardLive(guard, parents, reads),
     ancestryOf: (place, guard) => ancestryOf(place, guard, reads),
   };

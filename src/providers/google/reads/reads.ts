@@ -54,6 +54,10 @@ export class Reads {
     return this.#cache.get(key) as T;
   }
 
+  isCached(key: string): boolean {
+    return this.#cache.has(key);
+  }
+
   /** The cache ignores `shape`, here and in `list`: all callers of one request must pass the same. */
   get(request: ReadRequest, shape: Shape = {}): Promise<Answer<JsonObject>> {
     return this.cached(JSON.stringify(request), async () => {

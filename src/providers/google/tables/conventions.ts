@@ -13,6 +13,8 @@ export interface GrantsInField {
   readonly member: (resource: string, written: string) => string;
   readonly policyIn: (answer: JsonObject, resource: string) => JsonObject;
   readonly write: (resource: string, policy: JsonObject) => ApiRequest;
+  /** Google refuses a write that leaves nobody with this role. */
+  readonly ownerRole: string;
   /** The entries of the field that give access to another resource, which has no member's name and gets no role. */
   readonly authorizedIn: (policy: JsonObject) => readonly { role: string; member: string; condition: null }[];
 }
@@ -43,8 +45,8 @@ export interface Conventions {
   /** The paths that write a policy, where they don't end in `setIamPolicy`. */
   readonly policyWrites?: RegExp;
   readonly grantsInField?: GrantsInField;
-  /** The roles that can set the policy of its resources, beside its `admin`. */
-  readonly policySetters?: RegExp;
+  /** The full names of the resources whose policies take no conditions, and so have version 1. */
+  readonly plainPolicies?: RegExp;
   /** The grants that each new resource has for the basic roles of its project. */
   readonly defaultGrants?: {
     /** Matches `<role> <member>`. */
@@ -54,6 +56,8 @@ export interface Conventions {
   };
   /** Only the service that keeps secrets has these. */
   readonly payloads?: Payloads;
+  /** The read of a custom role, by its name. Only the service that keeps roles has it. */
+  readonly roleRead?: (name: string) => ApiRequest;
   /** The kind whose resources are identities. The last part of such a name is the address. */
   readonly accountKind?: string;
   /** The labels and annotations that it puts on resources, also on those of other APIs. */

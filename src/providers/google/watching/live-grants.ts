@@ -35,7 +35,12 @@ export async function surveyPolicy(target: Target, query: PolicyQuery, reads: Re
   const read = await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
   if (read.kind === 'failed') return { kind: 'unreadable', why: read.why };
   const settings = undeclaredAudits(resource, answer.value, query);
-  return { kind: 'read', grants: read.found, settings, has: (grant) => hasGrant(answer.value, grantOf(grant)) };
+  const checkRole = async (role: string) => {
+    const granted = listedGrantsOf(answer.value).map((grant) => grant.role);
+    return (await import('../iam/roles.ts')).unknownRole(role, granted, reads);
+  };
+  const has = (grant: JsonObject) => hasGrant(answer.value, grantOf(grant));
+  return { kind: 'read', grants: read.found, settings, has, checkRole };
 }
 
 /** An exemption hides what its member does, so the report names it. */
@@ -70,9 +75,12 @@ export async function liveGrantsIn(
   const project = lastId(projects.find((one) => /^[\w./:-]+$/.test(one)) ?? '');
   const entry = ({ role, member, condition }: Grant, kept: string | null): LiveGrant => {
     const desired = { resource, role, member, ...(condition && { condition: declarableCondition(condition) }) };
+    const urn = bindingUrn(desired) ?? '';
+    const ofNames = names.map((name) => bindingUrn({ ...desired, resource: name }) ?? '');
+    const ofMember = [urn, ...ofNames].flatMap(query.urnsOf).filter((other) => other !== urn);
     return {
-      urn: bindingUrn(desired) ?? '',
-      aliases: names.map((name) => bindingUrn({ ...desired, resource: name }) ?? ''),
+      urn,
+      aliases: [...ofNames, ...ofMember],
       desired,
       isPublic: EVERYBODY.includes(member),
       kept,

@@ -52,7 +52,8 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   // An entry that only the create sent is no stranger's either.
   const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
   const memberships = owned.filter(({ resourceType }) => resourceType === MEMBERSHIP);
-  const query = { now: request.now ?? Date.now(), resources, granted, memberships };
+  const urnsOf = (id: string) => urns.get(id) ?? [];
+  const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };
   const results = [
     ...(await mapSome(sorted, (policy) => liveGrants(policy, query, reads))),
     ...(await mapSome(groupsOf(request.mine), (group) => membersOf(group, query, reads))),

@@ -4,10 +4,8 @@ import type { JsonObject } from '../../../../src/core/values/value.ts';
 import {
   addGrant,
   type Grant,
-  grantsSetting,
   hasGrant,
   isDowngraded,
-  isSettable,
   removeGrant,
 } from '../../../../src/providers/google/iam/policy.ts';
 
@@ -142,17 +140,5 @@ describe('a policy', () => {
   it('is detected when it lost its conditions', () => {
     expect(isDowngraded({ bindings: [{ role: 'roles/viewer_withcond_2a3b', members: [] }] })).toBe(true);
     expect(isDowngraded({ bindings: [{ role: 'roles/viewer', members: [] }] })).toBe(false);
-  });
-
-  it('is detected when nobody could set it', () => {
-    const admin = grant('roles/resourcemanager.organizationAdmin', 'user:a@x.com');
-    const policy = addGrant({}, admin);
-    expect(isSettable(policy, 'organizations/1')).toBe(true);
-    expect(isSettable(removeGrant(policy, admin), 'organizations/1')).toBe(false);
-    expect(
-      isSettable({ bindings: [{ role: 'roles/owner', members: ['deleted:user:a@x.com?uid=1'] }] }, 'organizations/1'),
-    ).toBe(false);
-    expect(grantsSetting(admin, 'organizations/1')).toBe(true);
-    expect(grantsSetting(admin, 'projects/p')).toBe(false);
   });
 });

@@ -6,6 +6,7 @@ import type { Json, JsonObject, Value, ValueObject } from '../../../../core/valu
 import type { DangerRules } from '../../../kit/dangers.ts';
 import type { LinkProblem } from '../../../kit/inputs.ts';
 import type { OrderRules, Permissions, ResourceDefinition, Writer } from '../../definition/define-resource.ts';
+import type { AccessRule } from '../../iam/access-effect.ts';
 import type { GrantFields } from '../../iam/field-grants.ts';
 import type { Answer } from '../../reads/reads.ts';
 import type { Method } from '../../tables/tables.ts';
@@ -166,7 +167,11 @@ interface ListRules {
   /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
   readonly loginKeys?: string;
   /** The lists that steps of their own add to, as `shared` has them. `entries` are those of all resources. */
-  readonly sharedWithEntries?: (name: string, entries: readonly JsonObject[]) => SharedLists | undefined;
+  readonly sharedWithEntries?: (
+    name: string,
+    entries: readonly JsonObject[],
+    live: JsonObject,
+  ) => SharedLists | undefined;
   /** An element that this step applied earlier stays too, once it is another step's entry. */
   readonly handsOver?: true;
   /** Why the lists, as an update would write them, collide with the entries of other steps. */
@@ -393,6 +398,8 @@ export interface Rules {
   readonly dangers?: DangerRules;
   /** The fields that give roles, which a plan lists as gained or lost. */
   readonly grants?: GrantFields;
+  /** For a kind whose writes can change who may set a policy. */
+  readonly accessEffect?: AccessRule;
   /** Replaces parts of the built kind, where no rule can say what it needs. */
   readonly extend?: (built: BuiltKind) => Partial<BuiltKind>;
   /** `references` add to the declared texts; the other rules replace the general ones. */

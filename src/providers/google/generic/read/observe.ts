@@ -215,7 +215,7 @@ async function compareWithLog(resource: Resource, live: Live, target: Target, re
   const mergeHistory: MergeHistory = {
     recorded,
     history,
-    shared: resource.rules.lists.sharedWithEntries?.(resource.name, target.entries?.() ?? []),
+    shared: resource.rules.lists.sharedWithEntries?.(resource.name, target.entries?.() ?? [], live.body),
     droppedLabels: droppedKeys(declaration.fields, 'labels'),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),

@@ -5,7 +5,7 @@ import { synonyms } from '../../generic/model/common-rules.ts';
 import { type Completion, ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService, lettersAnd } from '../../generic/model/service-rules.ts';
 import { fieldGrants } from '../../iam/field-grants.ts';
-import { authorizedIn, grantedEntries, guardingAccess, iamRole } from './dataset-access.ts';
+import { accessEffect, authorizedIn, grantedEntries, guardingAccess, iamRole } from './dataset-access.ts';
 
 export const service = describeService('bigquery', {
   product: 'BigQuery',
@@ -44,6 +44,7 @@ const dataset = refine('bigquery.datasets', {
   },
   lists: { sets: ['access'], sharedWithEntries: grantedEntries },
   requests: { rewrite: guardingAccess },
+  accessEffect,
   dangers: {
     defaultTableExpirationMs: expiresAfter,
     defaultPartitionExpirationMs: expiresAfter,

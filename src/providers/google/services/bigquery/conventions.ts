@@ -10,8 +10,10 @@ export const conventions: Conventions = {
     member: memberOn,
     policyIn: policyOfDataset,
     write: accessWrite,
+    ownerRole: 'roles/bigquery.dataOwner',
     authorizedIn,
   },
   defaultGrants: { pattern: /^roles\/bigquery\.data(Owner projectOwner|Editor projectEditor|Viewer projectViewer):/ },
-  policySetters: /^roles\/bigquery\.dataOwner$/,
+  // Google's own client libraries refuse any other version for a table.
+  plainPolicies: /^\/\/bigquery\.googleapis\.com\/.+\/(?:tables|routines)\/[^/]+$/,
 };

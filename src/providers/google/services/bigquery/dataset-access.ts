@@ -1,6 +1,9 @@
 // A BigQuery dataset has no IAM policy. Its grants are entries of its `access` list, which this file presents as one.
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import { type Grant, grantKey } from '../../iam/policy.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
+import { type Grant, grantKey, listedGrantsOf } from '../../iam/policy.ts';
+import { isExportAccount } from '../../iam/service-agents.ts';
 import { nameSegments } from '../../names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 
@@ -79,25 +82,31 @@ export function authorizedIn({ access }: JsonObject) {
   });
 }
 
-/** A declared `access` leaves the entries of grant steps alone. Undefined if the dataset has no such grant. */
-export function grantedEntries(name: string, grants: readonly JsonObject[]) {
+/** A declared `access` leaves alone the entries of grant steps, and those that Google has added for an export. */
+export function grantedEntries(name: string, grants: readonly JsonObject[], live: JsonObject) {
   const resource = `//bigquery.googleapis.com/${name}`;
   const own = grants.filter((grant) => grant['resource'] === resource);
   const keys = new Set(
     own.flatMap(({ member = '', ...grant }) => grantsOfBinding({ ...grant, members: [member] })).map(grantKey),
   );
-  return keys.size === 0 ? undefined : { access: (entry: Json) => keys.has(keyOf(entry, resource) ?? '') };
+  const isOfExport = (entry: Json) => isExportAccount(memberOf(objectOf(entry), resource));
+  if (keys.size === 0 && !listOf(live['access']).some(isOfExport)) return undefined;
+  return { access: (entry: Json) => keys.has(keyOf(entry, resource) ?? '') || isOfExport(entry) };
 }
 
-/** BigQuery takes the etag only in a header. A step that declares `access` also reads and writes the conditions in it. */
+/**
+ * BigQuery takes the etag only in a header. A step that declares `access` also reads and writes the conditions in it.
+ * BigQuery refuses to update a dataset that has a condition without the version, also if the update removes the last.
+ */
 export function guardingAccess(request: ApiRequest, dataset: JsonObject): ApiRequest {
   const { access, etag } = objectOf(request.body);
+  const editsLiveDataset = typeof etag === 'string';
   const hasConditions = listOf(access).some((entry) => conditionOf(objectOf(entry)) !== null);
-  const needsVersion = request.method === 'GET' ? 'access' in dataset : hasConditions;
+  const needsVersion = request.method === 'GET' ? 'access' in dataset : hasConditions || editsLiveDataset;
   return {
     ...request,
     ...(needsVersion && { query: { ...WITH_CONDITIONS, ...request.query } }),
-    ...(typeof etag === 'string' && { ifMatch: etag }),
+    ...(editsLiveDataset && { ifMatch: etag }),
   };
 }
 
@@ -128,6 +137,20 @@ export function accessRead(resource: string): ApiRequest {
 export function policyOfDataset({ access = [], etag = '' }: JsonObject, resource: string): JsonObject {
   const grants = listOf(access).flatMap((entry) => grantOfEntry(entry, resource) ?? []);
   return { etag, access, bindings: grants.map(({ member, ...binding }) => ({ ...binding, members: [member] })) };
+}
+
+/** The grants that an update of the dataset's `access` adds and removes. */
+export function accessEffect({ desired, change, live }: AccessWrite): AccessEffect {
+  if (change !== 'update' || live?.change.diff['access'] === undefined) return {};
+  const policy = `//bigquery.googleapis.com/${textAt(desired, 'name')}`;
+  const grantsOf = (fields: JsonObject) => listedGrantsOf(policyOfDataset(fields, policy));
+  const [before, after] = [grantsOf(live.change.before), grantsOf(live.change.after)];
+  return { policy, adds: without(after, before), removes: without(before, after) };
+}
+
+function without(grants: readonly Grant[], others: readonly Grant[]): readonly Grant[] {
+  const keys = new Set(others.map(grantKey));
+  return grants.filter((grant) => !keys.has(grantKey(grant)));
 }
 
 export function accessWrite(resource: string, policy: JsonObject): ApiRequest {

@@ -1,7 +1,11 @@
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
-import { mapAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { type JsonObject, mapAt, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { admitsIf } from '../../../kit/widening.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
+import { sameMember } from '../../iam/members.ts';
+import { type Reads, valueOr } from '../../reads/reads.ts';
 import { takingAuthority } from './authority.ts';
 
 export const GROUP = 'cloudidentity.groups';
@@ -35,5 +39,17 @@ export const refinement = refine(GROUP, {
   import: { listedIn: ['customers/*'], listOptions: { view: 'FULL' } },
   order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },
   dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },
+  accessEffect,
   extend: ({ actions, traits }) => ({ actions: takingAuthority(actions), traits: { ...traits, isGroup: true } }),
 });
+
+function accessEffect({ change }: AccessWrite, group: JsonObject): AccessEffect {
+  const own = groupAsMember(group);
+  if (change !== 'delete' || own === null) return {};
+  return { endsMember: (member) => sameMember(member, own), homes: visibleOrganizations };
+}
+
+async function visibleOrganizations(reads: Reads): Promise<readonly string[]> {
+  const found = await reads.list({ service: 'crm', method: 'GET', path: 'organizations:search' }, 'organizations');
+  return valueOr(found, []).map((organization) => textAt(organization, 'name'));
+}

@@ -1,6 +1,7 @@
-import { diagnostic } from '../../../../core/diagnostics.ts';
+import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { byId } from '../../../../core/documents/inventory.ts';
-import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
+import type { AccessWrite } from '../../../../core/steps/access.ts';
+import type { ChangeContext, Declaration, Observation } from '../../../../core/steps/resource.ts';
 import {
   canonicalJson,
   display,
@@ -10,6 +11,7 @@ import {
   isUnknown,
   type JsonObject,
   listAt,
+  listOf,
   objectOf,
   sha256Hex,
   textAt,
@@ -40,16 +42,24 @@ import {
 } from '../../definition/inputs.ts';
 import { given, type Listed, type ListedStep, type Listing, mapSome, type Survey } from '../../definition/listing.ts';
 import { policyEntry, policyProject } from '../../definition/policy-entry.ts';
-import { lockoutDoubt, lockoutHint, locksCallerOut, locksEverybodyOut, setsPolicy } from '../../iam/lockout.ts';
-import { normalizeMember, type PolicyLimits, removableMemberProblem } from '../../iam/members.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
+import {
+  isDeletedMember,
+  normalizeMember,
+  type PolicyLimits,
+  removableMemberProblem,
+  sameMember,
+} from '../../iam/members.ts';
 import {
   addGrant,
   bindingsOfRole,
   coversGrant,
+  deletedForms,
   type Grant,
   grantKey,
   hasGrant,
   isDowngraded,
+  listedGrantsOf,
   type PlacedGrant,
   type PolicyEdit,
   policyDowngraded,
@@ -181,6 +191,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
     listing: LISTING,
     requests,
     policyEdit,
+    accessEffect,
   };
 }
 
@@ -260,39 +271,77 @@ function fromForeign(urn: string, desired: JsonObject): Foreign {
   return { urn: /\/condition:[0-9a-f]{32}$/.test(urn) ? urn : (bindingUrn(ours) ?? urn), desired: ours };
 }
 
+/**
+ * The grant as the policy has it. If Google stores another address than the step's, the grant's cloud `id` is the URN
+ * with that address. Any other grant has no id, or its own URN.
+ */
+function storedGrant(desired: ValueObject, id: string | null): Grant {
+  const grant = grantOf(desired);
+  const member = id === null ? undefined : PARTS.exec(id.slice(URN.length))?.[3];
+  return member === undefined || sameMember(member, grant.member) ? grant : { ...grant, member };
+}
+
+/** An authoritative step has a removal of its own for each `deleted:` member. */
+function formsToRemove(policy: JsonObject, grant: Grant, { isByAuthority }: Declaration): readonly string[] {
+  return isByAuthority ? [] : deletedForms(policy, grant);
+}
+
 async function observe(policy: JsonObject, target: Target, reads: Reads): Promise<Observation> {
-  const [resource, grant] = [resourceOf(target.desired), grantOf(target.desired)];
+  const [resource, declared] = [resourceOf(target.desired), grantOf(target.desired)];
   if (isDowngraded(policy)) return unreadable({ why: policyDowngraded(resource) }, target);
-  if (!hasGrant(policy, grant)) return missing(policy, grant, target);
+  const grant = hasGrant(policy, declared) ? declared : storedGrant(target.desired, target.resourceId);
+  const isAlias = grant.member !== declared.member;
+  if (isAlias && target.forDelete && hasOwnStep(grant, target)) return ABSENT;
+  const deleted = target.forDelete ? formsToRemove(policy, grant, target.declaration) : [];
+  if (!hasGrant(policy, grant) && deleted.length === 0) return missing(policy, declared, target);
   if (resource.startsWith('projects/') && (await reads.isBeingDeleted(idOf(resource)))) return ABSENT;
-  const actual = resultOf(resource, grant);
-  return found(actual, { actual, state: 'bound', ...(target.forDelete && lockout(policy, target, reads.caller)) });
+  const actual = {
+    ...resultOf(resource, declared),
+    ...(isAlias && { stored_member: grant.member }),
+    ...(deleted.length > 0 && { deleted_members: deleted }),
+  };
+  const id = isAlias ? target.resourceId : idAfterAlias(target);
+  const warnings = target.forDelete ? otherForms(declared, isAlias ? [grant.member, ...deleted] : deleted) : [];
+  return found(actual, { actual, state: 'bound', id, warnings });
+}
+
+/** Whether some step declares or owns the grant under the address that Google stores. */
+function hasOwnStep(stored: Grant, { entries, desired }: Target): boolean {
+  const isSame = (entry: JsonObject) =>
+    entry['resource'] === resourceOf(desired) && grantKey(grantOf(entry)) === grantKey(stored);
+  return entries?.().some(isSame) === true;
+}
+
+/** A step that now names the stored address shows the id of the alias's grant, and so takes its place in the log. */
+function idAfterAlias({ declaration, desired, resourceId, urnsOf, peers = [] }: Target): string | null {
+  const urn = declaration.urn ?? bindingUrn(desired);
+  if (urn === null || resourceId === urn) return urn;
+  const aliases = urnsOf?.(urn) ?? [];
+  return aliases.some((alias) => !peers.some((peer) => peer.urn === alias)) ? urn : null;
+}
+
+function otherForms({ member }: Grant, forms: readonly string[]): readonly Diagnostic[] {
+  if (forms.length === 0) return [];
+  return [
+    diagnostic('MEMBER_FORMS_GO', `The policy lists ${member} as ${forms.join(' and ')}, which this step removes.`),
+  ];
 }
 
 function missing(policy: JsonObject, grant: Grant, { forDelete }: Target): Observation {
-  if (forDelete && bindingsOfRole(policy, grant).length > 0) {
-    const detail = `This grant does not exist, but ${grant.member} has ${grant.role} under another condition, or without one.`;
-    return { kind: 'absent', warnings: [diagnostic('ROLE_REMAINS', detail)] };
-  }
+  const remaining = forDelete ? remainingRole(policy, grant) : null;
+  if (remaining !== null) return { kind: 'absent', warnings: [remaining] };
   return coversGrant(policy, grant) ? { kind: 'absent', gainsNothing: true } : ABSENT;
 }
 
-/** The plan only warns. The writer refuses, unless --allow-self-lockout is given. */
-function lockout(before: JsonObject, { desired, declaration }: Target, caller: string | undefined) {
-  const [resource, grant] = [resourceOf(desired), grantOf(desired)];
-  if (!setsPolicy(grant, resource)) return {};
-  const { alongside = [], leavingWith = [], removedWith, address } = declaration;
-  const remaining = [desired, ...(removedWith ?? leavingWith)].map(grantOf).reduce(removeGrant, before);
-  const edited = { resource, before, after: alongside.map(grantOf).reduce(addGrant, remaining) };
-  const isOwnLast = removedWith !== undefined && locksCallerOut(grant, edited, caller);
-  if (!isOwnLast && !locksEverybodyOut(grant, edited)) {
-    const doubt = removedWith === undefined ? null : lockoutDoubt(grant, edited, caller);
-    return { warnings: doubt === null ? [] : [doubt] };
-  }
-  const detail = `${grant.role} for ${grant.member} is the last grant that lets ${isOwnLast ? 'the caller' : 'anyone'} set the policy of ${resource}, so apply refuses to remove it.`;
-  return {
-    blockers: [diagnostic('SELF_LOCKOUT', detail, { address, severity: 'warning', hint: lockoutHint(isOwnLast) })],
-  };
+function remainingRole(policy: JsonObject, grant: Grant): Diagnostic | null {
+  const start = `This grant does not exist, but ${grant.member} has`;
+  if (bindingsOfRole(policy, grant).length > 0)
+    return diagnostic('ROLE_REMAINS', `${start} ${grant.role} under another condition, or without one.`);
+  const meant = listedGrantsOf(policy).find(
+    ({ role, member }) => role.toLowerCase() === grant.role.toLowerCase() && sameMember(member, grant.member),
+  );
+  const hint = "Write that name: the case of a role's name matters.";
+  return meant === undefined ? null : diagnostic('ROLE_REMAINS', `${start} ${meant.role}.`, { hint });
 }
 
 function resultOf(resource: string, { role, member, condition }: Grant): JsonObject {
@@ -300,26 +349,43 @@ function resultOf(resource: string, { role, member, condition }: Grant): JsonObj
 }
 
 /** The plan shows only our grant. The writer sends the whole policy. */
-function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
+function requests({ change, desired, observation }: ChangeContext): readonly ApiRequest[] {
   const { resource = null, role = null, member = null, condition } = displayObject(desired);
   const conditional = condition === undefined ? {} : { condition };
   const normalized = typeof desired['member'] === 'string' ? normalizeMember(desired['member']) : member;
   const grant = { resource, role, member: normalized, ...conditional };
   const removes = change === 'delete';
-  const bindings = removes ? `(as read, without ${role} for ${member})` : [{ role, members: [member], ...conditional }];
-  return [{ logical: removes ? { remove: grant } : { add: grant }, ...policyWrite(String(resource), { bindings }) }];
+  const { stored_member: stored, deleted_members: deleted } = observation?.actual ?? {};
+  const others = [...(stored === undefined ? [] : [stored]), ...listOf(deleted)];
+  const without = `(as read, without ${role} for ${[member, ...others].join(' and ')})`;
+  const bindings = removes ? without : [{ role, members: [member], ...conditional }];
+  const logical = removes ? { remove: grant, ...(others.length > 0 && { also: others }) } : { add: grant };
+  return [{ logical, ...policyWrite(String(resource), { bindings }) }];
 }
 
-function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
-  const grant = grantOf(desired);
-  const removes = change === 'delete';
+function policyEdit({ change, desired, declaration, observation }: ChangeContext): PolicyEdit {
+  const grant = storedGrant(desired, observation?.id ?? null);
+  const shared = { field: 'bindings', result: resultOf(resourceOf(desired), grantOf(desired)), grant };
+  if (change !== 'delete')
+    return {
+      ...shared,
+      apply: (policy) => addGrant(policy, grant),
+      isDone: (policy) => hasGrant(policy, grant),
+      idAs: (member) => bindingUrn({ ...desired, member }),
+    };
+  // The member may have been deleted since the plan, even by this run.
+  const formsIn = (policy: JsonObject) => [grant.member, ...formsToRemove(policy, grant, declaration)];
   return {
-    field: 'bindings',
-    apply: (policy) => (removes ? removeGrant(policy, grant) : addGrant(policy, grant)),
-    isDone: (policy) => hasGrant(policy, grant) !== removes,
-    result: resultOf(textAt(desired, 'resource'), grant),
-    grant,
+    ...shared,
+    apply: (policy) => formsIn(policy).reduce((rest, member) => removeGrant(rest, { ...grant, member }), policy),
+    isDone: (policy) => formsIn(policy).every((member) => !hasGrant(policy, { ...grant, member })),
   };
+}
+
+function accessEffect({ desired, change, live }: AccessWrite): AccessEffect {
+  const shown = displayObject(desired);
+  const [policy, grants] = [resourceOf(shown), [storedGrant(shown, live?.id ?? null)]];
+  return change === 'delete' ? { policy, removes: grants } : { policy, adds: grants };
 }
 
 async function list(survey: Survey): Promise<Listed> {
@@ -361,7 +427,7 @@ export async function listedGrants(
   const steps = resources.sort(byId).map(async ({ id, grant }) => {
     const { resource, role, member, condition } = grant;
     const what = `${role} for ${member} on ${resource}`;
-    if (member.startsWith('deleted:')) return { why: 'grants to deleted members', what };
+    if (isDeletedMember(member)) return { why: 'grants to deleted members', what };
     const step = stepOn(resource);
     const why = await survey.whyLeftOut(grant, step.home);
     if (why !== null) return { why, what };

@@ -82,6 +82,7 @@ export const kind: ResourceDefinition = {
   type: 'folder',
   service: 'cloudresourcemanager',
   noun: 'folder',
+  accessEffect: ({ change }, live) => (change === 'delete' ? { endsPolicies: [textAt(live, 'name')] } : {}),
   example: { parent: 'organizations/123456789012', display_name: 'media', was: { display_name: 'films' } },
   notes:
     '`infra` knows a folder by its parent and display name, so a step with a new name creates a new folder. To rename or move the existing folder, give its former `display_name`, `parent` or both under `was`. After that apply, you can remove `was`.',

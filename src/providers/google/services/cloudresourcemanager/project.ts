@@ -1,6 +1,7 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import type { ChangeContext, FieldRule, Observation, PresentObservation } from '../../../../core/steps/resource.ts';
 import { sameAsInput } from '../../../../core/steps/result-shape.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
@@ -43,6 +44,7 @@ import {
   undeleteField,
 } from '../../definition/inputs.ts';
 import { type Listed, type ListedStep, labelsOf, type Omission, type Survey } from '../../definition/listing.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
 import { PROJECT_URN, projectUrn, segment } from '../../names.ts';
 import {
   ABSENT,
@@ -84,6 +86,7 @@ export const kind: ResourceDefinition = {
   example: { project_id: 'acme-logs', parent: 'folders/123', labels: { team: 'security' } },
   notes: 'Labels that others have set stay, unless `labels_authoritative` is true.',
   fields: FIELDS,
+  accessEffect,
   result: RESULT,
   actions: [
     {
@@ -380,4 +383,14 @@ async function list({ projects }: Survey): Promise<Listed> {
     };
   });
   return { resources, steps };
+}
+
+/** A project takes its service accounts along. */
+function accessEffect({ change }: AccessWrite, project: JsonObject): AccessEffect {
+  if (change !== 'delete') return {};
+  const id = textAt(project, 'projectId');
+  return {
+    endsPolicies: [`projects/${id}`, textAt(project, 'name')],
+    endsMember: (member) => member.startsWith('serviceAccount:') && member.endsWith(`@${id}.iam.gserviceaccount.com`),
+  };
 }

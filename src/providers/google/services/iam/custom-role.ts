@@ -1,7 +1,9 @@
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
-import { listOf, textAt } from '../../../../core/values/value.ts';
+import { displayObject, listOf, textAt } from '../../../../core/values/value.ts';
 import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import { refine } from '../../generic/model/refine.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
 
 /** A disabled role gives nothing, so enabling it gives all its permissions. */
 const GAINED_PERMISSIONS = wideningOfWhole((had, has) => {
@@ -40,9 +42,17 @@ export const refinement = refine('iam.roles', {
     options: { list: { view: 'FULL' } },
   },
   dangers: { includedPermissions: GAINED_PERMISSIONS },
+  accessEffect,
   deletion: { retention: { days: 7, undelete: true } },
   import: {
     // Without a parent, the list has Google's predefined roles.
     listedIn: [],
   },
 });
+
+function accessEffect({ desired, change, live }: AccessWrite): AccessEffect {
+  const name = textAt(desired, 'name');
+  // A role that is restored is live, and still marked as deleted.
+  const written = { ...(live?.change.after ?? displayObject(desired)), deleted: change === 'delete' };
+  return { role: { name, fields: written }, homes: async () => [name.replace(/\/roles\/.*/, '')] };
+}

@@ -2,7 +2,7 @@ import type { PolicyFunction } from '../../../../core/policies/catalogue.ts';
 import { containsText } from '../../../../core/text/search.ts';
 import type { ServicePolicies } from '../../definition/service-policies.ts';
 import { normalizeMember, PUBLIC_MEMBERS } from '../../iam/members.ts';
-import { isInAgentsDomain, isNamedLikeAgent } from '../../iam/service-agents.ts';
+import { isGooglesAccount, isNamedLikeAgent } from '../../iam/service-agents.ts';
 
 /** Google's type for grants, and the kind that can make any of them. */
 export const ALLOW_POLICY = 'iam.googleapis.com/AllowPolicy';
@@ -38,7 +38,7 @@ function typesOf(member: string): readonly string[] {
   const [, set, pool] = /^principal(Set)?:.*\/work(force|loadIdentity)Pools\//.exec(member) ?? [];
   if (pool !== undefined) return [`${pool === 'force' ? 'Workforce' : 'Workload'}PoolPrincipal${set ?? ''}`];
   if (!/^serviceAccount:.*@/.test(member)) return [];
-  if (isInAgentsDomain(member) || member.endsWith('@system.gserviceaccount.com')) return ['ServiceAgent'];
+  if (isGooglesAccount(member)) return ['ServiceAgent'];
   return isNamedLikeAgent(member) ? ['ServiceAgent', 'ServiceAccount'] : ['ServiceAccount'];
 }
 

@@ -1,8 +1,12 @@
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
 import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
+import { sameMember } from '../../iam/members.ts';
+import { type Reads, valueOr } from '../../reads/reads.ts';
 
 const SPELLINGS = new Map([
   ['project_id', 'project'],
@@ -41,6 +45,7 @@ export const refinement = refine('iam.serviceAccounts', {
     update: ['update', 'disable', 'enable'].map((verb) => `iam.serviceAccounts.${verb}`),
   },
   dangers: { disabled: protects() },
+  accessEffect,
 });
 
 function check(desired: ValueObject): readonly LinkProblem[] {
@@ -53,4 +58,25 @@ function check(desired: ValueObject): readonly LinkProblem[] {
   if (host !== expected) return [formatProblem(['name'], { detail: misnamed })];
   const detail = `The account id "${id}" must have 6 to 30 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.${refusedCharacter(id, /[a-z0-9-]/)}`;
   return /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(id) ? [] : [formatProblem(['account_id'], { detail })];
+}
+
+function accessEffect({ desired, change }: AccessWrite): AccessEffect {
+  if (change !== 'delete' && desired['disabled'] !== true) return {};
+  const [, project = ''] = textAt(desired, 'name').split('/');
+  return {
+    endsMember: (member) => sameMember(member, `serviceAccount:${emailOf(desired)}`),
+    homes: (reads) => withAncestors(project, reads),
+  };
+}
+
+/** The project and the containers above it, as far as they can be read. */
+async function withAncestors(projectId: string, reads: Reads): Promise<readonly string[]> {
+  const names = new Set([`projects/${projectId}`]);
+  for (const name of names) {
+    if (name.startsWith('organizations/')) break;
+    const answer = await (name.startsWith('folders/') ? reads.folder(name) : reads.project(projectId));
+    const parent = textAt(valueOr(answer, {}), 'parent');
+    if (parent !== '') names.add(parent);
+  }
+  return [...names];
 }

@@ -15,6 +15,5 @@ export const conventions: Conventions = {
       path: `storage/v1/b/${name.split('/')[1]}`,
     }),
   },
-  policySetters: /^roles\/storage\.legacy(Bucket|Object)Owner$/,
   policyWrites: /^storage\/\w+\/b\/.+\/iam$/,
 };

@@ -1,0 +1,94 @@
+// Has the providers judge all the writes that change access together, such as the removals of two administrators, or
+// the removal of one and the deletion of the other's account.
+
+import { type Diagnostic, isError } from '../core/diagnostics.ts';
+import { hasPendingWrite } from '../core/documents/plan.ts';
+import { append, closureOf, groupBy } from '../core/graph.ts';
+import type { AccessWrite } from '../core/steps/access.ts';
+import { lazily, objectOf } from '../core/values/value.ts';
+import type { PlanContext } from './context.ts';
+import { withDependants } from './decide/blocked-dependants.ts';
+import type { Revision } from './decide/decide.ts';
+import { awaiting, graphOf } from './prepare/link.ts';
+import type { StepRun } from './step-run.ts';
+
+function bearsOnAccess({ item: { catalogue, spec } }: StepRun): boolean {
+  return catalogue.affectsAccess?.(spec.resourceType) === true;
+}
+
+function changeOf({ change }: StepRun): AccessWrite['change'] {
+  if (change === 'delete' || change === 'replace') return 'delete';
+  return change === 'create' ? 'create' : 'update';
+}
+
+/** A removal that is read and decided, but not sent. The review says what releasing it would do. */
+function isHeldRemoval({ item, change, held, live }: StepRun): boolean {
+  return item.spec.isGrant === true && change === 'delete' && held !== null && live !== null;
+}
+
+/** Whether the review may block the step for its own write. */
+export function mayEndAccess(run: StepRun): boolean {
+  return bearsOnAccess(run) && (hasPendingWrite(run) ? changeOf(run) !== 'create' : isHeldRemoval(run));
+}
+
+interface AccessReview {
+  readonly revisions: readonly Revision[];
+  /** Some step now waits for a grant that takes the place of the access that it ends. */
+  readonly isReordered: boolean;
+}
+
+/** Adds the warnings and waits to the steps. The caller passes the blocks to `revise`. */
+export async function reviewAccess(context: PlanContext, runs: readonly StepRun[]): Promise<AccessReview> {
+  const writes = runs.filter((run) => hasPendingWrite(run) && bearsOnAccess(run));
+  const held = runs.filter(isHeldRemoval);
+  const findings = [
+    ...(await findingsOn(context, writes, writes)),
+    ...(await findingsOn(context, held, [...writes, ...held])),
+  ];
+  const blocks = new Map<StepRun, Diagnostic[]>();
+  let isReordered = false;
+  for (const { run, why, unlessAfter = [] } of findings) {
+    if (unlessAfter.length > 0 && awaitSteps(run, unlessAfter, runs)) isReordered = true;
+    else if (isRefused(context, run, why)) append(blocks, run, why);
+    else run.note({ ...why, severity: 'warning' });
+  }
+  return { revisions: withDependants(runs, blocks), isReordered };
+}
+
+/** The findings on the `judged` steps, if `all` are carried out. Each step is judged with its own credential. */
+async function findingsOn(context: PlanContext, judged: readonly StepRun[], all: readonly StepRun[]) {
+  const { ownership } = context;
+  const granted = lazily(() =>
+    [...ownership.model.owned.values()]
+      .filter((owned) => ownership.hasTrait(owned, 'isGrant'))
+      .map(({ lastDesired }) => objectOf(lastDesired)),
+  );
+  const reviews = [...groupBy(judged, ({ provider }) => provider)].map(async ([provider, runs]) => {
+    if (provider === null) return [];
+    const own = new Map(runs.map((run) => [run.address, run]));
+    const writes = all.map((run): AccessWrite => {
+      const { address, item, desired, live } = run;
+      return { address, declaration: item.declaration, desired, change: changeOf(run), live, isOwn: own.has(address) };
+    });
+    const findings = (await context.sessionOf(provider).reviewAccess?.({ writes, granted })) ?? [];
+    return findings.flatMap((finding) => {
+      const run = own.get(finding.address);
+      return run === undefined ? [] : { ...finding, run };
+    });
+  });
+  return (await Promise.all(reviews)).flat();
+}
+
+/** A dry run of a delete step is refused as the real run would be. Any other held step only gets a warning. */
+function isRefused({ prepared }: PlanContext, { held, item }: StepRun, why: Diagnostic): boolean {
+  const isAllowed = why.code === 'SELF_LOCKOUT' && prepared.options.allowSelfLockout;
+  const isDryRun = item.step.dryRun === true && !item.isPruned;
+  return isError(why) && !isAllowed && (held === null || isDryRun);
+}
+
+/** Makes the step wait for the success of the steps at `addresses`. False if one of those waits for it. */
+function awaitSteps(run: StepRun, addresses: readonly string[], runs: readonly StepRun[]): boolean {
+  if (closureOf(addresses, graphOf(runs.map(({ item }) => item))).has(run.address)) return false;
+  run.item = addresses.reduce(awaiting, run.item);
+  return true;
+}

@@ -1,0 +1,17 @@
+// The pass that judges the playbook's steps, its revocations and its prunes together.
+
+import { reviewAccess } from '../access-review.ts';
+import { revise } from '../decide/decide.ts';
+import type { PlanDraft } from '../draft.ts';
+
+/** Blocks the steps after which nobody could set an IAM policy, and warns of a policy that gets too large. */
+export async function refuseLockouts(draft: PlanDraft): Promise<void> {
+  const { revisions, isReordered } = await reviewAccess(draft.context, draft.runs);
+  revise(revisions);
+  draft.isReordered ||= isReordered;
+  const blocked = new Set(revisions.map(({ run }) => run));
+  for (const run of draft.runs) {
+    if (draft.underAccessReview.has(run.address)) await draft.announce(run);
+    else if (blocked.has(run)) draft.show(run);
+  }
+}

@@ -1,0 +1,23 @@
+import type { AccessWrite } from '../../../core/steps/access.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
+import type { Reads } from '../reads/reads.ts';
+import type { Grant } from './policy.ts';
+
+/** How one planned write changes who may set a policy. */
+export interface AccessEffect {
+  /** The resource whose policy gains `adds` and loses `removes`. */
+  readonly policy?: string;
+  readonly adds?: readonly Grant[];
+  readonly removes?: readonly Grant[];
+  /** Whether the write deletes or disables this member, so that its grants give nothing any more. */
+  readonly endsMember?: (member: string) => boolean;
+  /** A custom role, with its fields after the write. */
+  readonly role?: { readonly name: string; readonly fields: JsonObject };
+  /** The containers in which that member or role most likely has grants that no log knows. */
+  readonly homes?: (reads: Reads) => Promise<readonly string[]>;
+  /** The names of a container that the write deletes, together with its policy. */
+  readonly endsPolicies?: readonly string[];
+}
+
+/** `resource` is Google's JSON of the live resource, and empty for a create. */
+export type AccessRule = (write: AccessWrite, resource: JsonObject) => AccessEffect;
