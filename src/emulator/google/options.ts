@@ -104,6 +104,8 @@ export const KNOBS = {
   servicesInUse: 'texts',
   /** Members (`serviceAccount:x@y`) that do not exist, so that a policy naming one is refused. */
   missingMembers: 'texts',
+  /** Pairs `alias@y=primary@y`. Policies and datasets store the primary address in place of the alias. */
+  addressAliases: 'texts',
   /** Roles that no policy may grant. */
   unknownRoles: 'texts',
   /** Services of Google's form that no project can enable. */

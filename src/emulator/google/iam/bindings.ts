@@ -75,7 +75,9 @@ function checkSize(bindings: readonly Binding[]): void {
       `The number of members in the policy (${members.length}) is larger than the maximum allowed size ${MOST_MEMBERS}.`,
     );
   }
-  const groups = members.filter((member) => member.startsWith('group:')).length;
+  // For this limit a group counts once, and a domain in each binding.
+  const ofKind = (kind: string) => members.filter((member) => member.startsWith(kind));
+  const groups = new Set(ofKind('group:')).size + ofKind('domain:').length;
   if (groups > MOST_GROUPS) {
     throw invalidArgument(
       `The number of groups in the policy (${groups}) is larger than the maximum allowed ${MOST_GROUPS}.`,

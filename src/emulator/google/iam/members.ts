@@ -1,6 +1,7 @@
 import { ownEntry } from '../../json.ts';
 import type { EmulatorKnobs } from '../options.ts';
 import { type ApiError, invalidArgument } from '../wire/errors.ts';
+import { primaryAddress } from './identities.ts';
 
 /** The kinds of member that have an address, with their names in messages. */
 const ADDRESS_KINDS = { user: 'User', serviceAccount: 'Service account', group: 'Group', domain: 'Domain' };
@@ -25,7 +26,7 @@ export function acceptMember(member: string, resource: string, knobs: EmulatorKn
   if (title === undefined) throw unknownKind(member);
   if (!isWellFormed(kind, value))
     throw invalidArgument(`Invalid member ${member}: the ${kind} must be a valid address.`);
-  const stored = `${kind}:${value.toLowerCase()}`;
+  const stored = `${kind}:${primaryAddress(value, knobs).toLowerCase()}`;
   if (knobs.missingMembers?.some((missing) => missing.toLowerCase() === stored.toLowerCase()))
     throw invalidArgument(`${title} ${value} does not exist.`);
   return stored;

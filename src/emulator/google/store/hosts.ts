@@ -1,4 +1,5 @@
 import { objectAt, stringAt } from '../../json.ts';
+import { markDeleted } from '../iam/identities.ts';
 import { type Habits, type Host, ownerNumber } from './request.ts';
 import { create } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
@@ -57,6 +58,8 @@ const IAM: Host = {
         uniqueId: `10${world.nextOperationNumber()}`,
       }),
       rewrites: ({ uniqueId }) => ({ accountId: null, oauth2ClientId: uniqueId }),
+      beforeDelete: ({ email, uniqueId }, { world }) =>
+        markDeleted(world, 'serviceAccount', String(email), String(uniqueId)),
       setters: { disable: () => ({ disabled: true }), enable: () => ({ disabled: false }) },
     },
     keys: IAM_KEYS,

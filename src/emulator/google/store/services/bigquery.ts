@@ -1,4 +1,6 @@
 import { type JsonObject, objectAt, objectsAt, ownEntry, stringAt } from '../../../json.ts';
+import { primaryAddress } from '../../iam/identities.ts';
+import type { EmulatorKnobs } from '../../options.ts';
 import { refusal } from '../fields.ts';
 import { linkTo } from '../operations.ts';
 import {
@@ -24,6 +26,18 @@ const DEFAULT_ACCESS = [
   { role: 'READER', specialGroup: 'projectReaders' },
 ];
 
+function storedEntry(entry: JsonObject, knobs: EmulatorKnobs): JsonObject {
+  const addresses = ['userByEmail', 'groupByEmail'].flatMap((field) => {
+    const address = stringAt(entry, field);
+    return address === undefined ? [] : [[field, primaryAddress(address, knobs)]];
+  });
+  const role = ownEntry(BASIC_ROLES, String(entry['role'])) ?? entry['role'];
+  return { ...entry, ...Object.fromEntries(addresses), role };
+}
+
+const isOwner = ({ role }: JsonObject) => role === 'OWNER';
+const hasEntry = (dataset: JsonObject, fits: (entry: JsonObject) => boolean) => objectsAt(dataset, 'access').some(fits);
+
 const DATASETS: Habits = {
   fixed: ['location'],
   defaults: (_, request) => ({
@@ -36,11 +50,15 @@ const DATASETS: Habits = {
   rewrites: (dataset, { world }) => ({
     etag: world.nextEtag(),
     location: stringAt(dataset, 'location')?.replace(/^(eu|us)$/i, (region) => region.toUpperCase()),
-    access: objectsAt(dataset, 'access').map((entry) => ({
-      ...entry,
-      role: ownEntry(BASIC_ROLES, String(entry['role'])) ?? entry['role'],
-    })),
+    access: objectsAt(dataset, 'access').map((entry) => storedEntry(entry, world.knobs)),
   }),
+  check: (dataset, live, request) => {
+    if (live === undefined || !isStrict(request)) return;
+    if (hasEntry(live, isOwner) && !hasEntry(dataset, isOwner)) throw refusal('A dataset must have an owner.');
+    const hasConditions = [live, dataset].some((one) => hasEntry(one, ({ condition }) => condition !== undefined));
+    if (hasConditions && request.query['accessPolicyVersion'] !== '3')
+      throw refusal('A dataset with conditional access entries can only be changed with accessPolicyVersion 3.');
+  },
   beforeDelete: (_, request) => {
     const hasContents = storedBelow(request, `${request.name}/`).length > 0;
     if (isStrict(request) && hasContents && request.query['deleteContents'] !== 'true')

@@ -1,4 +1,5 @@
 import { type Json, type JsonObject, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
+import { markDeleted } from '../../iam/identities.ts';
 import { ApiError, invalidArgument } from '../../wire/errors.ts';
 import { type Host, type StoreRequest, storedBelow } from '../request.ts';
 import { read, save } from '../resources.ts';
@@ -38,6 +39,9 @@ function addressIn(resource: JsonObject, key: string): string {
 export const CLOUD_IDENTITY: Host = {
   operations: 'cud',
   collections: {
+    groups: {
+      beforeDelete: (group, { world }) => markDeleted(world, 'group', addressIn(group, 'groupKey'), world.nextNumber()),
+    },
     memberships: {
       lacksPatch: true,
       defaults: (membership, request) => ({ roles: [{ name: 'MEMBER' }], type: typeOfMember(membership, request) }),
