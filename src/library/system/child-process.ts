@@ -14,8 +14,10 @@ type Execa = typeof import('execa').execa;
 
 const GRACE_MS = 5_000;
 const MAX_BYTES = 64 * 1024 * 1024;
-/** How long to wait for output after the command exits. A process that it started may hold the pipes open. */
-const DRAIN_MS = 1_000;
+/** After the command's exit, a process that it started may hold the pipes open. This much silence ends the wait. */
+const QUIET_MS = 1_000;
+/** That process may also pass the answer on, as in a wrapper script. So an unfinished answer gets more such periods. */
+const MOST_QUIET_PERIODS = 5;
 
 type Options = Program & ChildProcessOptions & { readonly secret: string | undefined };
 
@@ -82,9 +84,13 @@ function watch(child: Child, pid: number, options: Options, timeoutMs: number): 
   const { signal, graceMs = GRACE_MS, maxBytes = MAX_BYTES } = options;
   const started = Date.now();
   const timers: NodeJS.Timeout[] = [];
-  const later = (ms: number, action: () => void) => timers.push(setTimeout(action, ms));
+  let isFinished = false;
+  // After a pause of this process, Node runs the due timers before it reads the pipes or learns of the child's exit.
+  // An immediate runs after both.
+  const later = (ms: number, action: () => void) =>
+    timers.push(setTimeout(() => setImmediate(() => isFinished || action()), ms));
   let stoppedBy: CommandEnd | null = null;
-  let exit: { readonly code: number | null } | null = null;
+  let exit: { readonly code: number | null; readonly at: number } | null = null;
 
   return new Promise((resolve) => {
     const stdout = collect(child.stdout, maxBytes, () => stop('overflow'));
@@ -93,25 +99,42 @@ function watch(child: Child, pid: number, options: Options, timeoutMs: number): 
     later(timeoutMs, () => stop('timeout'));
     signal?.addEventListener('abort', onAbort, { once: true });
     child.once('exit', (code) => {
-      exit = { code };
+      exit = { code, at: Date.now() };
       if (stoppedBy !== null) killGroup(pid, 'SIGKILL');
-      later(DRAIN_MS, finish);
+      drain(0);
     });
     child.once('close', finish);
     // It may have been aborted while the child was being started.
     if (signal?.aborted === true) onAbort();
 
     function stop(why: CommandEnd): void {
-      if (stoppedBy !== null || exit !== null) return;
+      // A command that has exited can't be late any more, but its output can still be too long.
+      if (stoppedBy !== null || (exit !== null && why !== 'overflow')) return;
       stoppedBy = why;
       killGroup(pid, 'SIGTERM');
       later(graceMs, () => {
         killGroup(pid, 'SIGKILL');
-        later(DRAIN_MS, finish);
+        later(QUIET_MS, finish);
       });
     }
 
+    function drain(quietPeriods: number): void {
+      const before = stdout.size() + stderr.size();
+      later(QUIET_MS, () => {
+        const isOverdue = signal?.aborted === true || Date.now() - (exit?.at ?? 0) > timeoutMs;
+        if (stoppedBy !== null || isOverdue) finish();
+        else if (stdout.size() + stderr.size() > before) drain(0);
+        else if (quietPeriods + 1 >= MOST_QUIET_PERIODS || hasAnswered()) finish();
+        else drain(quietPeriods + 1);
+      });
+    }
+
+    function hasAnswered(): boolean {
+      return exit?.code === 0 ? isWhole(stdout.text()) : stderr.text().endsWith('\n');
+    }
+
     function finish(): void {
+      isFinished = true;
       for (const timer of timers) clearTimeout(timer);
       signal?.removeEventListener('abort', onAbort);
       child.stdout.destroy();
@@ -119,7 +142,7 @@ function watch(child: Child, pid: number, options: Options, timeoutMs: number): 
       const exitCode = stoppedBy === null ? (exit?.code ?? null) : null;
       const end = stoppedBy ?? (exitCode === null ? 'signal' : 'exited');
       const elapsedMs = Date.now() - started;
-      resolve(new CommandResult({ end, exitCode, stdout: stdout(), stderr: stderr(), elapsedMs }));
+      resolve(new CommandResult({ end, exitCode, stdout: stdout.text(), stderr: stderr.text(), elapsedMs }));
     }
   });
 }
@@ -132,8 +155,18 @@ function killGroup(pid: number, signal: NodeJS.Signals): void {
   }
 }
 
-/** Returns a function that gives the text received so far. */
-function collect(stream: Readable, limit: number, onOverflow: () => void): () => string {
+/** False for no output, and for JSON that breaks off. */
+function isWhole(output: string): boolean {
+  try {
+    JSON.parse(output);
+    return true;
+  } catch {
+    return /^\s*[^\s[{]/.test(output);
+  }
+}
+
+/** Gives the text and the number of bytes received so far. */
+function collect(stream: Readable, limit: number, onOverflow: () => void) {
   const chunks: Buffer[] = [];
   let size = 0;
   stream.on('error', () => undefined);
@@ -142,5 +175,5 @@ function collect(stream: Readable, limit: number, onOverflow: () => void): () =>
     if (size <= limit) chunks.push(chunk);
     else onOverflow();
   });
-  return () => Buffer.concat(chunks).toString('utf8');
+  return { text: () => Buffer.concat(chunks).toString('utf8'), size: () => size };
 }

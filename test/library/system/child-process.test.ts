@@ -95,6 +95,23 @@ describe('a command', () => {
     expect(result.elapsedMs).toBeLessThan(10_000);
   });
 
+  it('is read whole if a process that it started passes the answer on late', async () => {
+    const { runner } = await programOf(`
+      const rest = "setTimeout(() => process.stdout.write('1}'), 1300)";
+      require('node:child_process').spawn(process.execPath, ['-e', rest], { stdio: 'inherit' }).unref();
+      process.stdout.write('{"a":', () => process.exit(0));`);
+    expect((await runner.run([], 15)).stdout).toBe('{"a":1}');
+  });
+
+  it('that has answered is not late, although this process was paused beyond the deadline', async () => {
+    const runner = childProcesses({ executable: '/bin/sh', environment: ENVIRONMENT });
+    await runner.run(['-c', ''], 10);
+    const running = runner.run(['-c', 'sleep 0.1; echo {}'], 0.5);
+    setTimeout(() => setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000)), 50);
+    const result = await running;
+    expect([result.end, result.stdout]).toEqual(['exited', '{}\n']);
+  });
+
   it.each(['stdout', 'stderr'])('that floods %s is stopped, and its output is truncated', async (stream) => {
     const { runner } = await programOf(`
       const block = Buffer.alloc(1 << 20, 0x61);
