@@ -92,8 +92,8 @@ function publicAddress({ world }: Call, base: ZonalBase, properties: Flags): str
   if (version === undefined && asked === undefined) return '';
   if (version !== 'ipv4') throw new ClientFailure(`unknown nat-ip-version "${version ?? ''}"`);
   if (asked === undefined) return dynamicAddress(world, base);
-  const { folderId, zoneId } = base;
-  const address = world.inFolder('address', folderId).find((each) => each.subnetId === '' && each.address === asked);
+  const { zoneId } = base;
+  const address = world.all('address').find((each) => each.subnetId === '' && each.address === asked);
   if (address === undefined) throw notFound(`Address ${asked} not found`);
   if (address.zoneId !== zoneId) throw invalidField('nat_address', `Address ${asked} is in zone ${address.zoneId}`);
   if (isUsed(world, address)) throw precondition('Address in use');

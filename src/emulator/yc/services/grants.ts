@@ -45,16 +45,21 @@ export function grantCommands(words: string, idOf: (call: Call) => string): read
   return [list, change('add'), change('remove')];
 }
 
-/** Refuses unless the account has one of the roles on one of the resources. */
+/** Refuses unless the account has one of the roles on one of the resources, or on its folder or cloud. */
 export function checkRole(
   { state, knobs }: World,
   accountId: string,
   roles: readonly string[],
   resourceIds: readonly string[],
 ): void {
-  const bindings = resourceIds.flatMap((id) => state.grants[id] ?? []);
+  const bindings = resourceIds.flatMap((id) => withAncestors(state, id)).flatMap((id) => state.grants[id] ?? []);
   const hasRole = bindings.some(
     ({ role, subject }) => subject === `serviceAccount:${accountId}` && [...roles, 'admin'].includes(role),
   );
   if (!hasRole || knobs.services?.grantsAreLate) throw denied();
+}
+
+function withAncestors({ services, folders }: World['state'], id: string): readonly string[] {
+  const folderId = Object.values(services).find((table) => id in table)?.[id]?.folderId ?? id;
+  return [id, folderId, folders[folderId]?.cloudId ?? id];
 }

@@ -68,12 +68,7 @@ function secretsOf(call: Call): readonly JsonObject[] {
     const [version, key] = [versionOf(secret, given.text('version-id')), given.text('key')];
     if (!objectsAt(version, 'entries').some((entry) => entry['key'] === key))
       throw invalid(`The version has no key ${key}`);
-    checkRole(
-      call.world,
-      call.flags.text('service-account-id') ?? '',
-      ['lockbox.payloadViewer'],
-      [secret.id, secret.folderId],
-    );
+    checkRole(call.world, call.flags.text('service-account-id') ?? '', ['lockbox.payloadViewer'], [secret.id]);
     return { id: secret.id, version_id: version['id'], key, environment_variable: given.text('environment-variable') };
   });
 }
