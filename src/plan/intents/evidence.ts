@@ -38,6 +38,8 @@ export async function traceOperation(
   if (open === undefined) return {};
   const { operationName, loggedAt: sentAt } = open;
   const logged = operationName === null ? {} : { operationState: (await recovery?.stateOf?.(operationName)) ?? null };
+  if (logged.operationState !== 'running' && (await hasNamedFailure(open, recovery)))
+    return { operationState: 'failed' };
   // A write may send a further request after its logged operation has succeeded. So search for a later operation in
   // that case too.
   const isFollowUp = logged.operationState === 'succeeded';
@@ -49,6 +51,15 @@ export async function traceOperation(
   if (isFollowUp && found.state !== 'running') return logged;
   const pendingCreate = change === 'create' ? found.name : null;
   return { operationState: found.state, lostOperation: found.name, pendingCreate };
+}
+
+/**
+ * Whether the write's error named an operation that has ended in failure. Any other state settles nothing: no run
+ * resumes such an operation, and its result may not be readable yet.
+ */
+async function hasNamedFailure({ operationName, namedOperation }: OpenIntent, recovery: LifecycleProvider['recovery']) {
+  if (namedOperation === null || namedOperation === operationName) return false;
+  return (await recovery?.stateOf?.(namedOperation)) === 'failed';
 }
 
 /**

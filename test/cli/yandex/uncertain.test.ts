@@ -182,6 +182,7 @@ it("shows the response's operation id in the log, the report and recover's outpu
   const applied = await cloud.converge();
   expectExit(applied, 7);
   cloud.fake.clearFaults();
+  cloud.fake.addFaults({ match: 'operation get', action: { kind: 'exit' } });
   const outcome = cloud.rows.find(({ status }) => status === 'uncertain');
   const operation = String(outcome?.['operation_name']);
   expect(operation).toMatch(/^[a-z0-9]{20}$/);
@@ -192,7 +193,6 @@ it("shows the response's operation id in the log, the report and recover's outpu
   const [left] = document.unresolved;
   const list = `yc vpc network list --folder-id ${FOLDER} --format json (by the labels infra-resource: network, infra-operation: ${left?.operation_id})`;
   expect(left?.hint).toContain(`${list}; yc operation get ${operation}`);
-  expect(await cloud.yc('operation', 'get', operation)).toMatchObject({ id: operation, done: true });
   const human = await cloud.run(['recover']);
   expectExit(human, 7);
   expect(human.stdout.replace(/\s+/g, ' ')).toContain(`yc operation get ${operation}.`);
