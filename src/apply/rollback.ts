@@ -2,6 +2,7 @@ import { advice, infra } from '../core/advice.ts';
 import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { closureOf } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import { urnsOfStack } from '../core/log/fold.ts';
 import { phrase, phraseText } from '../core/steps/phrases.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import type { Dependant } from '../ownership/deletion.ts';
@@ -163,7 +164,7 @@ export async function* undoCreates<T extends Create>(recorder: Recorder, rollbac
   let { outcomes } = await judge();
   for (const create of creates) {
     const outcome = outcomes.get(create.address);
-    const undone = outcome?.kind === 'keep' ? retained(outcome.reason) : await undoCreate(recorder, create);
+    const undone = outcome?.kind === 'keep' ? retained(outcome.reason) : await undoCreate(recorder, create, ownership);
     if (undone.kind === 'failed' || undone.kind === 'uncertain') {
       users.push({ name: phrase('user_kept', create.address), needs: keysOf(create.needs) });
       ({ outcomes } = await judge());
@@ -182,7 +183,7 @@ function retained({ kind, why }: Reason): Undone {
  * Deletes a created resource, if the cloud still has the create's nonce on it. The log records the delete under the
  * digest of the create.
  */
-async function undoCreate({ ports, journal }: Recorder, create: Create): Promise<Undone> {
+async function undoCreate({ ports, journal }: Recorder, create: Create, { model }: Ownership): Promise<Undone> {
   const { address } = create;
   const access = await create.access();
   if ('code' in access) return { kind: 'failed', why: access };
@@ -200,7 +201,7 @@ async function undoCreate({ ports, journal }: Recorder, create: Create): Promise
   if ('code' in intents) return { kind: 'failed', why: intents };
 
   ports.emit({ type: 'step_progress', address, message: 'undoing what the run made' });
-  const target = { ...access.target, resourceId: id, forDelete: true };
+  const target = { ...access.target, resourceId: id, forDelete: true, stackUrns: () => urnsOfStack(model, fact.stack) };
   let result = await provider.recovery.rollBack(target, { id, nonce: create.nonce }, timeoutMs);
   // No later apply resumes the operation of a rollback. So an unfinished operation is logged as uncertain, not as
   // pending.

@@ -8,7 +8,7 @@ import {
   type RecordKind,
 } from '../core/documents/plan.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
-import { type Owned, stackName } from '../core/log/fold.ts';
+import { type Owned, stackName, urnsOfStack } from '../core/log/fold.ts';
 import { hideLike } from '../core/secrets/secret-places.ts';
 import { keysUsedBy } from '../core/secrets/secret-sources.ts';
 import type { Hold } from '../core/steps/hold.ts';
@@ -338,6 +338,7 @@ export class StepRun {
       emptyValues: this.emptyValues,
       deletedId: this.deletedId,
       storesNewKey: this.storesNewKey,
+      stackUrns: () => urnsOfStack(this.ownership.model, this.stack),
       dependencies: () => this.plannedDependencies,
     };
   }

@@ -86,6 +86,8 @@ export interface Target {
   readonly deletedId?: string | undefined;
   /** The URNs that the log has for a cloud id. */
   readonly urnsOf?: ((id: string) => readonly string[]) | undefined;
+  /** The URNs of the resources of the step's stack. They tell where the users of its resource may lie. */
+  readonly stackUrns?: (() => readonly string[]) | undefined;
   /** What the log has of all stacks. Only a plan passes it. */
   readonly logged?: OwnershipModel | undefined;
   /** The step accepts the live resource as it is, and writes nothing. */

@@ -190,6 +190,10 @@ export function originOf({ origin, began }: Pick<Owned, 'origin' | 'began'>): Or
   return origin ?? (began === 'noop' ? 'found' : null);
 }
 
+export function urnsOfStack(model: OwnershipModel, stack: string): readonly string[] {
+  return [...forStack(model, stack).owned.keys()];
+}
+
 /** Which stack owns which resource, as computed from the log's facts. For each URN the newest fact wins. */
 export interface OwnershipModel {
   readonly owned: ReadonlyMap<string, Owned>;

@@ -249,6 +249,8 @@ export type Observation =
        * compare `id` with the id in the log.
        */
       readonly byName?: boolean;
+      /** It carries a marker that only this step's create can have given it, so it never counts as found. */
+      readonly isMadeByStep?: true;
       /** Tells the resource from a namesake. Unset if the cloud gives none, or if `id` does that by itself. */
       readonly creationMark?: CreationMark | undefined;
       /** When the cloud created the resource, in milliseconds since the epoch. */

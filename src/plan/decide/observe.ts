@@ -2,7 +2,7 @@
 import { type Hint, hintOf, hintText, joinHints } from '../../core/advice.ts';
 import type { FieldHistory } from '../../core/changes/change.ts';
 import { type Diagnostic, faultOf } from '../../core/diagnostics.ts';
-import { type Owned, originOf } from '../../core/log/fold.ts';
+import { type Owned, originOf, stackName, urnsOfStack } from '../../core/log/fold.ts';
 import { namesNobody } from '../../core/steps/authority.ts';
 import { displayObject, type JsonObject, type Reference, referencesIn } from '../../core/values/value.ts';
 import { isEntry, ownedEntries } from '../../ownership/entries.ts';
@@ -160,12 +160,18 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,
     deletedId: run.deletedId,
     urnsOf: (id) => ownership.withId(id).map(({ urn }) => urn),
+    stackUrns: () => [...urnsOfStack(ownership.model, run.stack), ...declaredUrns(context, run.stack)],
     logged: ownership.model,
     adopts: run.item.reconcile === 'adopt',
     storesNewKey: run.storesNewKey,
     dependencies: () => run.plannedDependencies,
     entries: () => [...ownedEntries(ownership), ...declaredEntries(context, ownership)],
   };
+}
+
+function declaredUrns({ prepared }: PlanContext, stack: string): readonly string[] {
+  const own = [...prepared.declared.values()].filter((item) => stackName(item.stack) === stack);
+  return own.flatMap(({ declaration }) => declaration.urn ?? []);
 }
 
 function emptyValuesOf({ prepared }: PlanContext, run: DeclaredStep, owned: Owned | null): Target['emptyValues'] {

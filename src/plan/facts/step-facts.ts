@@ -119,6 +119,7 @@ function originAfterWrite(run: DecidedStep): Origin | null {
   if (CHANGE_TRAITS[run.change].makesResource) return 'created';
   const [taken, ours] = [takenOrigin(run), ownEntry(run)];
   if (taken !== null) return taken;
+  if (run.live?.isMadeByStep && (ours === null || originOf(ours) === 'found')) return 'created';
   if (ours !== null) return originOf(ours);
   // A step with `resource_id` chose this resource on purpose, so the resource counts as adopted and not as merely
   // found.
@@ -196,10 +197,16 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   const desired = run.live?.asRecorded ?? displayObject(run.desired);
   const fact = stepFact(run, 'noop', {
     desired,
-    origin: takenOrigin(run) ?? (ownEntry(run) === null ? 'found' : null),
+    origin: takenOrigin(run) ?? (ownEntry(run) === null ? firstOrigin(run) : null),
   });
   if (!addsToLog(run, fact) && !refreshesClaim(run, fact)) return [];
   return [...takeOverFacts(run), ...withRename(run, withKeptBaseline(run, fact))];
+}
+
+/** The origin of an unchanged resource that the log lacks. A stack that has forgotten a resource only finds it again. */
+function firstOrigin({ live, ownership, urn }: DecidedStep): Origin {
+  const wasForgotten = ownership.model.tombstones.get(urn ?? '')?.forgotten === true;
+  return live?.isMadeByStep && !wasForgotten ? 'created' : 'found';
 }
 
 /**

@@ -1,15 +1,8 @@
 import type { UncoveredGrant } from '../../core/documents/reports.ts';
 import { groupBy } from '../../core/graph.ts';
 import type { Overlap, PlannedUpdate, ProviderCatalogue } from '../../core/steps/catalogue.ts';
-import type {
-  ChangeContext,
-  Declaration,
-  InputProblem,
-  Placed,
-  PlannedRequest,
-  ResourceTraits,
-} from '../../core/steps/resource.ts';
-import type { GuardSpec, Step } from '../../core/steps/step.ts';
+import type { ChangeContext, Declaration, Placed, PlannedRequest, ResourceTraits } from '../../core/steps/resource.ts';
+import type { Step } from '../../core/steps/step.ts';
 import {
   display,
   displayObject,
@@ -32,6 +25,7 @@ import { childCommands } from './children/commands.ts';
 import { declaredParent, parentsOf } from './children/identity.ts';
 import { emptyingWords } from './emptying.ts';
 import { grantsOf, scopeOf } from './grants.ts';
+import { checkGuardOffline, placesOf } from './guard.ts';
 import { isReservedLabel } from './inputs/labels.ts';
 import { alternativesTo, peerIds, sendsUserData } from './kind.ts';
 import { complete, defer, validateResolved } from './link/late-inputs.ts';
@@ -115,7 +109,8 @@ export const yandexCatalogue: ProviderCatalogue = {
   validateResolved,
   complete,
   defer,
-  checkGuard,
+  checkGuard: checkGuardOffline,
+  placesOf,
   dangersOf: (resourceType, before, after) => fieldDangers(findKind(resourceType)?.dangers ?? {}, before, after),
   grantsIn: (resourceType, fields) => (findKind(resourceType)?.isGrant ? grantsOf(fields) : []),
   requests,
@@ -238,24 +233,6 @@ function upkeepAmong(all: readonly Placed[]): (kept: Placed) => readonly string[
     const named = findKind(resourceType)?.isGrant ? [] : containersOf(resourceType, urn, lastDesired);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };
-}
-
-/** The session checks the folder's cloud, which needs a read. */
-function checkGuard(guard: GuardSpec, declaration: Declaration, desired: ValueObject): readonly InputProblem[] {
-  const definition = findKind(declaration.action.resourceType);
-  if (guard.requireFolder !== null && (definition?.child?.cloudField ?? '') in desired) {
-    const detail = `The step grants on a whole cloud, but the guard pins the folder ${guard.requireFolder}.`;
-    return [{ path: [], code: 'GUARD', detail, hint: 'Grant on the folder, or use a guard that pins only the cloud.' }];
-  }
-  const used = [
-    textAt(declaration.options, 'folder_id'),
-    ...(definition?.isGrant && 'folder_id' in desired ? [String(display(desired['folder_id'] ?? ''))] : []),
-    ...(definition?.scope === 'cloud' ? ['that it creates or deletes'] : []),
-  ];
-  const folderId = used.find((one) => one !== guard.requireFolder);
-  if (guard.requireFolder === null || folderId === undefined) return [];
-  const detail = `The step uses the folder ${folderId}, but the guard pins ${guard.requireFolder}.`;
-  return [{ path: [], code: 'GUARD', detail, hint: 'Correct settings.folder_id, or use the guard of that folder.' }];
 }
 
 /** The profile is left out, so that a digest is the same for every caller. */

@@ -1,16 +1,17 @@
 // The obstacles to a deletion that a read can show.
 import { causeOf, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
-import type { Declaration } from '../../core/steps/resource.ts';
+import type { ProviderFact } from '../../core/log/facts.ts';
 import { listAt, mapAt } from '../../core/values/value.ts';
 import type { Target } from '../lifecycle-provider.ts';
 import { kindOf, LISTED_KINDS } from './actions.ts';
 import { childrenOfDeleted } from './children/observe.ts';
 import { emptyingWarnings } from './emptying.ts';
+import { readsOfStack } from './folders.ts';
 import { canUse } from './kind.ts';
 import type { Live } from './live.ts';
 import { ownerOf, ownerOfUrn, standingOf, urnOfLive } from './ownership.ts';
 import { OTHER_SERVICES, otherContents } from './yc/other-services.ts';
-import { listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
+import { inFolder, listAll, openReads, type Reads, type Yc } from './yc/reads.ts';
 
 /** The id of the first of `addresses` that a machine uses, or the empty text. */
 export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[]): string {
@@ -19,12 +20,12 @@ export function addressIdOf({ publicAddresses }: Live, addresses: readonly Live[
 }
 
 /**
- * The resources of the folder that use this one, and the lists that could not be read in full. A basic resource's
+ * The resources of these folders that use this one, and the lists that could not be read in full. A basic resource's
  * users are looked for among the basic kinds and the `declared` ones: a profile may have no rights in other services.
  */
 export async function usersOf(
   live: Live,
-  reads: Reads,
+  folders: readonly Reads[],
   declared: readonly unknown[] = [],
 ): Promise<{ users: Live[]; problems: Diagnostic[] }> {
   const definition = kindOf(live.kind);
@@ -36,21 +37,31 @@ export async function usersOf(
     ({ kind, isBasic }) => isBasic || !definition.isBasic || declared.includes(kind),
   );
   for (const kind of searched.filter((other) => canUse(other, definition))) {
-    const { found, cutOff } = await reads.list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }));
-    if (cutOff !== null)
-      problems.push({ ...cutOff, detail: `infra can't tell what uses ${live.id}. ${cutOff.detail}` });
-    users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
+    const lists = folders.map(async ({ list, yc }) => ({
+      place: ifElsewhere(yc.settings.folderId, live),
+      ...(await list(kind).catch((error: unknown) => ({ found: [], cutOff: causeOf(error) }))),
+    }));
+    for (const { place, found, cutOff } of await Promise.all(lists)) {
+      if (cutOff !== null)
+        problems.push({ ...cutOff, detail: `infra can't tell what uses ${live.id}${place}. ${cutOff.detail}` });
+      users.push(...found.filter((other) => other.id !== live.id && isUser(other)));
+    }
   }
   // A container takes its built-in contents along.
   return { users: users.filter(({ isBuiltIn }) => !(isBuiltIn && definition.isContainer)), problems };
 }
 
-export async function deletionBlockers(
-  live: Live,
-  declaration: Declaration,
-  reads: Reads,
-): Promise<readonly Diagnostic[]> {
-  const { users, problems } = await usersOf(live, reads, listAt(declaration.options, 'declared_kinds'));
+function ifElsewhere(folderId: string, deleted: Live): string {
+  return folderId === deleted.folderId ? '' : ` in the folder ${folderId}`;
+}
+
+export async function deletionBlockers(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
+  const { declaration } = target;
+  const { users, problems } = await usersOf(
+    live,
+    readsOfStack(reads, target),
+    listAt(declaration.options, 'declared_kinds'),
+  );
   const blockers = [
     ...(await (kindOf(live.kind).scope === 'cloud'
       ? folderContents(reads.yc, live.id)
@@ -65,7 +76,7 @@ export async function deletionBlockers(
   if (obstacle !== null && !(obstacle.isUse && users.length > 0))
     blockers.push(diagnostic('CONFLICT', obstacle.detail));
   for (const other of users) {
-    const detail = `The ${other.kind} ${other.name} (${other.id}) uses it.`;
+    const detail = `The ${other.kind} ${other.name} (${other.id})${ifElsewhere(other.folderId, live)} uses it.`;
     blockers.push(diagnostic('CONFLICT', detail, { urn: urnOfLive(other), hint: 'Delete that first.' }));
   }
   return [
@@ -75,33 +86,35 @@ export async function deletionBlockers(
   ];
 }
 
-/** The folder's resources of these kinds, with their details. A profile may have rights only in the kinds of the playbook and the log. */
-async function neighboursOf(
-  live: Live,
-  kinds: readonly string[],
-  { declaration, logged }: Target,
-  reads: Reads,
-): Promise<readonly Live[]> {
-  const owned = [...(logged?.owned.values() ?? [])].filter(inFolderOf(live)).map(({ resourceType }) => resourceType);
-  const known = [...listAt(declaration.options, 'declared_kinds'), ...owned];
+/** The resources of these kinds in the stack's folders, with their details. A folder that can't be read is left out. */
+async function neighboursOf(kinds: readonly string[], target: Target, reads: Reads): Promise<readonly Live[]> {
+  if (kinds.length === 0) return [];
+  const found = readsOfStack(reads, target).map((one) => neighboursIn(one, kinds, target).catch(() => []));
+  return (await Promise.all(found)).flat();
+}
+
+/** A profile may have rights only in the kinds of the playbook and the log. */
+async function neighboursIn(reads: Reads, kinds: readonly string[], { declaration, logged }: Target) {
+  const owned = [...(logged?.owned.values() ?? [])].filter(({ urn }) => isInFolder(urn, reads));
+  const known = [...listAt(declaration.options, 'declared_kinds'), ...owned.map(({ resourceType }) => resourceType)];
   const found: Live[] = [];
   for (const kind of kinds.filter((one) => known.includes(one)).map(kindOf))
     for (const listed of (await reads.list(kind)).found) found.push(await reads.whole(kind, listed));
   return found;
 }
 
-function inFolderOf({ folderId }: Live) {
-  return ({ urn }: { readonly urn: string }) => ownerOfUrn(urn, {})?.folderId === folderId;
+function isInFolder(urn: string, { yc }: Reads): boolean {
+  return ownerOfUrn(urn, {})?.folderId === yc.settings.folderId;
 }
 
 /** Only warnings, because the same plan may give a writer another destination. */
 export async function logWriterWarnings(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   const { logWriters = {} } = kindOf(live.kind);
   const hint = 'Unless this plan gives it another destination, declare one first. A removed input stays live.';
-  return (await neighboursOf(live, Object.keys(logWriters), target, reads))
+  return (await neighboursOf(Object.keys(logWriters), target, reads))
     .filter(({ kind, fields }) => mapAt(fields, logWriters[kind] ?? '')['log_group_id'] === live.id)
     .map((writer) => {
-      const detail = `The ${kindOf(writer.kind).noun} ${writer.name} (${writer.id}) sends its logs to this group.`;
+      const detail = `The ${kindOf(writer.kind).noun} ${writer.name} (${writer.id})${ifElsewhere(writer.folderId, live)} sends its logs to this group.`;
       return diagnostic('CONFLICT', detail, { severity: 'warning', urn: urnOfLive(writer), hint });
     });
 }
@@ -112,13 +125,14 @@ const DAY_MS = 24 * 3600 * 1000;
 export async function heldWarnings(live: Live, target: Target, reads: Reads): Promise<readonly Diagnostic[]> {
   const { heldAfter, noun } = kindOf(live.kind);
   if (heldAfter === undefined) return [];
-  const isInFolder = inFolderOf(live);
-  const holders = (await neighboursOf(live, heldAfter.kinds, target, reads))
+  const { stack } = ownerOf(target.declaration);
+  const isNear = (fact: ProviderFact) => fact.stack === stack || isInFolder(fact.urn, reads);
+  const holders = (await neighboursOf(heldAfter.kinds, target, reads))
     .filter(({ fields }) => fields[`${live.kind}_id`] === live.id)
     .map(({ kind, name }) => `the ${kindOf(kind).noun} ${name}`);
   // The fact of a deletion does not say what the resource used. An execution's id is its time in microseconds.
   const deleted = [...(target.logged?.tombstones.values() ?? [])]
-    .filter((fact) => heldAfter.kinds.includes(fact.resource_type) && isInFolder(fact) && fact.forgotten !== true)
+    .filter((fact) => heldAfter.kinds.includes(fact.resource_type) && isNear(fact) && fact.forgotten !== true)
     .filter(({ execution_id }) => Date.now() - Number(execution_id) / 1000 < DAY_MS)
     .map(({ resource_type, urn }) => `the ${kindOf(resource_type).noun} ${ownerOfUrn(urn, {})?.logicalId}`);
   const reasons = [
@@ -138,7 +152,7 @@ export async function folderContents(yc: Yc, folderId: string): Promise<readonly
       }),
     ];
   const kinds = LISTED_KINDS.filter(({ scope }) => scope !== 'cloud');
-  const inside = { ...yc, settings: { ...yc.settings, folderId } };
+  const inside = inFolder(yc, folderId);
   const known = (await listAll(openReads(inside), kinds)).filter(({ isBuiltIn }) => !isBuiltIn);
   const names = known.length > 0 ? known.map(({ kind, id }) => `${kind} ${id}`) : await otherContents(inside);
   if (names.length > 0)

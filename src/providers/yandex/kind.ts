@@ -271,6 +271,17 @@ export function withArticle({ noun }: KindDefinition): string {
   return /^[aeiou]/i.test(noun) ? `an ${noun}` : `a ${noun}`;
 }
 
+/** Whether the cloud puts the resource into the folder of the dependency in this field. */
+export function livesThrough({ scope }: KindDefinition, field: string): boolean {
+  return typeof scope === 'object' && scope.through === field;
+}
+
+/** The dependencies that a step writes into: a child's parent, and the secret that stores a key. */
+export function writtenDependencies({ child, dependencies }: KindDefinition): KindDefinition['dependencies'] {
+  const isWritten = (field: string) => child?.parents.includes(field) || (child?.entryKeys && field === 'lockbox_id');
+  return dependencies.filter(({ field }) => isWritten(field));
+}
+
 export function canUse(user: KindDefinition, used: KindDefinition): boolean {
   return peerKind(user) === used || user.dependencies.some(({ kind }) => kind === used);
 }

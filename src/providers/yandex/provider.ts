@@ -20,6 +20,7 @@ import { isChild } from './children/child.ts';
 import { declaredParent, parseChildId } from './children/identity.ts';
 import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
+import { readsOfStep } from './folders.ts';
 import { isPerson } from './grants.ts';
 import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
@@ -119,7 +120,7 @@ export function createYandexProvider(yc: YandexOptions): LifecycleProvider & Inv
 }
 
 function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFinding> {
-  const [definition, reads] = [kindOf(target.declaration.action.resourceType), openReads(yc)];
+  const [definition, reads] = [kindOf(target.declaration.action.resourceType), readsOfStep(openReads(yc), target)];
   return isChild(definition)
     ? findCreatedChild(definition, target, reads, nonce)
     : new Search(reads, target).findByNonce(nonce).then((finding) => withCompletion(yc, target, finding));

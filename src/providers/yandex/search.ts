@@ -4,7 +4,9 @@ import { withoutKeys } from '../../core/steps/address.ts';
 import { displayObject, isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
 import type { OperationFinding, Target } from '../lifecycle-provider.ts';
 import { kindOf } from './actions.ts';
+import { listInStack, readUsed } from './folders.ts';
 import { isId } from './inputs/formats.ts';
+import { livesThrough } from './kind.ts';
 import type { Live } from './live.ts';
 import type { KindDefinition } from './model.ts';
 import {
@@ -23,7 +25,7 @@ import { resourceOf } from './results.ts';
 import { specOf } from './spec.ts';
 import { listWithName, nullIfGone, type Reads } from './yc/reads.ts';
 
-type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf'>;
+type Wanted = Pick<Target, 'declaration' | 'desired' | 'resourceId' | 'recorded' | 'urnsOf' | 'stackUrns'>;
 
 /** The only obstacle is another resource with the desired name. */
 export class NameTaken extends DiagnosticError {
@@ -81,12 +83,24 @@ export class Search {
   /** The cloud would refuse the create. A rival in the log is left to the plan, which may replace or prune it. */
   async createBlocker(): Promise<Diagnostic | undefined> {
     const { takesAlone, succession } = this.#definition;
+    await this.#checkHome();
     if (takesAlone === undefined && succession?.clashes === undefined) return undefined;
-    const { found } = await this.#reads.list(this.#definition);
+    const found = await listInStack(this.#definition, this.#reads, this.#wanted);
     const isStrangers = ({ id, labels }: Live) =>
       standingOf(labels, this.#owner) === 'foreign' ||
       (!['ours', 'sibling'].includes(standingOf(labels, this.#owner)) && !this.#wanted.urnsOf?.(id).length);
     return found.filter(isStrangers).flatMap((rival) => this.#conflictWith(rival) ?? [])[0];
+  }
+
+  /** Throws if the create would land in another folder than the step's, because its dependency lies there. */
+  async #checkHome(): Promise<void> {
+    const { noun, dependencies } = this.#definition;
+    const home = dependencies.find(({ field }) => livesThrough(this.#definition, field));
+    const id = textAt(this.#wanted.desired, home?.field ?? '');
+    const live = home !== undefined && isId(id) ? await readUsed(home.kind, id, this.#reads) : null;
+    if (live === null || live.folderId === this.#owner.folderId) return;
+    const detail = `A ${noun} lies in the folder of its ${home?.kind.noun}, and ${id} is in ${live.folderId}.`;
+    throw failure('SCOPE_MISMATCH', detail, `Give this step settings: { folder_id: ${live.folderId} }.`);
   }
 
   #conflictWith({ id, name, uses, fields }: Live): Diagnostic | undefined {

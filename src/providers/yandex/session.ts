@@ -1,8 +1,6 @@
-import { hintOf } from '../../core/advice.ts';
-import { causeOf, type Diagnostic, diagnostic, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { causeOf, diagnosticsOf, failure } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { ComparedObservation, Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
-import type { GuardSpec } from '../../core/steps/step.ts';
 import { type Json, textAt, type ValueObject } from '../../core/values/value.ts';
 import { compared } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
@@ -13,6 +11,8 @@ import { isChild } from './children/child.ts';
 import { observeChild } from './children/observe.ts';
 import { compare } from './compare.ts';
 import { addressIdOf, deletionBlockers, heldWarnings, logWriterWarnings } from './deletion.ts';
+import { getUsed, listInStack, readsOfStep } from './folders.ts';
+import { checkGuard } from './guard.ts';
 import { isId } from './inputs/formats.ts';
 import { leavesOf } from './leaves.ts';
 import type { Live } from './live.ts';
@@ -22,14 +22,14 @@ import { urnOfLive } from './ownership.ts';
 import { resourceOf } from './results.ts';
 import { NameTaken, Search } from './search.ts';
 import { withStatus } from './statuses.ts';
-import { listAll, nullIfGone, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
+import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/reads.ts';
 
 export function openSession(yc: Yc): ReadSession {
   const reads = openReads(yc);
   return {
     resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
     observe: (target) =>
-      observe(target, needsOwnReads(target) ? openReads(yc) : reads).then(
+      observe(target, readsOfStep(needsOwnReads(target) ? openReads(yc) : reads, target)).then(
         (seen) => unlessUndecided(withLeaves(compared(seen, target, yandexCatalogue), target), target),
         (error: unknown) => ({
           kind: 'unreadable',
@@ -42,7 +42,7 @@ export function openSession(yc: Yc): ReadSession {
         (resource) => ({ kind: 'done', resource }),
         (error: unknown) => ({ kind: 'failed', why: about(declaration, causeOf(error)) }),
       ),
-    checkGuard: (guard) => checkGuard(guard, reads, yc.settings.folderId),
+    checkGuard: (guard, places) => checkGuard(guard, places, reads),
   };
 }
 
@@ -71,7 +71,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   const search = new Search(reads, target);
   // Without the further reads, the cloud itself still refuses.
   const obstacleOf = (live: Live | null) =>
-    definition.obstacle?.(target, live, async (kind) => (await reads.list(kind)).found).catch(() => null);
+    definition.obstacle?.(target, live, (kind) => listInStack(kind, reads, target)).catch(() => null);
   const found = await search.find();
   if (found === null) {
     const warnings = createNotes?.(desired) ?? [];
@@ -92,7 +92,7 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     purgeTime: null,
     resource: resourceOf(live),
     blockers: await (forDelete && !live.isDeleted
-      ? deletionBlockers(live, declaration, reads)
+      ? deletionBlockers(live, target, reads)
       : search.renameBlockers(live)
     ).catch(diagnosticsOf),
     // Labels can be copied, so only the id tells the owned resource from a namesake.
@@ -103,10 +103,9 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     const obstacle = await obstacleOf(live);
     return withStatus(obstacle ? { ...seen, blockers: [...seen.blockers, obstacle] } : seen, live);
   }
-  // A failed read only costs the warning: a refused delete explains itself too.
-  const held = await heldWarnings(live, target, reads).catch(() => []);
+  const held = await heldWarnings(live, target, reads);
   // Among the blockers, so that the planner drops the writers that it deletes first.
-  const writers = await logWriterWarnings(live, target, reads).catch(() => []);
+  const writers = await logWriterWarnings(live, target, reads);
   return { ...seen, blockers: [...seen.blockers, ...writers], warnings: [...seen.warnings, ...held] };
 }
 
@@ -114,9 +113,11 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
 async function withAddressId(live: Live, desired: ValueObject, reads: Reads): Promise<Live> {
   const needed = kindOf(live.kind).dependencies.find(({ kind, field }) => kind.isUsedByIp && field in desired);
   if (needed === undefined) return live;
-  const { found, cutOff } = await reads.list(needed.kind);
+  const { found } = await reads.list(needed.kind);
   const declared = textAt(desired, needed.field);
-  const unlisted = cutOff !== null && isId(declared) ? await reads.get(needed.kind, declared).catch(nullIfGone) : null;
+  // The list may be cut off, or the address may lie in another folder.
+  const isUnlisted = isId(declared) && !found.some(({ id }) => id === declared);
+  const unlisted = isUnlisted ? await getUsed(needed.kind, declared, reads) : null;
   const addresses = unlisted === null ? found : [...found, unlisted];
   return { ...live, fields: { ...live.fields, [needed.field]: addressIdOf(live, addresses) } };
 }
@@ -126,20 +127,4 @@ async function read(declaration: Declaration, desired: ValueObject, reads: Reads
   if (definition !== null) await requireVersion(reads, definition, {});
   if (definition !== null && verb === 'get') return resourceOf(await reads.get(definition, textAt(desired, 'id')));
   return { resources: (await listAll(reads, definition === null ? BASIC_KINDS : [definition])).map(resourceOf) };
-}
-
-async function checkGuard(guard: GuardSpec, reads: Reads, folderId: string): Promise<readonly Diagnostic[]> {
-  if (guard.requireFolder !== null && guard.requireFolder !== folderId)
-    return [diagnostic('GUARD', `The folder is ${folderId}, but the guard pins ${guard.requireFolder}.`)];
-  if (guard.requireCloudId === null) return [];
-  try {
-    if ((await reads.folder()).cloud_id === guard.requireCloudId) return [];
-  } catch (error) {
-    const why = causeOf(error);
-    return [
-      diagnostic('GUARD', `The guard can't be verified. ${why.detail}`, { severity: 'warning', hint: hintOf(why) }),
-    ];
-  }
-  const detail = `The folder ${folderId} is not in the cloud ${guard.requireCloudId} that the guard pins.`;
-  return [diagnostic('GUARD', detail, { hint: 'Correct settings.folder_id, or use the guard of that folder.' })];
 }

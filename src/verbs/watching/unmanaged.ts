@@ -121,11 +121,19 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
   const found = await Promise.all(searches);
   const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
   return {
-    grants: found.flatMap(({ grants }) => grants),
+    grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
   };
+}
+
+/** Steps of several folders may grant on one resource. The reader that knows the resource's owner wins. */
+function withoutRepeats(grants: FoundGrants['grants']): FoundGrants['grants'] {
+  const same = groupBy(grants, ({ resource, role, member, condition }) =>
+    JSON.stringify([resource, role, member, condition]),
+  );
+  return [...same.values()].flatMap((all) => all.find(({ holder }) => holder !== null) ?? all.slice(0, 1));
 }
 
 function unreadGrants(error: unknown): FoundGrants {

@@ -7,7 +7,7 @@ import { openRealisticCloud } from '../../support/realistic-cloud.ts';
 import { applyInOneRun, SLOW } from './support.ts';
 
 /** The first is wrong on purpose, the second has a test file of its own, and the others are not for Google. */
-const LEFT_OUT = ['twelve-mistakes', 'landing-zone', 'yandex-gateway', 'yandex-service'];
+const LEFT_OUT = ['twelve-mistakes', 'landing-zone', 'yandex-folders', 'yandex-gateway', 'yandex-service'];
 const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
 /** Its ten projects need a raised billing quota. All others fit a new account. */
 const KNOBS: Readonly<Record<string, EmulatorKnobs>> = { 'org-foundation': { billingProjectCap: 10 } };

@@ -17,6 +17,7 @@ import { grantsLost } from '../../kit/lost-grants.ts';
 import type { OperationFinding, Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
 import { undeclaredOf } from '../compare.ts';
+import { folderOfField } from '../folders.ts';
 import { isId } from '../inputs/formats.ts';
 import { fieldKey } from '../kind.ts';
 import type { Item, Live, Removal } from '../live.ts';
@@ -27,7 +28,7 @@ import { type ChildKind, isIssued } from './child.ts';
 import { entryClaims } from './entry-claims.ts';
 import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';
 import { listersOf, missingListed, protectionOf } from './obstacles.ts';
-import { type Child, itemsIn, readParent } from './parents.ts';
+import { type Child, itemsIn, type LiveParent, readParent } from './parents.ts';
 
 export type ChildTarget = Pick<
   Target,
@@ -56,12 +57,15 @@ export async function findChild(definition: ChildKind, target: ChildTarget, read
 
 /** The step still names the parent's step, whose id this plan does not know yet. */
 function isBeingReplaced(
-  { labels }: Pick<Live, 'labels'>,
-  { field }: Parent,
+  { labels, folderId }: LiveParent,
+  { kind, field }: Parent,
   { declaration, desired }: ChildTarget,
 ): boolean {
   const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
-  return !isKnown(desired[field] ?? null) && labels[RESOURCE_LABEL] === logicalId;
+  // A step that has moved to another folder makes a further resource, and its former one stays.
+  const isOfStep =
+    labels[RESOURCE_LABEL] === logicalId && (kind.scope === 'cloud' || folderId === folderOfField(declaration, field));
+  return !isKnown(desired[field] ?? null) && isOfStep;
 }
 
 async function inParent(
@@ -242,6 +246,7 @@ export async function describeChild(
     purgeTime: null,
     // Its id has its parent's, so the same key in a later parent is a namesake.
     byName: keyOf !== undefined,
+    ...(keyOf === undefined && markerOf(item) !== null && { isMadeByStep: true }),
     resource,
     undeclared: isSettable
       ? undeclaredOf({ kind: definition.kind, fields: own.fields, labels: {} }, own.watched)

@@ -1,10 +1,11 @@
 // Reads of a child's parent and its contents.
 import { failure } from '../../../core/diagnostics.ts';
 import { CLOUD_KIND } from '../cloud.ts';
+import { readUsed } from '../folders.ts';
 import { isId } from '../inputs/formats.ts';
 import type { Item, Live } from '../live.ts';
 import type { KindDefinition, Parent } from '../model.ts';
-import { nullIfGone, type Reads } from '../yc/reads.ts';
+import type { Reads } from '../yc/reads.ts';
 import { isChild } from './child.ts';
 import { parentsOf } from './identity.ts';
 
@@ -15,18 +16,18 @@ export interface Child {
   readonly older: readonly Item[];
 }
 
-/** The read also proves that the parent is in the step's folder. Null if it is gone. */
-export async function readParent({ kind, id }: Parent, reads: Reads): Promise<Pick<Live, 'labels' | 'fields'> | null> {
+export type LiveParent = Pick<Live, 'labels' | 'fields' | 'folderId'>;
+
+/** Null if it is gone. Call it before a read of the parent's items, because it finds the folder that has them. */
+export async function readParent({ kind, id }: Parent, reads: Reads): Promise<LiveParent | null> {
   if (kind === CLOUD_KIND) return await readOwnCloud(id, reads);
-  if (kind.scope === 'cloud' && id === reads.yc.settings.folderId) return { labels: {}, fields: {} };
-  // Listing a cloud's folders takes more rights than a step in one of them has.
-  const listed = kind.scope === 'cloud' ? undefined : (await reads.list(kind)).found.find((live) => live.id === id);
-  return listed ?? (await reads.get(kind, id).catch(nullIfGone));
+  if (kind.scope === 'cloud' && id === reads.yc.settings.folderId) return { labels: {}, fields: {}, folderId: id };
+  return await readUsed(kind, id, reads);
 }
 
-async function readOwnCloud(id: string, reads: Reads): Promise<Pick<Live, 'labels' | 'fields'>> {
+async function readOwnCloud(id: string, reads: Reads): Promise<LiveParent> {
   const { id: folderId, cloud_id: cloudId } = await reads.folder();
-  if (cloudId === id) return { labels: {}, fields: {} };
+  if (cloudId === id) return { labels: {}, fields: {}, folderId };
   const detail = `The step's folder ${folderId} is in the cloud ${cloudId}, not in ${id}.`;
   throw failure(
     'SCOPE_MISMATCH',

@@ -3,13 +3,14 @@ import type { ComparedResource } from '../../../core/steps/resource.ts';
 import { displayObject, listAt } from '../../../core/values/value.ts';
 import { changeOfFields } from '../../kit/change.ts';
 import type { WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import { getUsed } from '../folders.ts';
 import { without } from '../inputs/fields.ts';
 import type { Removal } from '../live.ts';
 import type { ChildCommands, KindDefinition } from '../model.ts';
 import { checkDependencies } from '../writes/create.ts';
 import { revealSecrets } from '../writes/secrets.ts';
 import type { Write } from '../writes/write.ts';
-import { nullIfGone, openReads, type Reads, readOne } from '../yc/reads.ts';
+import type { Reads } from '../yc/reads.ts';
 import { argvOfCommand, type ChildKind } from './child.ts';
 import { childCommands } from './commands.ts';
 import { declaredParent, markerOf, parseChildId } from './identity.ts';
@@ -25,11 +26,11 @@ export async function writeChild(write: Write, definition: ChildKind): Promise<W
   if (change === 'create') await checkDependencies(write);
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   if (parent === null) return { kind: 'noop', id, resource: null };
-  if (parent.kind.isSlow) await write.whenIdle(() => readOne(write.yc, parent.kind, parent.id).catch(nullIfGone));
+  if (parent.kind.isSlow) await write.whenIdle(() => getUsed(parent.kind, parent.id, write.openReads()));
 
   if (afterIssue !== undefined) return await deleteOldKeys(write, definition, afterIssue);
 
-  const reads = openReads(write.yc);
+  const reads = write.openReads();
   // The plan has compared the values that no read shows.
   const before = await read(write, definition, { applied: planned?.actual }, reads);
   // A slow child has one command, which the resumed operation has carried out.
@@ -111,12 +112,12 @@ async function confirm(write: Write, definition: ChildKind, before: Seen | null)
 }
 
 async function read(
-  { yc, operation }: Write,
+  write: Write,
   definition: ChildKind,
   known: Pick<ChildTarget, 'applied' | 'recorded'>,
-  reads = openReads(yc),
+  reads = write.openReads(),
 ): Promise<Seen | null> {
-  const { declaration, desired, change, id } = operation;
+  const { declaration, desired, change, id } = write.operation;
   const target = { declaration, desired, resourceId: id, ...known };
   // A delete must not go on to a child that only the declared values lead to.
   const child = await findChild(definition, change === 'delete' ? { ...target, desired: {} } : target, reads);

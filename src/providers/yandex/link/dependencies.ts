@@ -4,17 +4,16 @@ import { stackPrefix } from '../../../core/steps/address.ts';
 import type { Declaration, InputProblem } from '../../../core/steps/resource.ts';
 import type { Step } from '../../../core/steps/step.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
-import { isMap, listAt, textAt } from '../../../core/values/value.ts';
+import { display, isMap, listAt, referencesIn, textAt } from '../../../core/values/value.ts';
 import { type InputPath, problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ALL_KINDS } from '../actions.ts';
 import { quoted } from '../inputs/formats.ts';
-import { canUse, withArticle } from '../kind.ts';
+import { canUse, idOfStep, livesThrough, withArticle, writtenDependencies } from '../kind.ts';
 import type { KindDefinition } from '../model.ts';
-import { stackPath } from '../ownership.ts';
 import type { Draft, ResourceDraft } from './drafts.ts';
 
-/** Fills `needs` and `peers` of each draft, and checks the linked steps against each other. */
+/** Fills `needs`, `peers` and `folders` of each draft, and checks the linked steps against each other. */
 export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[]): readonly Diagnostic[] {
   const byAddress = new Map(drafts.map((draft) => [draft.step.address, draft]));
   const addresses = new Set(steps.map(({ address }) => address));
@@ -25,10 +24,35 @@ export function bindDependencies(drafts: readonly Draft[], steps: readonly Step[
       const wrong = bind(draft, named, byAddress, addresses);
       if (wrong !== null) diagnostics.push(stepDiagnostic(draft.step, wrong));
     }
+  for (const draft of ensures) {
+    bindResults(draft, byAddress);
+    diagnostics.push(...misplaced(draft));
+  }
   const ofKinds = ALL_KINDS.flatMap(
     (kind) => kind.checkLinks?.(ensures.filter((draft) => draft.definition === kind)) ?? [],
   );
   return [...diagnostics, ...ofKinds, ...ensures.flatMap((draft) => missingPayloads(draft, byAddress))];
+}
+
+/** A step may also name the resource that it writes into by a result, as in `steps.secret.resource.id`. */
+function bindResults({ definition, values, folders }: ResourceDraft, drafts: ReadonlyMap<string, Draft>): void {
+  const homes = definition.dependencies.filter(({ field }) => livesThrough(definition, field));
+  for (const { kind, field } of [...writtenDependencies(definition), ...homes]) {
+    const value = values[field] ?? null;
+    const source = drafts.get(referencesIn(value)[0]?.address ?? '');
+    if (source?.action.definition === kind && display(value) === display(idOfStep(source.step.address)))
+      folders.set(field, source.folderId);
+  }
+}
+
+function misplaced({ step, definition, folders, folderId, needs }: ResourceDraft): readonly Diagnostic[] {
+  return definition.dependencies.flatMap(({ input, kind, field }) => {
+    const home = livesThrough(definition, field) ? (folders.get(field) ?? folderId) : folderId;
+    if (home === folderId) return [];
+    const detail = `A ${definition.noun} lies in the folder of its ${kind.noun}, which is ${home}, not ${folderId}.`;
+    const hint = `Give this step settings: { folder_id: ${home} }.`;
+    return stepDiagnostic(step, problem([needs.has(field) ? input : field], detail, 'INVALID_VALUE', hint));
+  });
 }
 
 function missingPayloads({ step }: Draft, drafts: ReadonlyMap<string, Draft>): readonly Diagnostic[] {
@@ -58,6 +82,7 @@ function bind(
   if (wrong !== null || !isEnsure(target)) return wrong;
   if (named.field === null) draft.peers.set(named.address, target);
   else draft.needs.set(named.field, target);
+  draft.folders.set(named.field ?? named.path.join('.'), target.folderId);
   return null;
 }
 
@@ -105,27 +130,36 @@ function mismatch(draft: ResourceDraft, { address, path, kind }: NamedStep, targ
     const detail = `${path.at(-1)} must name a step that ensures ${withArticle(kind)}; ${address} is ${target.action.spec.name}.`;
     return problem(path, detail);
   }
-  for (const key of ['folderId', 'project', 'stack', 'owner'] as const) {
+  for (const key of ['project', 'stack', 'owner'] as const) {
     const [own, other] = [draft.owner[key], target.owner[key]];
-    const noun = key === 'folderId' ? 'folder' : key;
-    if (own !== other) return problem(path, `${address} belongs to another ${noun}: ${other}, not ${own}.`);
+    if (own !== other) return problem(path, `${address} belongs to another ${key}: ${other}, not ${own}.`);
   }
   const [own, other] = [textAt(draft.values, 'zone_id'), textAt(target.values, 'zone_id')];
   if (own === '' || other === '' || own === other) return null;
   return problem(path, `The ${draft.definition.noun} is in ${own}, but ${address} is in ${other}.`);
 }
 
-/** Orders the deletions of one stack and folder by kind, unless the playbook orders them otherwise. */
-export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Pick<Declaration, 'after' | 'mayUse'>> {
+type DeleteOrder = Pick<Declaration, 'after' | 'mayUse' | 'softDependsOn'>;
+
+/** Orders the deletions of one stack by kind, unless the playbook orders them otherwise. */
+export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, DeleteOrder> {
   const deletes = drafts.filter(({ action }) => action.verb === 'delete');
   const written = reversed(new Map(deletes.map(({ step }) => [step.address, step.dependsOn])));
-  const orderOf = ({ step, definition, owner }: ResourceDraft) => {
+  const orderOf = ({ step, definition, owner }: ResourceDraft): DeleteOrder => {
     const later = closureOf([step.address], written);
     const first = deletes
       .filter((other) => other.definition.order.delete < definition.order.delete && !later.has(other.step.address))
-      .filter((other) => stackPath(other.owner) === stackPath(owner) && goesFirst(other.definition, definition));
+      .filter((other) => other.owner.project === owner.project && other.owner.stack === owner.stack)
+      .filter((other) => goesFirst(other.definition, definition));
     const users = first.filter((other) => canUse(other.definition, definition));
-    return { after: first.map(addressOf), mayUse: users.map(addressOf) };
+    const isHere = ({ folderId }: Draft) => folderId === owner.folderId;
+    // The order across folders is soft, because the digests of released plans lack it.
+    const elsewhere = users.filter((user) => !isHere(user)).map(addressOf);
+    return {
+      after: first.filter(isHere).map(addressOf),
+      mayUse: users.filter(isHere).map(addressOf),
+      ...(elsewhere.length > 0 && { softDependsOn: elsewhere }),
+    };
   };
   return new Map(deletes.map((draft) => [draft, orderOf(draft)]));
 }

@@ -19,7 +19,7 @@ export interface Draft {
   readonly values: ValueObject;
 }
 
-/** An ensure or delete step. Linking fills `needs` and `peers`. */
+/** An ensure or delete step. Linking fills `needs`, `peers` and `folders`. */
 export interface ResourceDraft extends Draft {
   readonly definition: KindDefinition;
   readonly owner: Owner;
@@ -27,6 +27,8 @@ export interface ResourceDraft extends Draft {
   readonly needs: Map<string, ResourceDraft>;
   /** The steps that its list items name, by written address. It may be one of them. */
   readonly peers: Map<string, ResourceDraft>;
+  /** The folders of the steps whose resources it uses, by field. */
+  readonly folders: Map<string, string>;
 }
 
 export function hasResource(draft: Draft): draft is ResourceDraft {
@@ -57,7 +59,10 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
     report('endpoint', problem([], 'A step of Yandex Cloud has no endpoint: yc has its own.', 'KEY_IGNORED'));
   if (owner === null) return { draft, diagnostics };
   const definition = kindOf(action.spec.resourceType);
-  return { draft: { definition, owner, needs: new Map(), peers: new Map(), ...draft }, diagnostics };
+  return {
+    draft: { definition, owner, needs: new Map(), peers: new Map(), folders: new Map(), ...draft },
+    diagnostics,
+  };
 }
 
 function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {

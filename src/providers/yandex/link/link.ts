@@ -107,7 +107,7 @@ function parentText(draft: ResourceDraft): string | null {
 }
 
 function optionsOf(
-  { step, definition, owner, values, needs }: ResourceDraft,
+  { step, definition, owner, values, needs, folders }: ResourceDraft,
   declared: readonly string[],
 ): ValueObject {
   const looped = [...needs].flatMap(([field, target]) => positionalIds(target.step).map((form) => [field, form]));
@@ -116,6 +116,7 @@ function optionsOf(
   return {
     ...ownerOptions(owner),
     dependencies: Object.fromEntries([...needs].map(([field, target]) => [field, target.owner.logicalId])),
+    ...(folders.size === 0 ? {} : { folders: Object.fromEntries(folders) }),
     ...(step.resourceId === null ? {} : { resource_id: step.resourceId }),
     ...Object.fromEntries(Object.entries(values).filter(([key]) => definition.options.includes(key))),
     ...(isPositional ? { is_positional: true } : {}),

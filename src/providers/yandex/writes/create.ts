@@ -2,7 +2,8 @@ import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { undeclaredOf } from '../compare.ts';
-import { sendsUserData } from '../kind.ts';
+import { folderOfField } from '../folders.ts';
+import { livesThrough, sendsUserData } from '../kind.ts';
 import type { Live } from '../live.ts';
 import { sentMetadata } from '../metadata.ts';
 import type { KindDefinition, Words } from '../model.ts';
@@ -13,7 +14,7 @@ import { specOf } from '../spec.ts';
 import { readinessOf } from '../statuses.ts';
 import { privateCopy, type UserDataPlace, userDataOf } from '../user-data/file.ts';
 import { createWords } from '../yc/commands.ts';
-import { openReads, readOne } from '../yc/reads.ts';
+import { inFolder, openReads, readOne } from '../yc/reads.ts';
 import { complete } from './update.ts';
 import type { Write } from './write.ts';
 
@@ -90,7 +91,7 @@ async function sendAndRead(write: Write, words: Words, find: () => Promise<Live 
   return live;
 }
 
-/** Each dependency that a step makes must be ours, in the same folder and zone, and ready. Returns the reserved IP address, if any. */
+/** Each dependency that a step makes must be ours, in its step's folder, in the same zone, and ready. Returns the reserved IP address, if any. */
 export async function checkDependencies(write: Write): Promise<string> {
   const { declaration, desired } = write.operation;
   let publicAddress = '';
@@ -99,8 +100,9 @@ export async function checkDependencies(write: Write): Promise<string> {
     const logicalId = textAt(mapAt(declaration.options, 'dependencies'), field);
     const isLeftOut = id === '' && !required;
     const isGivenById = takesId && logicalId === '';
+    if (isGivenById && livesThrough(write.definition, field)) await readOne(write.yc, kind, id);
     if (isLeftOut || isGivenById) continue;
-    const live = await readUsable(write, kind, { id, logicalId });
+    const live = await readUsable(write, kind, { id, logicalId, folderId: folderOfField(declaration, field) });
     if (kind.isUsedByIp) publicAddress = onlyAddressOf(live);
   }
   return publicAddress;
@@ -109,12 +111,12 @@ export async function checkDependencies(write: Write): Promise<string> {
 async function readUsable(
   write: Write,
   kind: KindDefinition,
-  { id, logicalId }: { readonly id: string; readonly logicalId: string },
+  { id, logicalId, folderId }: Record<'id' | 'logicalId' | 'folderId', string>,
 ): Promise<Live> {
   const { yc, owner } = write;
   const { desired } = write.operation;
   const subject = `The ${kind.noun} ${id} that it needs`;
-  const read = () => readOne(yc, kind, id, { subject });
+  const read = () => readOne(inFolder(yc, folderId), kind, id, { subject });
   // A read may still show a status in progress after the operation has answered a ready resource.
   const live = await (kind.readyStatus === undefined ? read() : write.whenIdle(read));
   if (standingOf(live.labels, { ...owner, logicalId }) !== 'ours')

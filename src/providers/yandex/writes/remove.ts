@@ -5,6 +5,7 @@ import { CHILD_KINDS } from '../actions.ts';
 import { childrenOfDeleted } from '../children/observe.ts';
 import { folderContents, usersOf } from '../deletion.ts';
 import { emptyingWords } from '../emptying.ts';
+import { readsOfStack } from '../folders.ts';
 import type { Live } from '../live.ts';
 import { NONCE_LABEL, standingOf } from '../ownership.ts';
 import { kindsAndIds } from '../search.ts';
@@ -64,7 +65,7 @@ async function checkAfterWait(write: Write): Promise<void> {
 }
 
 async function checkUnused({ yc, owner, operation }: Write, live: Live): Promise<void> {
-  const { users, problems } = await usersOf(live, openReads(yc));
+  const { users, problems } = await usersOf(live, readsOfStack(openReads(yc), operation));
   // A list that is cut off does not stop a rollback: the cloud itself refuses to delete a resource in use.
   const failed = problems.filter(({ code }) => code !== 'INCOMPLETE_INVENTORY');
   if (failed.length > 0) throw new DiagnosticError(failed);

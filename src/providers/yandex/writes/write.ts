@@ -4,8 +4,9 @@ import { causeOf, type Diagnostic, DiagnosticError, diagnostic, failure } from '
 import type { ComparedResource } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { about } from '../../kit/linking.ts';
-import type { WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
+import type { Target, WriteHooks, WriteOperation, WriteResult } from '../../lifecycle-provider.ts';
 import { kindOf } from '../actions.ts';
+import { readsOfStep } from '../folders.ts';
 import type { Live } from '../live.ts';
 import { withFiles } from '../local-files.ts';
 import { mayBlock } from '../lost-writes.ts';
@@ -16,7 +17,7 @@ import { oneDocument, operationInAnswer } from '../yc/answers.ts';
 import { asSent, lookupCommands } from '../yc/commands.ts';
 import { answerOf, failureOf, operationFailure, operationInError, YcError, type YcFailure } from '../yc/errors.ts';
 import { operationOf, readOperation } from '../yc/operations.ts';
-import { runYc, withCloud, type Yc } from '../yc/reads.ts';
+import { openReads, type Reads, runYc, withCloud, type Yc } from '../yc/reads.ts';
 import { runWithPrivateFile } from './private-files.ts';
 import { Pauses, type Sleep } from './waiting.ts';
 
@@ -24,7 +25,8 @@ type Operation = Pick<WriteOperation, 'declaration' | 'change' | 'desired' | 'no
   /** Null for a create. */
   readonly id: string | null;
   readonly isRollback?: true;
-} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>>;
+} & Partial<Pick<WriteOperation, 'observation' | 'poll' | 'pendingOperation' | 'afterIssue' | 'keepsOldKeys'>> &
+  Pick<Target, 'stackUrns'>;
 
 type WritingYc = Yc & { readonly userData: UserDataPlace };
 
@@ -59,6 +61,8 @@ const NEXT_STEP = {
   change: advice`Then run ${infra('recover')}.`,
   abandon: (urn: Word) =>
     advice`If it had an effect, apply again. If not, this lets the step be planned again: ${infra('recover', '--abandon', urn)}`,
+  replan: (urn: Word) =>
+    advice`Apply again: the plan reads that operation, and goes on if it has failed. If the step stays blocked and the write had no effect: ${infra('recover', '--abandon', urn)}`,
   rollback: advice`${infra('recover', '--rollback')} continues the rollback. A plain ${infra('recover')} keeps the remaining resources, which ${infra('destroy')} can remove.`,
 };
 
@@ -84,6 +88,11 @@ export class Write {
     this.operation = operation;
     this.definition = kindOf(operation.declaration.action.resourceType);
     this.owner = ownerOf(operation.declaration);
+  }
+
+  /** Reads that are newer than all commands so far. */
+  openReads(): Reads {
+    return readsOfStep(openReads(this.yc), this.operation);
   }
 
   /** Turns a diagnostic that `work` throws into the write's result. */
@@ -172,7 +181,7 @@ export class Write {
     const isUntouched = !(this.#hasSent || this.isResumed || isRollback);
     const next =
       isUntouched && mayBlock(this.definition, change)
-        ? NEXT_STEP.abandon(declaration.urn ?? SOME_URN)
+        ? NEXT_STEP[operation === null ? 'abandon' : 'replan'](declaration.urn ?? SOME_URN)
         : this.#nextStep();
     const detail = `yc answered ${answer} to the ${this.#subject()}. It may still have had an effect, so nothing is sent again.`;
     const cause = this.#whyHeld(reason) ?? reason.hint;

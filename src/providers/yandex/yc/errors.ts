@@ -15,6 +15,8 @@ export interface YcFailure {
   readonly isDefinite?: boolean;
   /** The gRPC status that `yc` answered with. */
   readonly status?: Status;
+  /** The folder that the answer names, if it is not the expected one. */
+  readonly folderId?: string;
 }
 
 /** By their numbers (google/rpc/code.proto). */

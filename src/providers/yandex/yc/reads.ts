@@ -27,6 +27,10 @@ export interface Yc {
   readonly tape?: Tape | undefined;
 }
 
+export function inFolder(yc: Yc, folderId: string): Yc {
+  return { ...yc, settings: { ...yc.settings, folderId } };
+}
+
 export function runYc(
   { runner, profile, settings }: Yc,
   words: Words,
@@ -77,7 +81,8 @@ function parseLive({ settings }: Yc, definition: KindDefinition, row: unknown, s
   throw new YcError(subject, {
     code: 'SCOPE_MISMATCH',
     detail: `the answer is ${withArticle(definition)} of another folder.`,
-    hint: `A step works in one folder. To work in that one, give the step settings: { folder_id: ${live.folderId} }, and name resources of other folders by their ids.`,
+    hint: `If it belongs there, give its step settings: { folder_id: ${live.folderId} }.`,
+    folderId: live.folderId,
   });
 }
 
@@ -195,8 +200,30 @@ async function readList(
   return { found, cutOff: diagnostic('INCOMPLETE_INVENTORY', detail, { retryable: false, hint }) };
 }
 
-/** The reads of one phase: each command runs at most once. */
-export function openReads(yc: Yc) {
+/** The reads of one phase in one folder: each command runs at most once. */
+export interface Reads extends ReturnType<typeof folderReads> {
+  /** The same phase's reads in another folder. */
+  readonly inFolder: (folderId: string) => Reads;
+  /** By id, the folders in which a step expects the resources that it uses. */
+  readonly expectedFolders: ReadonlyMap<string, string>;
+  /** By id, the folders of the resources that were found outside this one. Their contents are read there. */
+  readonly foundFolders: Map<string, string>;
+}
+
+export function openReads(yc: Yc): Reads {
+  const readsIn: Reads['inFolder'] = once((folderId: string): Reads => {
+    const own = folderReads(inFolder(yc, folderId));
+    const foundFolders = new Map<string, string>();
+    const items: Reads['items'] = (definition, parent) => {
+      const other = foundFolders.get(parent.id);
+      return (other === undefined ? own : readsIn(other)).items(definition, parent);
+    };
+    return { ...own, items, inFolder: readsIn, expectedFolders: new Map(), foundFolders };
+  });
+  return readsIn(yc.settings.folderId);
+}
+
+function folderReads(yc: Yc) {
   const ids = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value)));
   const names = once((definition: KindDefinition) => once((value) => readOne(yc, definition, value, { by: 'name' })));
   const folder = once<ReturnType<typeof readFolder>, void>(() => readFolder(yc));
@@ -234,8 +261,6 @@ function remembered<T>(known: Map<string, T>, key: string, make: () => T): T {
   known.set(key, value);
   return value;
 }
-
-export type Reads = ReturnType<typeof openReads>;
 
 /** Lists a kind. If the list is cut off, the resource of this name is looked up and added. */
 export async function listWithName(reads: Reads, definition: KindDefinition, name: string): Promise<Listing> {

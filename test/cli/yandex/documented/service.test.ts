@@ -55,7 +55,7 @@ test('the network is still said to be held after an earlier run has deleted its 
   expect(await shown()).toMatch(/"STILL_HELD".*Deleted within the last day, and may have used it: the container app/s);
 });
 
-test('a grant on a registry of another folder names the settings that reach it', async () => {
+test('a grant on a registry of another folder is planned from either folder', async () => {
   const other = 'b1gexamplefolder0002';
   const cloud = await cloudWith(only(EVERYTHING, 'registry'));
   const { id } = theOne(cloud, 'cloud-registry v0 registry');
@@ -67,7 +67,7 @@ test('a grant on a registry of another folder names the settings that reach it',
   });
   const input = { role: 'viewer', subject: 'system:allUsers', registry_id: id };
   declare(cloud, { pull: ['iam.grant', input] });
-  expect(await planned(cloud, 'pull')).toContain(`settings: { folder_id: ${other} }`);
+  expect(await planned(cloud, 'pull')).toBe('create');
   declare(cloud, { pull: ['iam.grant', input, { settings: { folder_id: other } }] });
   expect(await planned(cloud, 'pull')).toBe('create');
 });

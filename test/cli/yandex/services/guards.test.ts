@@ -4,7 +4,6 @@ import { expectExit } from '../../../support/e2e/cloud.ts';
 import { FOLDER, OTHER_FOLDER, outcomes, type YcCloud } from '../../../support/e2e/yandex.ts';
 import {
   applied,
-  census,
   changes,
   cloudWith,
   declare,
@@ -136,20 +135,6 @@ describe('deletion', () => {
     expect((await destroy(cloud)).code).not.toBe(0);
     expect(writesOf(cloud)).toEqual([]);
   });
-});
-
-test('a child of a resource in another folder is refused', async () => {
-  const cloud = await openCloud();
-  const row = { id: 'e6qtheirs', folder_id: OTHER_FOLDER, name: 'theirs' };
-  cloud.fake.change(({ services }) =>
-    Object.assign(services, { 'lockbox secret': { [row.id]: { id: row.id, folderId: OTHER_FOLDER, row, parts: {} } } }),
-  );
-  declare(cloud, { it: ['lockbox.version', { lockbox_id: row.id, key: 'a', generate: {} }] });
-  expect((await cloud.plan()).plan.steps[0]).toMatchObject({
-    change: 'blocked',
-    diagnostics: [{ code: 'SCOPE_MISMATCH' }],
-  });
-  expect(census(cloud)).toEqual({ 'lockbox secret': 1 });
 });
 
 test.each<[string, Steps, string]>([

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { expectExit } from '../../support/e2e/cloud.ts';
+import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
+import {
+  applied,
+  census,
+  changes,
+  declare,
+  destroy,
+  EVERYTHING,
+  only,
+  openCloud,
+  settled,
+  writesOf,
+} from './services/support.ts';
+
+const KEY = only(EVERYTHING, 'account', 'kms', 'secret', 'key');
+const FAILS = { kind: 'fail', failure: 'operation_failed' } as const;
+
+async function failedAt(command: string, action: Parameters<YcCloud['fake']['addFaults']>[0]['action'] = FAILS) {
+  const cloud = await openCloud();
+  declare(cloud, KEY);
+  cloud.fake.addFaults({ match: command, action });
+  expectExit(await cloud.converge(), 7);
+  expect(writesOf(cloud).filter((words) => words === command)).toHaveLength(1);
+  cloud.fake.clearFaults();
+  return cloud;
+}
+
+test.each(['iam service-account create', 'iam access-key create', 'lockbox secret add-version'])(
+  'the next apply goes on after the operation of "%s" has failed',
+  async (command) => {
+    const cloud = await failedAt(command);
+    await settled(cloud);
+    expect(census(cloud)).toMatchObject({ 'iam service-account': 1, 'iam service-account: keys': 1 });
+  },
+);
+
+test('recover and destroy also read the failed operation', async () => {
+  expectExit(await (await failedAt('iam service-account create')).recover('playbook.yaml'), 0);
+  expect((await destroy(await failedAt('iam service-account create'))).stdout).not.toContain('OUTCOME_UNKNOWN');
+});
+
+test('a resource that exists although its operation failed is not made again', async () => {
+  const cloud = await failedAt('iam service-account create', { ...FAILS, when: 'after' });
+  expect(await changes(cloud)).not.toHaveProperty('account');
+});
+
+test.each([
+  ['is still running', { kind: 'patch', set: { done: null, error: null } }],
+  ['has succeeded', { kind: 'patch', set: { error: null } }],
+  ['cannot be read', { kind: 'exit' }],
+] as const)('the step stays blocked if the operation %s', async (_, action) => {
+  const cloud = await failedAt('iam service-account create');
+  cloud.fake.addFaults({ match: 'operation get', action });
+  expect(await changes(cloud)).toMatchObject({ account: 'blocked' });
+});
+
+test.each(['before', 'after'] as const)(
+  'a key that was abandoned %s its secret was stored still counts as made by the stack',
+  async (when) => {
+    const cloud = await failedAt('lockbox secret add-version', { kind: 'exit', when });
+    expectExit(await cloud.recover('playbook.yaml', '--abandon', `yandex:iam:access_key:${FOLDER}/acme/shop/key`), 0);
+    await applied(cloud);
+    declare(cloud, only(KEY, 'account', 'kms', 'secret'));
+    await applied(cloud, '--prune');
+    expect(census(cloud)).not.toHaveProperty(['iam service-account: keys']);
+  },
+);
