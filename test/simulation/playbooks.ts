@@ -1,7 +1,7 @@
 import { parse, stringify } from 'yaml';
 import { isYandex } from './kinds/catalogue.ts';
 import type { Kind, Names } from './kinds/kind.ts';
-import { FOLDER_ID } from './kinds/yandex.ts';
+import { FOLDER_ID, SECOND_FOLDER_ID } from './kinds/yandex.ts';
 import { type Fields, listAt, setAt, valueAt } from './values.ts';
 import { labelOf } from './world/things.ts';
 
@@ -47,7 +47,6 @@ const ACCESS = {
   google: { auth: { type: 'bearer', token_env: 'INFRA_SIMULATED_TOKEN' } },
   yandex: {
     auth: { type: 'yc_profile' },
-    settings: { folder_id: FOLDER_ID },
     identity: { project: 'acme', owner: 'team' },
   },
 };
@@ -89,10 +88,10 @@ export class Playbook {
   }
 
   #written(resource: Resource): Fields {
-    const { step, form, name, kind } = resource;
+    const { step, form, name } = resource;
     if (form === 'plain') return writtenStep(resource);
     if (form === 'module')
-      return { step, use: `./${this.#fileOf(resource)}`, with: { name }, auth: accessOf(kind).auth };
+      return { step, use: `./${this.#fileOf(resource)}`, with: { name }, auth: accessOf(resource).auth };
     const elements = this.resources.filter((one) => one.step === step).map((one) => [keyOf(one), one.name]);
     const loop = { in: Object.fromEntries(elements), iterator: 'one' };
     return { ...writtenStep({ ...resource, name: '{{ iter.one.value }}' }), loop };
@@ -159,8 +158,11 @@ function keyOf({ number }: Resource): string {
   return `e${number}`;
 }
 
-function accessOf(kind: Kind) {
-  return ACCESS[isYandex(kind) ? 'yandex' : 'google'];
+/** Yandex steps alternate between two folders, so most references cross them. A loop's elements share their settings. */
+function accessOf({ kind, form, number }: Resource) {
+  if (!isYandex(kind)) return ACCESS.google;
+  const inTurn = form === 'loop' || number % 2 === 0 ? FOLDER_ID : SECOND_FOLDER_ID;
+  return { ...ACCESS.yandex, settings: { folder_id: kind.folder ?? inTurn } };
 }
 
 function textOf(name: string, body: Fields): string {
@@ -190,7 +192,7 @@ export function takesDeleteStep(resource: Resource): boolean {
 
 function deleteStepOf(resource: Resource, stack: string): Fields {
   const { kind, step, edits } = resource;
-  const head = { step, action: kind.action.replace(/ensure$/, 'delete'), ...accessOf(kind) };
+  const head = { step, action: kind.action.replace(/ensure$/, 'delete'), ...accessOf(resource) };
   if (isYandex(kind)) return { ...head, logical_id: edits['logical_id'] ?? step };
   return { ...head, input: { name: valueAt(stepOf(resource, stack), 'input.name') } };
 }
@@ -211,7 +213,7 @@ function stepOf(resource: Resource, stack: string): Fields {
   const step = structuredClone({
     step: resource.step,
     action: kind.action,
-    ...accessOf(kind),
+    ...accessOf(resource),
     ...kind.keys,
     input: kind.input(names),
   });

@@ -65,6 +65,8 @@ export interface Kind {
   readonly unseen?: readonly [path: string, ...values: unknown[]];
   /** Its label `team` is a template over this result of its need, so only an apply knows the value. */
   readonly lateResult?: string;
+  /** The Yandex folder of all its steps, if a grant or its cluster ties it to one. */
+  readonly folder?: string;
   /** Further keys of its steps. */
   readonly keys?: Fields;
 }

@@ -1,6 +1,7 @@
 import { DESCRIPTION, type Dial, dial, fixed, type Kind, labels, type Names, type Traits } from './kind.ts';
 
 export const FOLDER_ID = 'b1gexamplefolder0001';
+export const SECOND_FOLDER_ID = 'b1gexamplefolder0002';
 
 export const CLOUD_ID = 'b1gfakecloud00000001';
 
@@ -284,7 +285,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
       service_account_dependency: names.step('robot'),
       node_service_account_dependency: names.step('robot'),
     }),
-    { ...DATA, needs: ['vpc', 'segment', 'robot', 'admin'] },
+    { ...DATA, needs: ['vpc', 'segment', 'robot', 'admin'], folder: FOLDER_ID },
   ),
   yandex(
     'admin',
@@ -310,6 +311,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['segment', 'kube'],
+      folder: FOLDER_ID,
       dials: [...COMMON, at('scale_policy.fixed_scale.size', dial('fixed_size', 1, 2, 3))],
     },
   ),

@@ -7,7 +7,7 @@ import type { FakeYcKnobs } from '../../../src/emulator/yc/options.ts';
 import { answerOf } from '../../../src/emulator/yc/run.ts';
 import { newId, VPC_PREFIX } from '../../../src/emulator/yc/world/ids.ts';
 import { applySeed, emptyState, type Stored } from '../../../src/emulator/yc/world/state.ts';
-import { FOLDER_ID, subjectNamed } from '../kinds/yandex.ts';
+import { FOLDER_ID, SECOND_FOLDER_ID, subjectNamed } from '../kinds/yandex.ts';
 import { listAt } from '../values.ts';
 import type { Cloud, CloudRequest, Handle, Mishap, Thing, YcMishap } from './things.ts';
 import { yandexHandles } from './yandex-things.ts';
@@ -31,7 +31,10 @@ export class YandexCloud implements Cloud {
   readonly #givenOnce: string[] = [];
 
   constructor(knobs: FakeYcKnobs) {
-    applySeed(this.#state, { folders: [{ id: FOLDER_ID }], knobs: { ...knobs, anyImage: true } });
+    applySeed(this.#state, {
+      folders: [{ id: FOLDER_ID }, { id: SECOND_FOLDER_ID }],
+      knobs: { ...knobs, anyImage: true },
+    });
   }
 
   request(argv: readonly string[], stdin: string | undefined): CloudRequest<Answer> {
