@@ -16,7 +16,7 @@ import { needsAmong } from '../../ownership/needs.ts';
 import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
 import type { Planning } from '../context.ts';
-import { awaiting, fullStepName, orderOf, type PreparedStep } from '../prepare/link.ts';
+import { awaiting, fullStepName, orderOf, type PreparedStep, statedAfter } from '../prepare/link.ts';
 import type { Prepared } from '../prepare/prepare.ts';
 import type { StepRun } from '../step-run.ts';
 import { pruneAlone } from './delete-first.ts';
@@ -264,7 +264,7 @@ function withStatedOrder(going: readonly PreparedStep[], planned: readonly StepR
       return { ...item, dependsOn: addresses.has(verdict.container) ? [verdict.container] : [] };
     if (spec.isGrant) return item;
     const dependsOn = [...new Set(declaration.dependsOn)].filter((one) => sent.has(one)).sort();
-    const after = (declaration.after ?? []).filter((one) => sent.has(one) && !dependsOn.includes(one));
+    const after = statedAfter(declaration).filter((one) => sent.has(one) && !dependsOn.includes(one));
     return { ...item, dependsOn, after };
   });
 }

@@ -8,14 +8,14 @@ import { firmDependencies } from '../prepare/soft-dependencies.ts';
 /**
  * Sorts the steps for the digest. Steps with the same `sectionOf` stay together, and the groups come in the order of
  * their first steps. Within a group, the steps get the order that they would have without their soft dependencies
- * (`item.soft`), which the digest must not cover.
+ * (`item.soft` and `softAfter`), which the digest must not cover.
  */
 export function inDigestOrder<T extends { readonly item: PreparedStep }>(
   runs: T[],
   sectionOf: (run: T) => string,
 ): T[] {
   return [...groupBy(runs, sectionOf).values()].flatMap((section) => {
-    if (section.every(({ item }) => !item.soft?.length)) return section;
+    if (section.every(({ item }) => !item.soft?.length && item.declaration.softAfter === undefined)) return section;
     const byAddress = new Map(section.map((run) => [run.item.declaration.address, run]));
     const earlier = ({ item }: T) =>
       [...firmDependencies(item), ...(item.declaration.after ?? [])].filter((other) => byAddress.has(other));

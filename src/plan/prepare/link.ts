@@ -187,8 +187,12 @@ export type StepNode = Pick<PreparedStep, 'step' | 'dependsOn' | 'after' | 'shar
  */
 export function nodeOf(step: Step, declaration: Declaration | undefined, addresses: ReadonlySet<string>): StepNode {
   const needed = new Set([...step.dependsOn, ...(declaration?.dependsOn ?? [])]);
-  const after = (declaration?.after ?? []).filter((other) => addresses.has(other) && !needed.has(other));
+  const after = statedAfter(declaration).filter((other) => addresses.has(other) && !needed.has(other));
   return { step, dependsOn: [...needed].filter((other) => addresses.has(other)).sort(), after: after.sort() };
+}
+
+export function statedAfter(declaration: Declaration | undefined): readonly string[] {
+  return [...(declaration?.after ?? []), ...(declaration?.softAfter ?? [])];
 }
 
 /**

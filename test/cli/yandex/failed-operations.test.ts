@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import type { FakeYcFaultAction } from '../../../src/emulator/yc/options.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
-import { FOLDER, type YcCloud } from '../../support/e2e/yandex.ts';
+import { FOLDER } from '../../support/e2e/yandex.ts';
 import {
   applied,
   census,
@@ -17,7 +18,7 @@ import {
 const KEY = only(EVERYTHING, 'account', 'kms', 'secret', 'key');
 const FAILS = { kind: 'fail', failure: 'operation_failed' } as const;
 
-async function failedAt(command: string, action: Parameters<YcCloud['fake']['addFaults']>[0]['action'] = FAILS) {
+async function failedAt(command: string, action: FakeYcFaultAction = FAILS) {
   const cloud = await openCloud();
   declare(cloud, KEY);
   cloud.fake.addFaults({ match: command, action });

@@ -77,7 +77,7 @@ test('the fixture of four folders applies in one run, rotates its key, and is de
     'serverless function version create',
     'iam access-key delete',
   ]);
-  expect(keys()).toEqual([expect.not.objectContaining({ id: first?.['id'] })]);
+  expect(keys().map((key) => key['id'] === first?.['id'])).toEqual([false]);
 
   expectExit(await destroy(cloud), 0);
   expect(census(cloud)).toEqual({});
@@ -202,6 +202,20 @@ describe('a deletion', () => {
     expect(writesOf(cloud)).toEqual(['vpc subnet delete', 'vpc network delete']);
   });
 
+  test('by --prune follows that of a user in another folder', async () => {
+    const cloud = await withSubnetThere();
+    declare(cloud, ACCOUNT);
+    await applied(cloud, '--prune');
+    expect(writesOf(cloud).slice(1)).toEqual(['vpc subnet delete', 'vpc network delete']);
+  });
+
+  test('by --target leaves an unrelated resource of another folder alone', async () => {
+    const sub: Steps = { sub: ['vpc.subnet', { ...SUBNET, network_dependency: 'net' }, THERE] };
+    const cloud = await cloudWith({ ...NETWORK, ...sub, spare: ['vpc.network', { name: 'spare' }] });
+    expectExit(await destroy(cloud, '--target', 'spare'), 0);
+    expect(writesOf(cloud)).toEqual(['vpc network delete']);
+  });
+
   test('of a log group warns of the writers in another folder', async () => {
     const log_options = { log_group_id: '{{ steps.logs.resource.id }}' };
     const app = (options: object): Steps => ({
@@ -224,7 +238,9 @@ test("--grants lists a stranger's grant once, although steps of two folders lead
   const reader: Steps = { reader: ['iam.grant', { role: 'viewer', subject: 'group:a', lockbox_dependency: 'secret' }] };
   const cloud = await cloudWith({ ...SECRET, ...reader });
   const { id } = theOne(cloud, 'lockbox secret');
-  cloud.fake.change(({ grants }) => grants[id]?.push({ role: 'admin', subject: 'group:stranger' }));
+  cloud.fake.change(({ grants }) => {
+    grants[id] = [...(grants[id] ?? []), { role: 'admin', subject: 'group:stranger' }];
+  });
   const { stdout } = await cloud.run(['drift', 'playbook.yaml', '--grants', '--format', 'json']);
   expect(stdout.match(/"member": ?"group:stranger"/g)).toHaveLength(1);
 });

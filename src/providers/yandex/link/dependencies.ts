@@ -139,7 +139,7 @@ function mismatch(draft: ResourceDraft, { address, path, kind }: NamedStep, targ
   return problem(path, `The ${draft.definition.noun} is in ${own}, but ${address} is in ${other}.`);
 }
 
-type DeleteOrder = Pick<Declaration, 'after' | 'mayUse' | 'softDependsOn'>;
+type DeleteOrder = Pick<Declaration, 'after' | 'mayUse' | 'softAfter'>;
 
 /** Orders the deletions of one stack by kind, unless the playbook orders them otherwise. */
 export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, DeleteOrder> {
@@ -157,8 +157,8 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Delete
     const elsewhere = users.filter((user) => !isHere(user)).map(addressOf);
     return {
       after: first.filter(isHere).map(addressOf),
-      mayUse: users.filter(isHere).map(addressOf),
-      ...(elsewhere.length > 0 && { softDependsOn: elsewhere }),
+      mayUse: users.map(addressOf),
+      ...(elsewhere.length > 0 && { softAfter: elsewhere }),
     };
   };
   return new Map(deletes.map((draft) => [draft, orderOf(draft)]));
