@@ -9,6 +9,9 @@ Its Go schemas, in mmv1/third_party/terraform, are under the Mozilla Public Lice
 
 The names of Terraform's types and arguments come from there, from https://github.com/hashicorp/terraform-provider-google
 and from https://github.com/yandex-cloud/terraform-provider-yandex. Both providers are under the Mozilla Public License 2.0.
+
+The types and bounds of PostgreSQL's settings come from https://github.com/yandex-cloud/cloudapi,
+Copyright (c) 2018 YANDEX LLC, under the MIT License: https://opensource.org/license/mit
 `;
 
 const ROLE_TABLES = `The names of Google's roles, and their permissions to set IAM policies, come from https://github.com/iann0036/iam-dataset.

@@ -8611,7 +8611,7 @@ interface YandexKmsKeyEnsureInput {
   /** Required. */
   name?: Scalar;
   description?: Scalar;
-  default_algorithm?: 'aes-128' | 'aes-192' | 'aes-256' | 'aes-256-hsm' | Open;
+  default_algorithm?: 'aes-128' | 'aes-192' | 'aes-256' | 'aes-256-hsm' | 'gost-r-3412-2015-k' | Open;
   rotation_period_hours?: number | Numeral | Open;
   deletion_protection?: Flag;
   labels?: Mapping<unknown> | Open;
@@ -8970,6 +8970,12 @@ interface YandexServerlessApiGatewayEnsureInput {
     folder_id?: Scalar;
     min_level?: 'TRACE' | 'DEBUG' | 'INFO' | 'WARN' | 'ERROR' | 'FATAL' | Open;
   } | Open;
+  domains?: List<{
+    /** Required. */
+    domain?: Scalar;
+    certificate_dependency?: Scalar;
+    certificate_id?: Scalar;
+  }>;
   labels?: Mapping<unknown> | Open;
 }
 

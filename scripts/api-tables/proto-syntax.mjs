@@ -80,5 +80,5 @@ function fieldOf({ text, comment }, oneof) {
   const behaviours = [...options.matchAll(/field_behavior\) ?= ?(\w+)/g)].map(([, behaviour]) => behaviour);
   const isDeprecated = /\bdeprecated ?= ?true/.test(options);
   const field = { label: mapped ? 'map' : label, type: mapped ?? plain, oneof, behaviours, isDeprecated, comment };
-  return [[jsonName(name), field]];
+  return [[jsonName(name), { ...field, name, options }]];
 }

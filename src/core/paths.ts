@@ -95,3 +95,10 @@ export function placeText(root: Rendered, keys: Keys): string {
   });
   return parts.join('').slice(1);
 }
+
+/** The keys of a reference's path, such as `resource.items[0].name`. */
+export function pathKeys(path: string): readonly string[] {
+  return [...path.matchAll(/\[(?:'([^']*)'|"([^"]*)"|(\d+))\]|([^.[\]]+)/g)].map(
+    (match) => match[1] ?? match[2] ?? match[3] ?? match[4] ?? '',
+  );
+}

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { memberProblem } from '../../src/providers/google/iam/members.ts';
-import { descriptionRule, nameRule } from '../../src/providers/yandex/inputs/formats.ts';
+import { descriptionRule } from '../../src/providers/yandex/inputs/formats.ts';
+import { plainName } from '../../src/providers/yandex/inputs/names.ts';
 import { word } from '../../src/providers/yandex/yc/answers.ts';
 import { linked, stepOf } from './google/support/steps.ts';
 
@@ -18,9 +19,9 @@ test.each([
 });
 
 test("Yandex's rules name a refused character, and none where only the length is wrong", () => {
-  expect(nameRule('web_1')).toContain('"_"');
-  expect(descriptionRule('a\u200bb')).toContain('character U+200B is');
-  expect(nameRule('a'.repeat(64))).not.toContain('character');
+  expect(plainName('web_1')).toContain('"_"');
+  expect(descriptionRule()('a\u200bb')).toContain('character U+200B is');
+  expect(plainName('a'.repeat(64))).not.toContain('character');
 });
 
 test.each([

@@ -99,6 +99,10 @@ export const PROVIDERS = {
     'The update loses settings',
     "The live resource has settings that the step can't declare. The update resets those settings, and `yc` has no way to send them again.",
   ),
+  DOMAINS_LOST: warn(
+    'Domains stop being served',
+    'The plan deletes or replaces an API gateway to which domains are attached.',
+  ),
   INTERRUPTS: warn(
     'The update interrupts work',
     'To make this change, Yandex Cloud recreates the nodes of a node group, or restarts the hosts of a database cluster.',

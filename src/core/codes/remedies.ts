@@ -137,6 +137,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   ENTRY_STAYS: 'Give the applications that read these entries another key. Then add a version without these entries to the secret by hand.',
   STILL_HELD: 'If the delete is refused, run the same command again later.',
   SETTINGS_LOST: 'Set the lost settings again by hand after the apply, if you need them.',
+  DOMAINS_LOST: "To keep a domain, declare it in the gateway's `domains`, and point its DNS record at the new gateway.",
   INTERRUPTS: 'Apply at a time when the interruption does no harm.',
   BUILT_IN_PARTS: 'Leave the extra database and user as they are, or delete first the database and then the user with `yc`.',
   NOT_READY: 'Run the same apply again to go on waiting, or give the step a longer `timeout`.',

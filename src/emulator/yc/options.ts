@@ -109,6 +109,8 @@ export interface ServiceKnobs {
   readonly trimsPassword?: boolean;
   /** `get-spec` prints an API gateway's specification itself, and no object around its text. */
   readonly bareSpec?: boolean;
+  /** An update of an API gateway resets the variables, timeout, network and log options that it has no flag for. */
+  readonly gatewayUpdateResets?: boolean;
   /** Whether `iam whoami` prints the account's id alone, or an object with it. */
   readonly whoami?: 'text' | 'object';
   /** A cluster's list of operations lacks those on its users and databases. */

@@ -1,6 +1,7 @@
 import { advice, type Hint, harmless } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, type SourcePosition } from '../../core/diagnostics.ts';
 import type { Ordering } from '../../core/graph.ts';
+import { pathKeys } from '../../core/paths.ts';
 import { AUTHORITATIVE } from '../../core/steps/authority.ts';
 import type { ActionCatalogue, Catalogues, PlanCatalogue } from '../../core/steps/catalogue.ts';
 import type { Hold } from '../../core/steps/hold.ts';
@@ -17,7 +18,7 @@ import {
   type ValueObject,
 } from '../../core/values/value.ts';
 import type { LinkedStep } from '../../ownership/step-resources.ts';
-import { pathKeys, positionOf } from './references.ts';
+import { positionOf } from './references.ts';
 
 // Finds the mistakes that involve several steps of a playbook, such as dependency cycles. These checks send no request.
 

@@ -6,7 +6,7 @@ import {
   failure,
   type SourcePosition,
 } from '../../core/diagnostics.ts';
-import { memberAt } from '../../core/paths.ts';
+import { memberAt, pathKeys } from '../../core/paths.ts';
 import { REDACTED } from '../../core/secrets/redaction.ts';
 import type { InputProblem } from '../../core/steps/resource.ts';
 import type { Step } from '../../core/steps/step.ts';
@@ -110,12 +110,6 @@ export function expressionValue({ template }: LateExpression, results: Results):
 /** The value at a path such as `resource.items[0].name`, or undefined if there is none. */
 export function followPath(data: Json, path: string): Json | undefined {
   return memberAt(data, pathKeys(path));
-}
-
-export function pathKeys(path: string): readonly string[] {
-  return [...path.matchAll(/\[(?:'([^']*)'|"([^"]*)"|(\d+))\]|([^.[\]]+)/g)].map(
-    (match) => match[1] ?? match[2] ?? match[3] ?? match[4] ?? '',
-  );
 }
 
 export function inputDiagnostic(step: Step, { code, detail, hint, path }: InputProblem): Diagnostic {

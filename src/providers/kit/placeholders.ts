@@ -17,6 +17,7 @@ export const PLACEHOLDERS = Object.freeze({
   inputFile: (input: string) => `<${input}>`,
   publicAddress: (id: string) => `<public address of ${id}>`,
   ruleId: (rule: JsonObject) => `<id of ${firewallRuleText(rule)}>`,
+  domainId: (domain: string) => `<id of ${domain}>`,
   bytes: (gib: string) => `<bytes of ${gib} GiB>`,
 });
 

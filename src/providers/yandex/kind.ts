@@ -15,8 +15,9 @@ import {
 import { type InputField, mapField, problem, textField } from '../kit/inputs.ts';
 import { CHANGES } from './inputs/changes.ts';
 import { setField } from './inputs/fields.ts';
-import { descriptionRule, idRule, nameRule, zoneRule } from './inputs/formats.ts';
-import { readLabels } from './inputs/labels.ts';
+import { descriptionRule, idRule, zoneRule } from './inputs/formats.ts';
+import { labelsReader } from './inputs/labels.ts';
+import { plainName } from './inputs/names.ts';
 import type { Live } from './live.ts';
 import type { Field, KindDefinition, KindSpec, KindTraits, LinkedStep } from './model.ts';
 import type { BaseRow } from './yc/answers.ts';
@@ -24,20 +25,21 @@ import type { BaseRow } from './yc/answers.ts';
 /** The cloud can make these changes in place, so they never call for a replacement. */
 const BY_HAND: readonly Field['change'][] = ['stop', 'restart', 'interface', 'by hand'];
 
-const NAME: Field = {
-  input: textField('name', { required: true, isStatic: true, rule: nameRule }),
-  change: 'in place',
-  flag: '--name',
-  updateFlag: '--new-name',
-};
+function nameField({ nameAsId, nameRule = plainName }: KindTraits): Field {
+  return {
+    input: textField('name', { required: true, isStatic: true, rule: nameAsId ?? nameRule }),
+    change: nameAsId === undefined ? 'in place' : 'replace',
+    flag: '--name',
+    updateFlag: '--new-name',
+  };
+}
 
-const LABELS: Field = { input: mapField('labels', readLabels), change: 'labels' };
+export function descriptionUpTo(characters?: number): Field {
+  const input = textField('description', { rule: descriptionRule(characters) });
+  return { input, change: 'in place', flag: '--description' };
+}
 
-export const DESCRIPTION: Field = {
-  input: textField('description', { rule: descriptionRule }),
-  change: 'in place',
-  flag: '--description',
-};
+export const DESCRIPTION = descriptionUpTo();
 
 export const ZONE: Field = {
   input: textField('zone_id', { required: true, rule: zoneRule }),
@@ -84,7 +86,7 @@ export function reference(
 
 /** A `reference`, and the input `<name>_ids` for several resources. `clear` is the flag that removes them all. */
 export function references(name: string, kind: KindDefinition, flag: string, clear?: string): readonly Field[] {
-  const ids = setField(textField(`${name}_ids`, { rule: idRule }), { min: clear === undefined ? 1 : 0, max: 100 });
+  const ids = setField(textField(`${name}_ids`, { rule: idRule }), { min: clear === undefined ? 1 : 0, max: 128 });
   const several: Field = {
     input: ids,
     change: 'in place',
@@ -112,13 +114,9 @@ export function isUsual(field: Field, live: JsonObject): boolean {
 
 /** A kind with labels. `children/child.ts` defines the others. */
 export function defineKind<Row extends BaseRow>({ row, live, ...traits }: KindSpec<Row>): KindDefinition {
-  const { nameAsId: rule } = traits;
-  const name: Field =
-    rule === undefined
-      ? NAME
-      : { ...NAME, input: textField('name', { required: true, isStatic: true, rule }), change: 'replace' };
+  const labels: Field = { input: mapField('labels', labelsReader(traits)), change: 'labels' };
   return {
-    ...completeKind(traits, [name, ...traits.fields, LABELS]),
+    ...completeKind(traits, [nameField(traits), ...traits.fields, labels]),
     parse: (value) => {
       const { data } = row.safeParse(value);
       return data === undefined ? null : liveOf(traits.kind, data, live(data));
@@ -309,9 +307,11 @@ export function protectionObstacle(isOn: boolean): Live['deletionObstacle'] {
 }
 
 /** How a field changes, for `explain` and the docs. */
-export function changeText({ change, file }: Field, { noun }: KindTraits): string {
+export function changeText({ change, file, secret }: Field, { noun }: KindTraits): string {
   if (file !== undefined) return `the path of a local ${file.noun}`;
   if (change === null) return 'an option of the step, not a field of the resource';
+  // The log has no secret to compare with.
+  if (secret !== undefined) return "infra can't tell that a secret value has changed: a new revision sends it";
   const way = CHANGES[change];
   return 'text' in way ? way.text : way.refusal.replace('NOUN', noun);
 }

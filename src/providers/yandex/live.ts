@@ -4,7 +4,7 @@ import type { JsonObject } from '../../core/values/value.ts';
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** A live rule of a security group; `content` has the playbook's keys. */
+/** A security group's rule or a gateway's domain, which `yc` removes by its id. `content` has the playbook's keys. */
 export interface LiveRule {
   readonly id: string;
   readonly content: JsonObject;

@@ -41,6 +41,8 @@ export interface Field {
   };
   /** The live value is reported only to steps that set the field. A new field needs this to keep older digests. */
   readonly onlyIfSet?: true;
+  /** A step that drops the input counts as declaring `usual` from then on. */
+  readonly isResetIfDropped?: true;
   /** It stays out of the label `infra-spec`, so that a step can gain or lose it. Implied for all but the basic kinds. */
   readonly isUnspecified?: true;
   /** `create` has no flag for it, so an update follows. */
@@ -93,6 +95,12 @@ export interface LinkedStep {
   readonly needs: ReadonlyMap<string, LinkedStep>;
 }
 
+/** The made-up id and public address of a resource. */
+export interface Example {
+  readonly id: string;
+  readonly ip: string;
+}
+
 export interface KindTraits {
   /** The kind's name in URNs. Its actions have it without a leading `<service>_`. */
   readonly kind: string;
@@ -110,6 +118,10 @@ export interface KindTraits {
   readonly getFlags?: Words;
   readonly deleteFlags?: Words;
   readonly labelsFlag?: string;
+  /** Left out: `plainName`. */
+  readonly nameRule?: Rule;
+  /** Its labels may have ".", "/" and "@" too. */
+  readonly hasWideLabels?: true;
   /** Its name is its id, and obeys this rule. */
   readonly nameAsId?: Rule;
   /** For a kind without a folder of its own: it is in the folder's cloud, or in the folder of that dependency. */
@@ -191,6 +203,14 @@ export interface KindTraits {
   readonly checkFiles?: (contents: ReadonlyMap<string, Buffer>, desired: ValueObject) => readonly InputProblem[];
   /** Checks all ensure steps of the kind against each other and against their dependencies. */
   readonly checkLinks?: (steps: readonly LinkedStep[]) => readonly Diagnostic[];
+  /** Why these values don't fit the declared ones of a step that they name, or null. `holder` may be a list's item. */
+  readonly misfitWith?: (used: LinkedStep, holder: ValueObject) => string | null;
+  /** It and all that it names belong to one network. */
+  readonly isInOneNetwork?: true;
+  /** The things that no second step of the kind can declare, in words, such as `the queue <id>`. */
+  readonly claims?: (desired: JsonObject) => readonly string[];
+  /** Examples of the results that the cloud chooses, with which a plan checks the inputs that wait for them. */
+  readonly exampleResults?: (example: Example) => JsonObject;
   readonly succession?: Succession;
   /** Flags of `create` that combine several fields. They follow the fields' own flags. */
   readonly createFlags?: (desired: JsonObject, extras: CreateExtras) => Words;
@@ -198,7 +218,7 @@ export interface KindTraits {
   readonly ifRefused?: { readonly complaint: string; readonly words: (create: Words) => Words };
   /** The ids of the resources that no second resource of this kind can use, such as a machine's disks. */
   readonly takesAlone?: (desired: ValueObject) => readonly string[];
-  /** Why the cloud would refuse the declared values, where that takes further reads. `live` is null for a create. */
+  /** Why the cloud would refuse the declared values, where that takes further reads. `live` is null for a create. A warning blocks nothing. */
   readonly obstacle?: (
     target: Target,
     live: Live | null,
@@ -210,6 +230,10 @@ export interface KindTraits {
   readonly builtInFlags?: Words;
   /** What an update does beyond its diff. An error refuses the update. */
   readonly updateNotes?: (update: PlannedUpdate) => readonly Diagnostic[];
+  /** What a delete takes along. `successor` has the desired values of the resource that replaces it. */
+  readonly deleteNotes?: (live: Live, successor?: ValueObject) => readonly Diagnostic[];
+  /** Flags that each `update` gets beyond `given`, since it may reset a field without a flag. No digest covers them. */
+  readonly resentFlags?: (values: JsonObject, given: Words) => Words;
   /** The cloud refuses its delete for a while after a resource of these kinds has used it. `text` says how long. */
   readonly heldAfter?: { readonly kinds: readonly string[]; readonly text: string };
   /** All commands of an update, for a kind with changes that `update` can't make. */
@@ -330,7 +354,7 @@ export interface ChildTraits {
   /** Adjusts the live values that the step is compared with. */
   readonly inspect?: (context: Inspection) => Promise<Inspected> | Inspected;
   /** Why the parent can't have this child, or null. */
-  readonly misfit?: (parentFields: JsonObject, desired: JsonObject) => string | null;
+  readonly misfit?: (parentFields: ValueObject, desired: ValueObject) => string | null;
   /** Its field `owner` names a child of this kind in the same parent, which the cloud then refuses to delete. */
   readonly ownerKind?: string;
   /** The field in which other children of its `ownerKind` list it. Its deletion takes it out of their lists. */

@@ -1,7 +1,7 @@
-import { causeOf, diagnosticsOf, failure } from '../../core/diagnostics.ts';
+import { causeOf, diagnosticsOf, failure, isError } from '../../core/diagnostics.ts';
 import { UNKNOWN_STATUS } from '../../core/documents/inventory.ts';
 import type { ComparedObservation, Declaration, Observation, PresentObservation } from '../../core/steps/resource.ts';
-import { type Json, textAt, type ValueObject } from '../../core/values/value.ts';
+import { type Json, objectOf, textAt, type ValueObject } from '../../core/values/value.ts';
 import { compared } from '../kit/change.ts';
 import { about } from '../kit/linking.ts';
 import type { ReadSession, Target } from '../lifecycle-provider.ts';
@@ -27,7 +27,7 @@ import { listAll, openReads, type Reads, requireVersion, type Yc } from './yc/re
 export function openSession(yc: Yc): ReadSession {
   const reads = openReads(yc);
   return {
-    resolve: async ({ desired }) => ({ kind: 'resolved', desired }),
+    resolve: async (target) => ({ kind: 'resolved', desired: withResets(target) }),
     observe: (target) =>
       observe(target, readsOfStep(needsOwnReads(target) ? openReads(yc) : reads, target)).then(
         (seen) => unlessUndecided(withLeaves(compared(seen, target, yandexCatalogue), target), target),
@@ -44,6 +44,16 @@ export function openSession(yc: Yc): ReadSession {
       ),
     checkGuard: (guard, places) => checkGuard(guard, places, reads),
   };
+}
+
+/** Adds the default of each `isResetIfDropped` field that the stack has applied, and that the step no longer declares. */
+function withResets({ declaration, desired, recorded, history, adopts }: Target): ValueObject {
+  if (!history?.isOurs || adopts) return desired;
+  const isDropped = (key: string) => key in objectOf(recorded) && !(key in desired);
+  const resets = kindOf(declaration.action.resourceType)
+    .fields.filter(({ isResetIfDropped, input }) => isResetIfDropped && isDropped(input.key))
+    .map(({ input, usual = null }) => [input.key, usual]);
+  return resets.length === 0 ? desired : { ...desired, ...Object.fromEntries(resets) };
 }
 
 function withLeaves(seen: ComparedObservation, { declaration }: Target): ComparedObservation {
@@ -74,8 +84,9 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
     definition.obstacle?.(target, live, (kind) => listInStack(kind, reads, target)).catch(() => null);
   const found = await search.find();
   if (found === null) {
-    const warnings = createNotes?.(desired) ?? [];
-    const uncreatable = forDelete ? null : ((await search.createBlocker()) ?? (await obstacleOf(null)));
+    const obstacle = forDelete ? null : ((await search.createBlocker()) ?? (await obstacleOf(null)));
+    const uncreatable = obstacle && isError(obstacle) ? obstacle : null;
+    const warnings = [...(createNotes?.(desired) ?? []), ...(obstacle && !uncreatable ? [obstacle] : [])];
     return { kind: 'absent', ...(warnings.length > 0 && { warnings }), ...(uncreatable && { uncreatable }) };
   }
   if (found.status === 'DELETING' && !forDelete && !found.isDeleted)
@@ -101,12 +112,14 @@ async function observe(target: Target, reads: Reads): Promise<Observation> {
   };
   if (!forDelete) {
     const obstacle = await obstacleOf(live);
-    return withStatus(obstacle ? { ...seen, blockers: [...seen.blockers, obstacle] } : seen, live);
+    const list = obstacle && isError(obstacle) ? 'blockers' : 'warnings';
+    return withStatus(obstacle ? { ...seen, [list]: [...seen[list], obstacle] } : seen, live);
   }
   const held = await heldWarnings(live, target, reads);
   // Among the blockers, so that the planner drops the writers that it deletes first.
   const writers = await logWriterWarnings(live, target, reads);
-  return { ...seen, blockers: [...seen.blockers, ...writers], warnings: [...seen.warnings, ...held] };
+  const notes = definition.deleteNotes?.(live, declaration.replacedBy?.desired) ?? [];
+  return { ...seen, blockers: [...seen.blockers, ...writers], warnings: [...seen.warnings, ...held, ...notes] };
 }
 
 /** A machine shows only its IP address. This adds the id of the address resource, where the step declares one. */

@@ -18,7 +18,8 @@ import { findKind, kindOf } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
 import { surveyReadable } from './import/lives.ts';
-import { isId, nameRule } from './inputs/formats.ts';
+import { isId } from './inputs/formats.ts';
+import { plainName } from './inputs/names.ts';
 import type { Live } from './live.ts';
 import type { KindDefinition, OperationMetadata } from './model.ts';
 import { urnOfLive } from './ownership.ts';
@@ -122,7 +123,9 @@ function historyOf(definition: KindDefinition | null, id: string): History | str
   if (!isChild(definition)) {
     if (definition.lacksOperations || definition.nameAsId !== undefined) return unlisted(definition);
     // The id or name may come from a log, and must not reach a command unchecked.
-    return isId(id) || nameRule(id) === null ? { kind: definition, id, counts: () => true } : noId;
+    return isId(id) || (definition.nameRule ?? plainName)(id) === null
+      ? { kind: definition, id, counts: () => true }
+      : noId;
   }
   const [child, { isWrittenBy }] = [parseChildId(definition, id), definition.child];
   if (isWrittenBy === undefined) return unlisted(definition);

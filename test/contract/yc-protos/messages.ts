@@ -2,7 +2,7 @@
 // None of that code runs.
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 
 export type Scalar = 'string' | 'bytes' | 'boolean' | 'int64' | 'number' | 'timestamp' | 'duration' | 'anything';
 
@@ -10,7 +10,13 @@ export type ProtoType =
   | { readonly is: Scalar }
   | { readonly is: 'enum'; readonly values: readonly string[] }
   | { readonly is: 'list' | 'map'; readonly of: ProtoType }
-  | { readonly is: 'message'; readonly name: string; readonly fields: () => ReadonlyMap<string, ProtoType> };
+  | {
+      readonly is: 'message';
+      readonly name: string;
+      /** As in the protos, without `yandex.cloud.`. */
+      readonly fullName: string;
+      readonly fields: () => ReadonlyMap<string, ProtoType>;
+    };
 
 const SDK = dirname(createRequire(import.meta.url).resolve('@yandex-cloud/nodejs-sdk'));
 
@@ -66,7 +72,9 @@ function declaredType(module: string, name: string): ProtoType {
   const body = blockAfter(declarations, `export interface ${name} {`);
   if (body !== undefined) {
     let fields: ReadonlyMap<string, ProtoType> | undefined;
-    return { is: 'message', name, fields: () => (fields ??= fieldsIn(body, module, name)) };
+    const scope = relative(join(SDK, 'generated/yandex/cloud'), dirname(module));
+    const fullName = `${scope}.${name}`.replace(/[/_]/g, '.');
+    return { is: 'message', name, fullName, fields: () => (fields ??= fieldsIn(body, module, name)) };
   }
   for (const [, names = '', from = ''] of declarations.matchAll(/^import \{ (.*) \} from '(.*)';/gm)) {
     const imported = names.split(', ').find((one) => one.split(' as ').at(-1) === name);

@@ -103,7 +103,7 @@ describe('the gateway', () => {
 
 /** Each case: an invalid step in a valid gateway, the expected code, and a fragment of the message. */
 const REFUSED: readonly [what: string, step: ReturnType<typeof network>, code: string, word: string][] = [
-  ['a name in upper case', network({ name: 'Net' }), 'INVALID_VALUE', 'name'],
+  ['a name in upper case', disk({ name: 'Disk' }), 'INVALID_VALUE', 'name'],
   ['a name that ends with a hyphen', network({ name: 'net-' }), 'INVALID_VALUE', 'name'],
   ['a name of 64 characters', network({ name: 'a'.repeat(64) }), 'INVALID_VALUE', 'name'],
   ['no name', network({ name: '' }), 'MISSING_KEY', '"name"'],
@@ -147,7 +147,7 @@ const REFUSED: readonly [what: string, step: ReturnType<typeof network>, code: s
   ['deletion protection as a text', address({ deletion_protection: 'perhaps' }), 'INVALID_VALUE', 'true or false'],
   ['an address with a size', address({ size_gib: 1 }), 'UNKNOWN_KEY', 'size_gib'],
   ['a disk of 9 GiB', disk({ size_gib: 9 }), 'INVALID_VALUE', '10 to 8192'],
-  ['a disk of 8193 GiB', disk({ size_gib: 8193 }), 'INVALID_VALUE', '10 to 8192'],
+  ['a disk of 8193 GiB', disk({ size_gib: 8193 }), 'INVALID_VALUE', 'to 8192'],
   ['a disk of 10.5 GiB', disk({ size_gib: 10.5 }), 'INVALID_VALUE', 'whole'],
   ['a type of disk that is not offered', disk({ type: 'network-nvme' }), 'INVALID_VALUE', 'network-ssd'],
   ['an image that would be a flag', disk({ image_id: '--help' }), 'INVALID_VALUE', 'id'],

@@ -224,7 +224,6 @@ describe('an undeclarable resource is omitted with a reason, as are its dependan
 
   it.each([
     ['a network without a name', { network: [row('net1', '')] }, 'network net1: it has no name.', 1],
-    ['a network with a name of vpc alone', { network: [row('net1', 'Web_Net')] }, 'The name "Web_Net" must', 1],
     [
       'a subnet of two ranges',
       { subnet: [{ ...SUBNET, v4_cidr_blocks: ['10.1.0.0/24', '10.2.0.0/24'] }] },
@@ -237,12 +236,7 @@ describe('an undeclarable resource is omitted with a reason, as are its dependan
       'needs "image_id"',
       1,
     ],
-    [
-      'a disk that is too small',
-      { disk: [{ ...DISK, size: String(5 * GIB) }] },
-      '"size_gib" must be a whole number',
-      1,
-    ],
+    ['a disk that is too small', { disk: [{ ...DISK, size: String(5 * GIB) }] }, 'A disk with an image has 10', 1],
     [
       'a machine with two groups',
       { instance: [{ ...MACHINE, network_interfaces: [{ ...NIC, security_group_ids: ['sg1', 'sg2'] }] }] },

@@ -19,7 +19,10 @@ test("no file outside kinds/ imports or names a kind, except the tables of Terra
   );
   // These name an input, a sort of finding, and the commands of services that have no kind.
   const codeOf = (file: string) =>
-    readFileSync(new URL(file, SOURCE), 'utf8').replace(/reference\('\w+'|about === '\w+'|command: \[.*?\]/g, '');
+    readFileSync(new URL(file, SOURCE), 'utf8').replace(
+      /(reference\(|itemNaming\('\w+', )'\w+'|about === '\w+'|command: \[.*?\]/g,
+      '',
+    );
   expect(others.filter((file) => mention.test(codeOf(file)))).toEqual([]);
 });
 

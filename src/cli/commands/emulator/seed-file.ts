@@ -108,6 +108,7 @@ const ycSeed = z.strictObject({
           upperCaseRegistry: flag,
           trimsPassword: flag,
           bareSpec: flag,
+          gatewayUpdateResets: flag,
           whoami: z.optional(z.enum(['text', 'object'])),
           omitsPartOperations: flag,
           unknownCommand: text,

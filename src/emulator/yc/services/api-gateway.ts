@@ -1,11 +1,13 @@
-import { type JsonObject, nonEmpty, objectAt, stringAt } from '../../json.ts';
-import { invalid } from '../cli/failures.ts';
+import { isObject, type JsonObject, nonEmpty, objectAt, stringAt } from '../../json.ts';
+import { invalid, notFound, RpcFailure } from '../cli/failures.ts';
 import { type Call, type Command, TARGET } from '../resources/command.ts';
-import { partOf } from '../world/services.ts';
+import { newId } from '../world/ids.ts';
+import { partOf, storedOf } from '../world/services.ts';
 import type { Stored } from '../world/state.ts';
-import { type Service, serviceCommands, targetIn } from './define.ts';
+import { edit, type Service, serviceCommands, targetIn } from './define.ts';
 import { LOG_FLAGS, logOptions } from './logging.ts';
-import { fileAt, idOf, secondsIn, within } from './values.ts';
+import { CERTIFICATE } from './security.ts';
+import { existing, fileAt, idOf, secondsIn, within } from './values.ts';
 
 const API_GATEWAY: Service = {
   words: 'serverless api-gateway',
@@ -33,12 +35,21 @@ const API_GATEWAY: Service = {
   defaults: { execution_timeout: '300s', connectivity: {} },
   afterSettings(call, gateway) {
     const { id, row, parts } = gateway;
+    if (call.world.knobs.services?.gatewayUpdateResets) resetOthers(call, gateway);
     row['domain'] = `${id}.apigw.yandexcloud.net`;
     row['log_options'] = logOptions(objectAt(row, 'log_options'), call);
     const path = call.flags.text('spec');
     if (path !== undefined) parts['spec'] = [specificationAt(path, call)];
   },
 };
+
+/** Resets the settings for which the command has no flag. */
+function resetOthers({ flags }: Call, { row }: Stored): void {
+  if (!flags.has('variables')) row['variables'] = undefined;
+  if (!flags.has('execution-timeout')) row['execution_timeout'] = '300s';
+  if (!flags.has('network-id')) row['connectivity'] = {};
+  if (!Object.keys(LOG_FLAGS).some((flag) => flags.has(flag))) row['log_options'] = undefined;
+}
 
 function typed(variables: Readonly<Record<string, string>>): JsonObject {
   const typedValue = (text: string) => {
@@ -68,8 +79,34 @@ function specText(gateway: Stored): string {
   return /^servers:/m.test(yaml) ? yaml : `${yaml.trimEnd()}\nservers:\n- url: ${url}\n`;
 }
 
+function domainsOf({ row }: Stored): readonly JsonObject[] {
+  const domains = row['attached_domains'];
+  return Array.isArray(domains) ? domains.filter(isObject) : [];
+}
+
+function addDomain(call: Call, gateway: Stored): void {
+  const domain = call.flags.text('domain');
+  const certificate_id = existing(CERTIFICATE, call.flags.text('certificate-id'), call);
+  const attached = storedOf(call.world.state, API_GATEWAY.words).flatMap(domainsOf);
+  if (attached.some((one) => one['domain'] === domain))
+    throw new RpcFailure('AlreadyExists', `Domain ${domain} is already attached`);
+  const added = { domain_id: newId(API_GATEWAY.idPrefix), certificate_id, enabled: true, domain };
+  gateway.row['attached_domains'] = [...domainsOf(gateway), added];
+}
+
+function removeDomain({ flags }: Call, gateway: Stored): void {
+  const kept = domainsOf(gateway).filter((one) => one['domain_id'] !== flags.text('domain-id'));
+  if (kept.length === domainsOf(gateway).length) throw notFound(`Domain ${flags.text('domain-id')} not found`);
+  gateway.row['attached_domains'] = kept;
+}
+
 export const apiGatewayCommands: readonly Command[] = [
   ...serviceCommands(API_GATEWAY),
+  {
+    ...edit(API_GATEWAY, 'add-domain', { domain: 'string', 'certificate-id': 'string' }, addDomain),
+    required: ['domain', 'certificate-id'],
+  },
+  { ...edit(API_GATEWAY, 'remove-domain', { 'domain-id': 'string' }, removeDomain), required: ['domain-id'] },
   {
     words: `${API_GATEWAY.words} get-spec`,
     flags: TARGET,

@@ -6,14 +6,17 @@ import type { Call, Command } from '../resources/command.ts';
 import { byId } from '../resources/lookup.ts';
 import { VPC_PREFIX } from '../world/ids.ts';
 import { edit, type Service, serviceCommands } from './define.ts';
-import { choice, each, existing, PROTECTION } from './values.ts';
+import { checkLongName, choice, each, existing, PROTECTION } from './values.ts';
 
 const TARGET_GROUP: Service = {
   words: 'load-balancer target-group',
   noun: 'Target group',
   idPrefix: VPC_PREFIX,
   settings: { target: { type: 'repeat', path: 'targets', value: (_, call) => targets(call) } },
-  check: (row, _before, call) => checkTargets(row, call),
+  check(row, _before, call) {
+    checkLongName(row);
+    checkTargets(row, call);
+  },
 };
 
 function checkTargets(group: JsonObject, call: Call): void {
@@ -33,6 +36,7 @@ function targets(call: Call): readonly JsonObject[] {
 
 const BALANCER: Service = {
   words: 'load-balancer network-load-balancer',
+  check: checkLongName,
   noun: 'Network load balancer',
   idPrefix: VPC_PREFIX,
   statuses: ['ACTIVE'],

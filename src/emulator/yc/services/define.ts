@@ -43,6 +43,8 @@ export interface Service {
   /** The members of a new resource that no flag sets, by dotted path. */
   readonly defaults?: JsonObject;
   readonly required?: readonly string[];
+  /** In characters, if it is not 256. */
+  readonly longestDescription?: number;
   readonly hasAddLabels?: true;
   readonly hasGrants?: true;
   readonly lacksOperations?: true;
@@ -212,7 +214,7 @@ function set(service: Service, call: Call, one: Stored, verb: 'create' | 'update
   const before = verb === 'create' ? {} : { ...row };
   row['name'] = flags.text('new-name') ?? row['name'];
   row['description'] = flags.text('description') ?? row['description'];
-  checkDescription(String(row['description'] ?? ''));
+  checkDescription(String(row['description'] ?? ''), service.longestDescription);
   const labels = flags.map('labels');
   if (labels !== undefined)
     relabel(row, { ...(world.knobs.services?.mergesLabels ? objectAt(row, 'labels') : {}), ...labels });

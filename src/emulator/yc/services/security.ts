@@ -12,13 +12,20 @@ import { choice, duration, fileAt, idOf, NEGATABLE_PROTECTION } from './values.t
 
 export const KEY: Service = {
   words: 'kms symmetric-key',
+  longestDescription: 1024,
   noun: 'Symmetric key',
   idPrefix: 'abj',
   statuses: ['ACTIVE'],
   hasGrants: true,
   allowsSameNames: true,
   settings: {
-    'default-algorithm': choice('default_algorithm', ['aes-128', 'aes-192', 'aes-256', 'aes-256-hsm']),
+    'default-algorithm': choice('default_algorithm', [
+      'aes-128',
+      'aes-192',
+      'aes-256',
+      'aes-256-hsm',
+      'gost-r-3412-2015-k',
+    ]),
     'rotation-period': duration('rotation_period'),
     ...NEGATABLE_PROTECTION,
   },
@@ -27,6 +34,7 @@ export const KEY: Service = {
 
 export const SECRET: Service = {
   words: 'lockbox secret',
+  longestDescription: 1024,
   noun: 'Secret',
   idPrefix: 'e6q',
   statuses: ['ACTIVE'],
@@ -39,8 +47,9 @@ export const SECRET: Service = {
   },
 };
 
-const CERTIFICATE: Service = {
+export const CERTIFICATE: Service = {
   words: 'certificate-manager certificate',
+  longestDescription: 1024,
   noun: 'Certificate',
   idPrefix: 'fpq',
   createVerb: 'request',

@@ -40,6 +40,7 @@ export const CONTAINER: Service = {
 
 export const FUNCTION: Service = {
   words: 'serverless function',
+  longestDescription: 600,
   noun: 'Function',
   idPrefix: 'd4e',
   statuses: ['ACTIVE'],

@@ -167,6 +167,7 @@ function spelled(path: string, choices: readonly string[]): Setting {
 
 const REGISTRY: Service = {
   words: 'cloud-registry v0 registry',
+  longestDescription: 1024,
   lacksOperations: true,
   noun: 'Registry',
   idPrefix: 'cn1',

@@ -12,6 +12,7 @@ import { idOf, secondsIn, within } from './values.ts';
 
 const TRIGGER: Service = {
   words: 'serverless trigger',
+  longestDescription: 500,
   noun: 'Trigger',
   idPrefix: 'a1s',
   statuses: ['ACTIVE'],

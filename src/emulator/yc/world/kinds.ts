@@ -39,9 +39,9 @@ export function checkName(kind: KindName, name: string): void {
   if (!pattern.test(name)) throw invalidField('name', `Field does not match the pattern ${pattern}`);
 }
 
-export function checkDescription(description: string): void {
-  if (description.length > MAX_DESCRIPTION)
-    throw invalidField('description', `The string length must be less than or equal to ${MAX_DESCRIPTION}`);
+export function checkDescription(description: string, most = MAX_DESCRIPTION): void {
+  if (description.length > most)
+    throw invalidField('description', `The string length must be less than or equal to ${most}`);
 }
 
 export function checkLabels(kind: KindName, labels: Readonly<Record<string, string>>): void {

@@ -27,7 +27,7 @@ import type { Reads } from '../yc/reads.ts';
 import { type ChildKind, isIssued } from './child.ts';
 import { entryClaims } from './entry-claims.ts';
 import { childId, declaredKey, declaredParent, markerOf, parentsOf, parseChildId, shortDigest } from './identity.ts';
-import { listersOf, missingListed, protectionOf } from './obstacles.ts';
+import { listersOf, misfitInParent, missingListed, protectionOf } from './obstacles.ts';
 import { type Child, itemsIn, type LiveParent, readParent } from './parents.ts';
 
 export type ChildTarget = Pick<
@@ -50,8 +50,6 @@ export async function findChild(definition: ChildKind, target: ChildTarget, read
   const [parent, key] = [declaredParent(definition, target.desired), declaredKey(definition, target.desired)];
   const live = parent !== null && isId(parent.id) ? await readParent(parent, reads) : null;
   if (parent === null || live === null || key === null) return null;
-  const misfit = definition.child.misfit?.(live.fields, displayObject(target.desired)) ?? null;
-  if (misfit !== null) throw failure('INVALID_VALUE', misfit);
   return await inParent(definition, target, reads, { parent, key });
 }
 
@@ -166,7 +164,7 @@ async function observeAbsent(definition: ChildKind, target: Target, reads: Reads
 }
 
 async function problemsOfWrite(definition: ChildKind, target: Target, reads: Reads, writesEntries: boolean) {
-  const missing = await missingListed(definition, target, reads);
+  const missing = (await misfitInParent(definition, target, reads)) ?? (await missingListed(definition, target, reads));
   const claims = writesEntries && target.logged ? await entryClaims(target, target.logged, reads) : [];
   return [...(missing === null ? [] : [missing]), ...claims];
 }

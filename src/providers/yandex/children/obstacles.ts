@@ -1,9 +1,11 @@
 // What a cluster and the plan's other steps have against a change of a user or a database.
 import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
 import type { Declaration } from '../../../core/steps/resource.ts';
-import { listAt, textAt } from '../../../core/values/value.ts';
+import { listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import type { Target } from '../../lifecycle-provider.ts';
 import { CHILD_KINDS } from '../actions.ts';
+import { isId } from '../inputs/formats.ts';
+import { INITIAL, userNameRule } from '../inputs/postgresql.ts';
 import type { KindDefinition } from '../model.ts';
 import type { Reads } from '../yc/reads.ts';
 import type { ChildKind } from './child.ts';
@@ -60,22 +62,45 @@ export async function listersOf(
   return listers.length === 0 ? [] : [diagnostic('CONFLICT', detail, { hint: 'Take it out of those steps.' })];
 }
 
-/** Why the cloud would refuse a user's permissions, or null: it has no such database, and no step makes one. */
-export async function missingListed(
+/** The children of the same cluster that a step names: a user's databases, or a database's owner. */
+function siblingsNamed({ kind, child }: ChildKind, { desired, recorded }: Target) {
+  const listed = CHILD_KINDS.find((other) => other.child.ownerKind === kind);
+  const field = listed?.child.listedIn;
+  if (listed !== undefined && field !== undefined) return { kind: listed, field, names: listAt(desired, field) };
+  const users = CHILD_KINDS.find((other) => other.kind === child.ownerKind);
+  const owner = textAt(desired, 'owner');
+  // No list has the users with reserved names.
+  const isNewOwner = owner !== textAt(objectOf(recorded), 'owner') && userNameRule(owner) === null;
+  return users && isNewOwner ? { kind: users, field: 'owner', names: [owner] } : null;
+}
+
+/** Why the cloud would refuse a user's permissions or a database's owner, or null: neither the cluster nor a step has it. */
+export async function missingListed(definition: ChildKind, target: Target, reads: Reads): Promise<Diagnostic | null> {
+  const { desired, peers, pending } = target;
+  const [named, parent] = [siblingsNamed(definition, target), declaredParent(definition, desired)];
+  if (named === null || parent === null || peers === undefined) return null;
+  const isParentNew = ensuresOf(parent.kind, peers).some(({ address }) => pending.has(address));
+  // The contents of a cluster are not known while its id waits for a read.
+  if (parent.id === '' && !isParentNew) return null;
+  const { kind, field, names } = named;
+  const declared = [...(isParentNew ? [INITIAL] : []), ...ensuresOf(kind, peers).map((peer) => peer.desired['name'])];
+  const undeclared = names.filter((name) => typeof name === 'string' && !declared.includes(name));
+  if (undeclared.length === 0) return null;
+  const live = await itemsIn(kind, parent.id, reads);
+  const missing = undeclared.map(String).filter((name) => !live.some(({ key }) => key === name));
+  const detail = `"${field}" names ${shortList(missing)}, but the cluster has no such ${kind.noun}.`;
+  const hint = `Declare the ${kind.noun}, or take it out of "${field}".`;
+  return missing.length === 0 ? null : diagnostic('CONFLICT', detail, { hint });
+}
+
+/** Why the live parent can't have the declared child, or null. A replacement must know that before its delete. */
+export async function misfitInParent(
   definition: ChildKind,
-  { desired, peers, pending }: Target,
+  { desired }: Target,
   reads: Reads,
 ): Promise<Diagnostic | null> {
-  const listed = CHILD_KINDS.find(({ child }) => child.ownerKind === definition.kind);
-  const field = listed?.child.listedIn;
-  // A step that waits for others may get its database from any of them.
-  if (listed === undefined || field === undefined || peers === undefined || pending.size > 0) return null;
-  const declared = ensuresOf(listed, peers).map((peer) => peer.desired['name']);
-  const undeclared = listAt(desired, field).filter((name) => typeof name === 'string' && !declared.includes(name));
-  if (undeclared.length === 0) return null;
-  const live = await itemsIn(listed, declaredParent(definition, desired)?.id ?? '', reads);
-  const missing = undeclared.map(String).filter((name) => !live.some(({ key }) => key === name));
-  const detail = `"${field}" names ${shortList(missing)}, but the cluster has no such ${listed.noun}.`;
-  const hint = `Declare the ${listed.noun}, or take it out of "${field}".`;
-  return missing.length === 0 ? null : diagnostic('CONFLICT', detail, { hint });
+  const [parent, { misfit }] = [declaredParent(definition, desired), definition.child];
+  const live = misfit && parent && isId(parent.id) ? await readParent(parent, reads) : null;
+  const detail = live && misfit?.(live.fields, desired);
+  return detail ? diagnostic('INVALID_VALUE', detail) : null;
 }

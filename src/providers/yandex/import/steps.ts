@@ -12,7 +12,7 @@ import { actionName, kindOf } from '../actions.ts';
 import { isChild } from '../children/child.ts';
 import { parseChildId } from '../children/identity.ts';
 import { addressIdOf } from '../deletion.ts';
-import { readLabels } from '../inputs/labels.ts';
+import { labelsReader } from '../inputs/labels.ts';
 import { peerIds, peerKind } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { KindDefinition } from '../model.ts';
@@ -165,6 +165,7 @@ function draftStep(drafting: Drafting, { live, isOurs, input, notes }: Candidate
 
 /** A step without the labels that its stack has applied would remove them. */
 function declaredLabels(live: Live): JsonObject {
+  const readLabels = labelsReader(kindOf(live.kind));
   const own = Object.entries(live.labels).filter(
     ([key, value]) => readLabels({ [key]: value }, []).problems.length === 0,
   );

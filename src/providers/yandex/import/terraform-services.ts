@@ -101,7 +101,7 @@ export const SERVICE_TYPES: Readonly<Record<string, TerraformType>> = {
     kind: 'serverless_api_gateway',
     row: apiGatewayRow,
     details: (gateway) => specificationIn({ openapi_spec: textAt(gateway, 'spec') }),
-    undeclarable: ['custom_domains', 'canary'],
+    undeclarable: ['canary'],
   },
   yandex_logging_group: {
     kind: 'logging_group',

@@ -24,6 +24,10 @@ export function maintenanceRow(blocks: Json | undefined): JsonObject | null {
 export function apiGatewayRow(gateway: JsonObject): JsonObject {
   return {
     execution_timeout: inSeconds(gateway['execution_timeout']),
+    attached_domains: objectsIn(gateway['custom_domains']).map(({ fqdn = '', certificate_id = '' }) => ({
+      domain: fqdn,
+      certificate_id,
+    })),
     connectivity: optionalBlock(gateway['connectivity']),
     log_options: optionalBlock(gateway['log_options']),
     variables: mapMembers(objectOf(gateway['variables']), (value) => ({ string_value: String(value) })),

@@ -23,7 +23,7 @@ export const CHANGES = {
   deploy: { rule: 'mutable', text: 'changed by a new deployment' },
   unreadable: {
     rule: 'mutable',
-    text: 'yc never returns it, so infra compares it with the log and sends it when it differs',
+    text: 'yc never returns it, so infra compares it with the log, and an edit is an update',
   },
   labels: { rule: 'merged', text: 'declared labels are changed in place; labels that others have set are kept' },
   interface: {

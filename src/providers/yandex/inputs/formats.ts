@@ -1,9 +1,7 @@
 import { isIPv4 } from 'node:net';
-import type { InputProblem } from '../../../core/steps/resource.ts';
 import { refusedCharacter } from '../../../core/text/characters.ts';
 import { type Cidr, contains, formatAddress, parseCidr } from '../../../core/values/cidr.ts';
-import type { ValueObject } from '../../../core/values/value.ts';
-import { problem, type Rule } from '../../kit/inputs.ts';
+import type { Rule } from '../../kit/inputs.ts';
 
 export const LABEL_LENGTH = 63;
 const SLUG_CHARACTER = /[-_a-z0-9]/;
@@ -17,19 +15,6 @@ export function quoted(text: string): string {
 export function matches(pattern: RegExp, detail: string, allowed: RegExp): Rule {
   return (value) =>
     pattern.test(value) ? null : detail.replace('%s', () => quoted(value)) + refusedCharacter(value, allowed);
-}
-
-/** Valid for every kind: compute is stricter than vpc. */
-export const nameRule = matches(
-  /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/,
-  'The name %s must have 1 to 63 lower-case letters, digits and hyphens, start with a letter and not end with a hyphen.',
-  /[-a-z0-9]/,
-);
-/** Containers, functions and registries take no shorter name. */
-export function checkLongName({ name }: ValueObject): readonly InputProblem[] {
-  return typeof name === 'string' && name.length < 3
-    ? [problem(['name'], 'The name needs at least 3 characters.')]
-    : [];
 }
 
 export const slugRule = matches(
@@ -52,11 +37,13 @@ export const zoneRule = matches(
   '%s is not a zone; expected one such as ru-central1-a.',
   /[-a-z0-9]/,
 );
-export const descriptionRule = matches(
-  /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]{0,256}$/u,
-  'A description has at most 256 characters on one line, without control characters.',
-  /[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u,
-);
+
+export function descriptionRule(most = 256): Rule {
+  const character = /[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
+  const detail = `A description has at most ${most} characters on one line, without control characters.`;
+  return matches(new RegExp(`^${character.source}{0,${most}}$`, 'u'), detail, character);
+}
+
 export const digestRule = matches(/^[0-9a-f]{64}$/, 'A SHA-256 has 64 lower-case hexadecimal digits.', /[0-9a-f]/);
 
 export const wordRule = matches(
@@ -66,9 +53,9 @@ export const wordRule = matches(
 );
 export const versionRule = matches(/^\d+\.\d{2}$/, '%s is not a version such as "1.30". Write it in quotes.', /[\d.]/);
 export const entryKeyRule = matches(
-  /^\w[\w./@-]{0,255}$/,
-  '%s is not a key of a secret: letters, digits and "_./@-".',
-  /[\w./@-]/,
+  /^[\w./\\@-]{1,256}$/,
+  '%s is not a key of a secret: 1 to 256 letters, digits and "_./\\@-".',
+  /[\w./\\@-]/,
 );
 export const variableRule = matches(/^[a-zA-Z]\w{0,255}$/, '%s is not the name of a variable.', /\w/);
 export const postgresNameRule = matches(
@@ -81,6 +68,11 @@ export const domainRule = matches(
   '%s is not a domain name such as shop.example.com.',
   /[-a-z0-9_.*]/,
 );
+
+export function bareDomain(name: string): string {
+  return name.toLowerCase().replace(/\.$/, '');
+}
+
 /** `yc` splits lists and maps at commas. */
 export const listItemRule = matches(
   /^[^,"\p{Cc}]{0,4096}$/u,
@@ -112,7 +104,7 @@ export function labelRule(subject: string): Rule {
 export function ruleDescriptionRule(value: string): string | null {
   const refused = refusedCharacter(value, /[^,[\]{}"']/);
   if (refused !== '') return `A rule's description can't hold commas, brackets, braces and quotes.${refused}`;
-  return descriptionRule(value);
+  return descriptionRule()(value);
 }
 
 /** Null if it has leading zeros or host bits. */

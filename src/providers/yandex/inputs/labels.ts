@@ -1,5 +1,6 @@
-import { isUnknown, type ValueObject } from '../../../core/values/value.ts';
+import { isUnknown, mapMembers, type Value, type ValueObject } from '../../../core/values/value.ts';
 import { type InputPath, problem, type Reading, scalar } from '../../kit/inputs.ts';
+import type { KindTraits } from '../model.ts';
 import { quoted } from './formats.ts';
 
 /** The cloud takes 64, and infra adds seven. */
@@ -10,26 +11,27 @@ export function isReservedLabel(key: string): boolean {
   return key === 'managed-by' || key.startsWith('infra-');
 }
 
-/** A step's own labels, in the alphabet that every kind accepts. */
-export function readLabels(given: ValueObject, path: InputPath): Reading {
-  const entries = Object.entries(given);
-  const problems = entries.flatMap(([key, value]) => {
-    const at = [...path, key];
-    if (isReservedLabel(key))
-      return problem(at, `The label ${quoted(key)} is reserved: infra marks its resources with it.`);
-    if (
-      /^[a-z][-_0-9a-z]{0,62}$/.test(key) &&
-      /^[-_0-9a-z]{0,63}$/.test(isUnknown(value) ? '' : (scalar(value) ?? '?'))
-    )
-      return [];
-    return problem(
-      at,
-      `The label ${quoted(key)} must start with a letter. It and its value have at most 63 lower-case letters, digits, "-" and "_".`,
-    );
-  });
-  if (entries.length > MOST_LABELS) problems.push(problem(path, `A step has at most ${MOST_LABELS} labels.`));
-  return {
-    value: Object.fromEntries(entries.map(([key, value]) => [key, isUnknown(value) ? value : scalar(value)])),
-    problems,
+/** The characters that a kind's labels may have besides lower-case letters and digits. */
+const ALPHABETS = {
+  narrow: { label: /^[-_0-9a-z]{0,63}$/, signs: '"-" and "_"' },
+  wide: { label: /^[-_./@0-9a-z]{0,63}$/, signs: '"-", "_", ".", "/" and "@"' },
+};
+
+/** Reads a step's own labels. */
+export function labelsReader({ hasWideLabels }: Pick<KindTraits, 'hasWideLabels'>) {
+  const { label, signs } = ALPHABETS[hasWideLabels ? 'wide' : 'narrow'];
+  const flawOf = (key: string, value: Value) => {
+    if (isReservedLabel(key)) return `The label ${quoted(key)} is reserved: infra marks its resources with it.`;
+    if (/^[a-z]/.test(key) && label.test(key) && (isUnknown(value) || label.test(scalar(value) ?? '?'))) return null;
+    return `The label ${quoted(key)} must start with a letter. It and its value have at most 63 lower-case letters, digits, ${signs}.`;
+  };
+  return (given: ValueObject, path: InputPath): Reading => {
+    const problems = Object.entries(given).flatMap(([key, value]) => {
+      const flaw = flawOf(key, value);
+      return flaw === null ? [] : problem([...path, key], flaw);
+    });
+    if (Object.keys(given).length > MOST_LABELS)
+      problems.push(problem(path, `A step has at most ${MOST_LABELS} labels.`));
+    return { value: mapMembers(given, (value) => (isUnknown(value) ? value : scalar(value))), problems };
   };
 }

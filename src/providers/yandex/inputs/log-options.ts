@@ -66,6 +66,7 @@ export const LOG_OPTIONS = {
   input: objectField('log_options', [booleanField('disabled'), ...DESTINATIONS, levelField('min_level')], readOptions),
   onlyIfSet: true,
   usual: {},
+  isResetIfDropped: true,
   asDeclared: withOwnFolder,
 } as const satisfies Partial<Field>;
 

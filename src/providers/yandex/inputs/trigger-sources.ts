@@ -1,15 +1,18 @@
 // The inputs that say when a trigger fires, and the rule that `yc` shows for each type.
 import * as z from 'zod/mini';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
 import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, type InputField, numberField, problem, textField } from '../../kit/inputs.ts';
-import type { Field } from '../model.ts';
+import { stepDiagnostic } from '../../kit/linking.ts';
+import type { Field, LinkedStep } from '../model.ts';
 import { int, listOf, seconds, word } from '../yc/answers.ts';
 import { cronRule } from './cron.ts';
 import { setField, sorted } from './fields.ts';
-import { domainRule, matches, wordRule } from './formats.ts';
+import { domainRule, matches } from './formats.ts';
 import { levelField } from './log-options.ts';
+import { longName } from './names.ts';
 
 const BATCH = ['batch_size', 'batch_cutoff_seconds'];
 const RETRIES = ['retry_settings', 'dead_letter_queue'];
@@ -60,6 +63,12 @@ export const queueRule = matches(
   /[\w:-]/,
 );
 
+const logSourceRule = matches(
+  /^[a-zA-Z][\w.-]{1,62}$/,
+  '%s must have 2 to 63 letters, digits, "_", "." and "-", and start with a letter.',
+  /[\w.-]/,
+);
+
 export const SOURCE_FIELDS: readonly Field[] = [
   setting(textField('cron_expression', { rule: cronRule })),
   setting(optionalText('payload', 4096)),
@@ -68,10 +77,10 @@ export const SOURCE_FIELDS: readonly Field[] = [
   setting(optionalText('prefix', 1024)),
   setting(optionalText('suffix', 1024)),
   setting(textField('queue_id', { rule: queueRule }), 'queue'),
-  setting(filter(levelField('levels')), 'log-levels', (levels) => levels.toLowerCase()),
-  ...['resource_types', 'resource_ids', 'stream_names'].map((key) =>
-    setting(filter(textField(key, { rule: wordRule }))),
-  ),
+  setting(setField(levelField('levels'), { min: 1, max: 10 }), 'log-levels', (levels) => levels.toLowerCase()),
+  setting(filter(textField('resource_types', { rule: logSourceRule }))),
+  setting(filter(textField('resource_ids', { rule: logSourceRule }))),
+  setting(filter(textField('stream_names', { rule: longName }))),
   setting(numberField('batch_size', { min: 1, max: 1000 })),
   setting(numberField('batch_cutoff_seconds', { min: 0, max: 60 }), 'batch-cutoff', (cutoff) => `${cutoff}s`),
 ];
@@ -92,6 +101,26 @@ export function checkSource(values: ValueObject, given: ReadonlyMap<string, stri
     ),
     ...(isTooSoon ? [problem(['batch_cutoff_seconds'], 'Only a queue trigger takes a cutoff of 0.')] : []),
   ];
+}
+
+/** Yandex's sources disagree on these bounds, so a value above the lower one gets only a warning. */
+const DISPUTED = [
+  {
+    type: 'message_queue',
+    key: 'batch_cutoff_seconds',
+    most: 20,
+    by: "Yandex's manual",
+    other: "yc's reference allows 60",
+  },
+  { type: 'object_storage', key: 'batch_size', most: 10, by: "yc's reference", other: 'the API allows 1000' },
+];
+
+export function disputedBatch({ step, values }: LinkedStep): readonly Diagnostic[] {
+  const exceeded = DISPUTED.filter(({ type, key, most }) => values['type'] === type && Number(values[key]) > most);
+  return exceeded.map(({ type, key, most, by, other }) => {
+    const detail = `The cloud may refuse this "${key}": for a trigger of the type ${type}, ${by} allows at most ${most}, although ${other}.`;
+    return { ...stepDiagnostic(step, problem([key], detail, 'INVALID_VALUE', `${key}: ${most}`)), severity: 'warning' };
+  });
 }
 
 const text = z._default(z.string(), '');

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
+import { vpcName } from '../inputs/names.ts';
 import { added, DESCRIPTION, defineKind, protectionObstacle, ZONE } from '../kind.ts';
 import type { Live } from '../live.ts';
 import { base, bool, ipv4, word } from '../yc/answers.ts';
@@ -20,9 +21,11 @@ export const address = defineKind({
   noun: 'address',
   dangers: { deletion_protection: protects() },
   plural: 'addresses',
+  nameRule: vpcName,
   order: { inventory: 5, import: 4, delete: 2 },
   isUsedByIp: true,
   stableResults: { public_addresses: [] },
+  exampleResults: ({ ip }) => ({ public_addresses: [ip] }),
   replacesLabels: true,
   fields: [
     { ...ZONE, flag: (zone) => ['--external-ipv4', `zone=${zone}`] },

@@ -5,13 +5,13 @@ import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts'
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { fileField, fileFlag, NEGATABLE_PROTECTION, setField, sorted } from '../inputs/fields.ts';
-import { domainRule, matches } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
+import { bareDomain, domainRule, matches } from '../inputs/formats.ts';
+import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
 import { anyBase, bool, freeText, listOf, statusOf, word } from '../yc/answers.ts';
 
 const STATUSES = ['VALIDATING', 'INVALID', 'ISSUED', 'REVOKED', 'RENEWING', 'RENEWAL_FAILED'];
 
-const DOMAIN = textField('domains', { rule: domainRule, normalize: (name) => name.toLowerCase().replace(/\.$/, '') });
+const DOMAIN = textField('domains', { rule: domainRule, normalize: bareDomain });
 
 const PEM_BYTES = 2 ** 21;
 const CHAIN = fileField('chain_file', { flag: '--chain', noun: 'certificate chain', maxBytes: PEM_BYTES });
@@ -37,8 +37,9 @@ export const certificate = defineKind({
   replacesLabels: true,
   hiddenNoun: 'challenge type',
   outputs: ['challenge_cname'],
+  exampleResults: ({ id }) => challengeOf(id),
   fields: [
-    DESCRIPTION,
+    descriptionUpTo(1024),
     { input: setField(DOMAIN, { min: 1, max: 100 }), change: 'replace', flag: '--domains' },
     {
       input: choiceField('challenge', ['dns', 'http'], { holdsUpChecks: true }),
@@ -70,8 +71,7 @@ export const certificate = defineKind({
   live: (found) => ({
     status: statusOf(found.status, STATUSES),
     deletionObstacle: protectionObstacle(found.deletion_protection),
-    // The target of `_acme-challenge.<domain>`. Unlike the listed challenges, it stays the same for every renewal.
-    outputs: { challenge_cname: `${found.id}.cm.yandexcloud.net.` },
+    outputs: challengeOf(found.id),
     fields: {
       description: found.description,
       // An imported certificate's domains follow from its files, and a managed one's serial changes by itself.
@@ -81,6 +81,11 @@ export const certificate = defineKind({
     },
   }),
 });
+
+/** The target of `_acme-challenge.<domain>`. Unlike the listed challenges, it stays the same for every renewal. */
+function challengeOf(certificateId: string) {
+  return { challenge_cname: `${certificateId}.cm.yandexcloud.net.` };
+}
 
 function checkOrigin(values: ValueObject): readonly InputProblem[] {
   const given = IMPORT_INPUTS.filter((key) => key in values);

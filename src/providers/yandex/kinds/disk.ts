@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
-import { type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { isUnknown, type JsonObject, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { booleanField, choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { idRule, slugRule } from '../inputs/formats.ts';
+import { computeName } from '../inputs/names.ts';
 import { checkDiskStep, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { added, DESCRIPTION, defineKind, ZONE } from '../kind.ts';
 import type { Words } from '../model.ts';
@@ -28,6 +29,8 @@ export const disk = defineKind({
   noun: 'disk',
   losesData: true,
   plural: 'disks',
+  nameRule: computeName,
+  hasWideLabels: true,
   order: { inventory: 2, import: 5, delete: 2 },
   readyStatus: 'READY',
   hiddenNoun: 'image family',
@@ -35,7 +38,7 @@ export const disk = defineKind({
     ZONE,
     { input: choiceField('type', ['network-ssd', 'network-hdd', ...STEPPED_TYPES]), change: 'replace', flag: '--type' },
     {
-      input: numberField('size_gib', { required: true, min: 10, max: 8192 }),
+      input: numberField('size_gib', { required: true, min: 1, max: 8192 }),
       change: 'grow',
       flag: (size) => ['--size', `${size}G`],
     },
@@ -46,7 +49,11 @@ export const disk = defineKind({
     added({ input: booleanField('blank'), change: 'replace' }),
     added(DESCRIPTION),
   ],
-  check: (values) => [...checkImage(values), ...checkDiskStep('type', values['type'], values['size_gib'])],
+  check: (values) => [
+    ...checkImage(values),
+    ...checkBootSize(values),
+    ...checkDiskStep('type', values['type'], values['size_gib']),
+  ],
   row,
   live: (found) => ({
     status: statusOf(found.status, STATUSES),
@@ -68,7 +75,13 @@ function familyFlags(family: string, desired: JsonObject): Words {
   return ['--source-image-family', family, '--source-image-folder-id', folder];
 }
 
+function checkBootSize({ size_gib: size, image_id: image, image_family: family }: ValueObject) {
+  const isTooSmall = (image ?? family) !== undefined && typeof size === 'number' && size < 10;
+  return isTooSmall ? [problem(['size_gib'], 'A disk with an image has 10 to 8192 GiB.')] : [];
+}
+
 function checkImage({ image_id: image, image_family: family, image_folder_id: folder, blank }: ValueObject) {
+  if (isUnknown(blank)) return [];
   if (blank === true)
     return (image ?? family ?? folder) === undefined
       ? []

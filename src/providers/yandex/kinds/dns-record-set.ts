@@ -2,7 +2,7 @@ import { isIPv4, isIPv6 } from 'node:net';
 import * as z from 'zod/mini';
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
-import { type JsonObject, listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
+import { listAt, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { choiceField, numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { defineChild } from '../children/child.ts';
@@ -28,6 +28,8 @@ const FORMS: Readonly<Record<string, readonly [form: RegExp, example: string]>> 
   SVCB: [/^(\d+) +\S/, '1 . alpn=h2'],
 };
 const PIECE = /"((?:[^"\\]|\\.)*)"/g;
+
+const ADD_DOT = 'Add the dot. It may follow a result, as in "{{ steps.api.resource.domain }}."';
 
 const dataRule = matches(/^[ -~]{1,1024}$/, 'A value of a record has 1 to 1024 printable ASCII characters.', /[ -~]/);
 
@@ -117,7 +119,9 @@ function checkData(values: ValueObject) {
   if (type === 'TXT' && texts.some((text) => text.startsWith('"')))
     return [problem(['data'], 'Write a TXT value without its quotes: infra adds them.')];
   if (NAME_TYPES.includes(type) && texts.some((text) => !/^\S*\.$/.test(text)))
-    return [problem(['data'], `The value of a ${type} record is a full name that ends with a dot.`)];
+    return [
+      problem(['data'], `The value of a ${type} record is a full name that ends with a dot.`, 'INVALID_VALUE', ADD_DOT),
+    ];
   const [form, example] = FORMS[type] ?? [];
   const malformed =
     form &&
@@ -139,9 +143,10 @@ function checkData(values: ValueObject) {
   return twice === undefined ? [] : [problem(['data'], `${quoted(twice)} is another spelling of a value before it.`)];
 }
 
-function misfit({ zone }: JsonObject, { name, type }: JsonObject): string | null {
+function misfit({ zone }: ValueObject, { name, type }: ValueObject): string | null {
+  if (typeof zone !== 'string' || typeof name !== 'string') return null;
   if (!`.${name}`.endsWith(`.${zone}`) && zone !== '.')
-    return `The name ${name} is not in the zone ${zone}; write the full name.`;
+    return `The name ${name} is not in the zone ${zone}; write the full name, such as ${name.split('.')[0]}.${zone}`;
   return name === zone && type === 'CNAME' ? `A CNAME can't have the zone's own name ${zone} Use an ANAME.` : null;
 }
 

@@ -4,10 +4,17 @@ import { textAt, type ValueObject } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, problem, textField } from '../../kit/inputs.ts';
 import { DELETION_PROTECTION } from '../inputs/fields.ts';
-import { domainRule } from '../inputs/formats.ts';
+import { matches } from '../inputs/formats.ts';
 import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, references } from '../kind.ts';
 import { anyBase, bool, id, listOf } from '../yc/answers.ts';
 import { network } from './network.ts';
+
+/** A private zone may be the root, ".". */
+const zoneNameRule = matches(
+  /^(?=.{1,255}$)(\.|[a-z0-9][-a-z0-9]*(\.[-a-z0-9]+)*\.)$/,
+  '%s is not a zone such as shop.example.com. A zone has only letters, digits, hyphens and dots.',
+  /[-a-z0-9.]/,
+);
 
 const row = z.object({
   ...anyBase,
@@ -23,6 +30,7 @@ export const dnsZone = defineKind({
   noun: 'DNS zone',
   dangers: { deletion_protection: protects() },
   plural: 'DNS zones',
+  hasWideLabels: true,
   isContainer: true,
   outputs: ['zone'],
   fields: [
@@ -30,7 +38,7 @@ export const dnsZone = defineKind({
     {
       input: textField('zone', {
         required: true,
-        rule: domainRule,
+        rule: zoneNameRule,
         normalize: (name) => name.toLowerCase().replace(/\.?$/, '.'),
       }),
       change: 'replace',
@@ -65,9 +73,8 @@ function checkZone(values: ValueObject): readonly InputProblem[] {
   const [zone, visibility] = [textAt(values, 'zone'), values['visibility']];
   if (visibility === 'public' && ['network_dependency', 'network_id', 'network_ids'].some((key) => key in values))
     return [problem(['visibility'], 'A public zone has no network.', 'INPUT_CONFLICT', 'visibility: private')];
-  if (/[*_]/.test(zone)) return [problem(['zone'], 'A zone has only letters, digits, hyphens and dots.')];
-  const isTopLevel = /^[^.]+\.$/.test(zone);
-  return isTopLevel && visibility !== 'private'
+  const isTopLevel = /^[^.]*\.$/.test(zone);
+  return isTopLevel && (visibility === 'public' || visibility === 'both')
     ? [problem(['zone'], "A top-level domain can't be a public zone.")]
     : [];
 }

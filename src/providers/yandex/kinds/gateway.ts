@@ -8,6 +8,7 @@ export const gateway = defineKind({
   service: 'vpc',
   noun: 'gateway',
   plural: 'gateways',
+  hasWideLabels: true,
   fields: [DESCRIPTION],
   row: z.object(anyBase),
   live: ({ description }) => ({ fields: { description } }),

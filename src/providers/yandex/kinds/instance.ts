@@ -4,14 +4,14 @@ import type { InputProblem } from '../../../core/steps/resource.ts';
 import { displayObject, type JsonObject, listAt, omit, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { type DangerRule, externalAddress, opensWith, restricts } from '../../kit/dangers.ts';
 import { asStatic, booleanField, choiceField, listField, numberField, problem, textField } from '../../kit/inputs.ts';
-import { stepDiagnostic } from '../../kit/linking.ts';
 import { runsAs } from '../../kit/widening.ts';
 import type { Update } from '../inputs/changes.ts';
 import { itemNaming, objectsAt, repeated, setField, sorted, switchField, without } from '../inputs/fields.ts';
 import { bareSshKey, digestRule, ipv4Rule, matches, pathRule, sshKeyRule, usernameRule } from '../inputs/formats.ts';
+import { computeName } from '../inputs/names.ts';
 import { checkDiskCount, checkSize, PLATFORM_IDS } from '../inputs/platforms.ts';
 import { added, DESCRIPTION, defineKind, dependency, reference, ZONE } from '../kind.ts';
-import type { CreateExtras, LinkedStep, Words } from '../model.ts';
+import type { CreateExtras, Words } from '../model.ts';
 import { base, bool, GIB, id, int, ipv4, listOf, statusOf, word } from '../yc/answers.ts';
 import { address } from './address.ts';
 import { disk } from './disk.ts';
@@ -105,6 +105,8 @@ export const instance = defineKind({
   hasMetadata: true,
   losesData: true,
   plural: 'machines',
+  nameRule: computeName,
+  hasWideLabels: true,
   order: { inventory: 1, import: 6, delete: 1 },
   readyStatus: 'RUNNING',
   hiddenNoun: 'SSH key, SSH user or user data',
@@ -157,10 +159,7 @@ export const instance = defineKind({
   ],
   peers: { list: 'secondary_disks', input: 'disk_dependency', field: 'disk_id', kind: disk },
   updateCommands,
-  takesAlone: (desired) => [
-    textAt(desired, 'boot_disk_id'),
-    ...objectsAt(displayObject(desired), 'secondary_disks').map((one) => textAt(one, 'disk_id')),
-  ],
+  takesAlone: (desired) => diskIdsOf(displayObject(desired)),
   together: [
     ['platform_id', 'core_fraction'],
     ['user_data_file', 'user_data_sha256'],
@@ -169,7 +168,9 @@ export const instance = defineKind({
   // Recorded, so that a public address that somebody adds later shows as drift.
   defaults: (values) => ('address_dependency' in values || 'nat' in values ? {} : { nat: false }),
   check: (values) => [...contradictions(values), ...checkSize(values), ...checkDiskCount(values)],
-  checkLinks: (machines) => machines.flatMap(checkNetwork),
+  isInOneNetwork: true,
+  claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
+  exampleResults: ({ ip }) => ({ public_addresses: [ip] }),
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
   createNotes: unusedUsername,
   forImport: (input, linked) => omit(input, ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),
@@ -210,6 +211,11 @@ export const instance = defineKind({
     };
   },
 });
+
+function diskIdsOf(desired: JsonObject): readonly string[] {
+  const further = objectsAt(desired, 'secondary_disks').map((one) => textAt(one, 'disk_id'));
+  return [textAt(desired, 'boot_disk_id'), ...further].filter((diskId) => diskId !== '');
+}
 
 /** A create takes three further disks. Their order depends on ids that a plan lacks, so it gets all or none. */
 function attachesLater(desired: ValueObject): boolean {
@@ -275,14 +281,6 @@ function contradictions(values: ValueObject): readonly InputProblem[] {
   if ('ssh_public_key' in values && 'ssh_public_keys' in values)
     return conflict('ssh_public_key', '"ssh_public_key" and "ssh_public_keys" are both given.');
   return [];
-}
-
-function checkNetwork({ step, needs }: LinkedStep): readonly Diagnostic[] {
-  const [range, group] = [needs.get('subnet_id'), needs.get('security_group_id')];
-  const [one, other] = [range, group].map((item) => item?.needs.get('network_id')?.step.address);
-  if (one === undefined || other === undefined || one === other) return [];
-  const detail = `${range?.step.address} is in the network ${one}, but ${group?.step.address} is in ${other}.`;
-  return [stepDiagnostic(step, problem(['security_group_dependency'], detail))];
 }
 
 function importNotes({ boot_disk, network_interfaces }: z.infer<typeof row>): readonly string[] {

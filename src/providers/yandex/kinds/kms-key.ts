@@ -2,7 +2,8 @@ import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
 import { choiceField, numberField } from '../../kit/inputs.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
-import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
+import { freeName } from '../inputs/names.ts';
+import { defineKind, descriptionUpTo, protectionObstacle } from '../kind.ts';
 import { anyBase, bool, seconds, statusOf, word } from '../yc/answers.ts';
 
 const HOUR = 3600;
@@ -14,12 +15,13 @@ export const kmsKey = defineKind({
   noun: 'KMS key',
   dangers: { deletion_protection: protects(), rotation_period_hours: protects() },
   plural: 'KMS keys',
+  nameRule: freeName,
   holdsData: true,
   replacesLabels: true,
   fields: [
-    DESCRIPTION,
+    descriptionUpTo(1024),
     {
-      input: choiceField('default_algorithm', ['aes-128', 'aes-192', 'aes-256', 'aes-256-hsm']),
+      input: choiceField('default_algorithm', ['aes-128', 'aes-192', 'aes-256', 'aes-256-hsm', 'gost-r-3412-2015-k']),
       change: 'in place',
       flag: '--default-algorithm',
     },

@@ -76,6 +76,8 @@ export const kubernetesCluster = defineKind({
   isSlow: true,
   replacesLabels: true,
   outputs: ['internal_endpoint', 'external_endpoint'],
+  exampleResults: () => ({ internal_endpoint: 'https://10.0.0.3' }),
+  isInOneNetwork: true,
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),

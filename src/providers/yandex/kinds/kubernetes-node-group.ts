@@ -13,7 +13,7 @@ import {
 } from '../../kit/inputs.ts';
 import type { PlannedUpdate } from '../inputs/changes.ts';
 import { gibField, KUBERNETES_VERSION, properties, sorted, switchField } from '../inputs/fields.ts';
-import { wordRule, zoneRule } from '../inputs/formats.ts';
+import { quoted, zoneRule } from '../inputs/formats.ts';
 import {
   CONTAINER_RUNTIME,
   DEPLOY_POLICY,
@@ -22,7 +22,7 @@ import {
   maintenancePolicy,
   nodeMaintenanceRow,
 } from '../inputs/kubernetes.ts';
-import { checkDiskStep, checkSize, PLATFORM_IDS } from '../inputs/platforms.ts';
+import { checkDiskStep, checkSize, PLATFORM_IDS, STEPPED_TYPES } from '../inputs/platforms.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -36,6 +36,13 @@ const NODES = { min: 0, max: 1000 };
 const SIZE = { ...NODES, required: true };
 /** The fields that describe the group, and not its nodes. */
 const OF_GROUP = ['name', 'description', 'labels', 'fixed_size', 'auto_scale', 'deploy_policy', 'maintenance_policy'];
+
+const DISK_TYPES = ['network-ssd', 'network-hdd', 'network-nvme', ...STEPPED_TYPES];
+
+/** It is no choice field, because older baselines have the type's fingerprint. */
+function diskTypeRule(type: string): string | null {
+  return DISK_TYPES.includes(type) ? null : `${quoted(type)} is none of the disk types ${DISK_TYPES.join(', ')}.`;
+}
 
 const AUTO_SCALE = objectField(
   'auto_scale',
@@ -86,6 +93,7 @@ export const kubernetesNodeGroup = defineKind({
   noun: 'node group',
   dangers: { nat: externalAddress, security_group_id: restricts() },
   plural: 'node groups',
+  hasWideLabels: true,
   scope: { through: 'cluster_id' },
   isSlow: true,
   replacesLabels: true,
@@ -105,7 +113,7 @@ export const kubernetesNodeGroup = defineKind({
     { input: numberField('core_fraction', { min: 5, max: 100 }), change: 'in place', flag: '--core-fraction' },
     gibField('memory_gib', '--memory', 'in place', { required: true, min: 1, max: 4608 }),
     gibField('disk_size_gib', '--disk-size', 'in place', { min: 30, max: 4096 }),
-    { input: textField('disk_type_id', { rule: wordRule }), change: 'in place', flag: '--disk-type' },
+    { input: textField('disk_type_id', { rule: diskTypeRule }), change: 'in place', flag: '--disk-type' },
     switchField('preemptible', '--preemptible'),
     KUBERNETES_VERSION,
     { input: numberField('fixed_size', NODES), change: 'in place', flag: '--fixed-size', refusal: otherScaling },
@@ -119,6 +127,7 @@ export const kubernetesNodeGroup = defineKind({
     ...checkSize(values),
     ...checkDiskStep('disk_type_id', values['disk_type_id'], values['disk_size_gib']),
   ],
+  isInOneNetwork: true,
   updateNotes: recreation,
   createFlags: ({ subnet_id: subnetId, security_group_id: groupId, nat }) => [
     '--network-interface',

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { protects } from '../../kit/dangers.ts';
 import { NEGATABLE_PROTECTION } from '../inputs/fields.ts';
-import { DESCRIPTION, defineKind, protectionObstacle, reference } from '../kind.ts';
+import { freeName } from '../inputs/names.ts';
+import { defineKind, descriptionUpTo, protectionObstacle, reference } from '../kind.ts';
 import { anyBase, bool, id, statusOf, word } from '../yc/answers.ts';
 import { kmsKey } from './kms-key.ts';
 
@@ -11,10 +12,15 @@ export const lockboxSecret = defineKind({
   noun: 'secret',
   dangers: { deletion_protection: protects() },
   plural: 'secrets',
+  nameRule: freeName,
   holdsData: true,
   isContainer: true,
   replacesLabels: true,
-  fields: [DESCRIPTION, reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }), NEGATABLE_PROTECTION],
+  fields: [
+    descriptionUpTo(1024),
+    reference('kms_key', kmsKey, 'replace', { flag: '--kms-key-id' }),
+    NEGATABLE_PROTECTION,
+  ],
   row: z.object({
     ...anyBase,
     status: z.optional(word),

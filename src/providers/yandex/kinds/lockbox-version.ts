@@ -66,6 +66,7 @@ export const lockboxVersion: KindDefinition = defineChild(
     losesData: true,
     hasPayload: true,
     outputs: ['name', 'lockbox_id', 'version_id', 'key'],
+    exampleResults: (example) => ({ lockbox_id: example.id, version_id: example.id }),
     fields: [
       reference('lockbox', lockboxSecret, 'replace', { required: true }),
       { input: KEY, change: 'unreadable' },

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
-import { textAt } from '../../../core/values/value.ts';
 import { keepsFor } from '../../kit/dangers.ts';
-import { numberField, problem, textField } from '../../kit/inputs.ts';
+import { numberField, textField } from '../../kit/inputs.ts';
 import { matches } from '../inputs/formats.ts';
+import { logGroupName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
 import { RESOURCE_LABEL } from '../ownership.ts';
 import { anyBase, freeText, seconds, statusOf, word } from '../yc/answers.ts';
@@ -20,6 +20,7 @@ export const loggingGroup = defineKind({
   service: 'logging',
   noun: 'log group',
   plural: 'log groups',
+  nameRule: logGroupName,
   dangers: { retention_period_hours: keepsFor },
   holdsData: true,
   hasDefault: true,
@@ -40,8 +41,6 @@ export const loggingGroup = defineKind({
     },
     { input: textField('data_stream', { rule: streamRule }), change: 'in place', flag: '--data-stream' },
   ],
-  check: (values) =>
-    textAt(values, 'name').length === 2 ? [problem(['name'], "A log group's name can't have two characters.")] : [],
   row: z.object({ ...anyBase, status: z.optional(word), retention_period: z.optional(seconds), data_stream: freeText }),
   live: ({ name, labels, description, status, retention_period: period, data_stream }) => ({
     status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR']),

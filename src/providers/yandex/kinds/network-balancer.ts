@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type JsonObject, listAt, objectOf } from '../../../core/values/value.ts';
+import { isMap, type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { accepted, choiceField, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
 import {
@@ -11,7 +11,8 @@ import {
   setField,
   sorted,
 } from '../inputs/fields.ts';
-import { idRule, matches, nameRule } from '../inputs/formats.ts';
+import { idRule, matches } from '../inputs/formats.ts';
+import { longName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind, protectionObstacle } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { anyBase, bool, freeText, id, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -25,7 +26,7 @@ const pathRule = matches(/^\/[\w./~%?&-]{0,79}$/, '%s is not a path such as /hea
 const LISTENER = objectField(
   'listeners',
   [
-    textField('name', { required: true, rule: nameRule }),
+    textField('name', { required: true, rule: longName }),
     numberField('port', { ...PORT, required: true }),
     numberField('target_port', PORT),
     choiceField('protocol', ['tcp', 'udp']),
@@ -84,6 +85,7 @@ export const networkBalancer = defineKind({
   noun: 'network balancer',
   dangers: { deletion_protection: protects() },
   plural: 'network balancers',
+  nameRule: longName,
   replacesLabels: true,
   outputs: ['addresses'],
   fields: [
@@ -109,9 +111,11 @@ export const networkBalancer = defineKind({
   ],
   peers: { list: 'target_groups', input: 'target_group_dependency', field: 'target_group_id', kind: targetGroup },
   check: (values) => {
-    const isInternal = values['type'] === 'internal';
-    const fits = listAt(values, 'listeners').every((one) => 'subnet_id' in objectOf(one) === isInternal);
-    return fits
+    const type = textAt(values, 'type');
+    const fits = listAt(values, 'listeners')
+      .filter(isMap)
+      .every((one) => 'subnet_id' in one === (type === 'internal'));
+    return fits || type === ''
       ? []
       : [
           problem(

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { vpcName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind } from '../kind.ts';
 import { base } from '../yc/answers.ts';
 
@@ -7,6 +8,7 @@ export const network = defineKind({
   service: 'vpc',
   noun: 'network',
   plural: 'networks',
+  nameRule: vpcName,
   order: { inventory: 3, import: 1, delete: 3 },
   isContainer: true,
   heldAfter: {

@@ -1,27 +1,16 @@
 import * as z from 'zod/mini';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { InputProblem } from '../../../core/steps/resource.ts';
-import {
-  isUnknown,
-  type Json,
-  type JsonObject,
-  mapMembers,
-  objectOf,
-  type Value,
-  type ValueObject,
-} from '../../../core/values/value.ts';
+import { type Json, type JsonObject, mapMembers, objectOf, type ValueObject } from '../../../core/values/value.ts';
 import { externalAddress, keepsFor, protects, restricts } from '../../kit/dangers.ts';
 import {
   accepted,
   booleanField,
   choiceField,
-  type InputPath,
   listField,
   mapField,
   numberField,
   problem,
-  type Reading,
-  scalar,
   textField,
 } from '../../kit/inputs.ts';
 import { allowsIfOn } from '../../kit/widening.ts';
@@ -36,9 +25,10 @@ import {
   sorted,
   switchField,
 } from '../inputs/fields.ts';
-import { quoted, wordRule, zoneRule } from '../inputs/formats.ts';
+import { postgresNameRule, wordRule, zoneRule } from '../inputs/formats.ts';
 import { checkDiskStep } from '../inputs/platforms.ts';
 import { INITIAL } from '../inputs/postgresql.ts';
+import { readSettings } from '../inputs/postgresql-settings.ts';
 import { DESCRIPTION, defineKind, liveReferences, protectionObstacle, reference, references } from '../kind.ts';
 import type { Words } from '../model.ts';
 import { anyBase, bool, GIB, id, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -101,10 +91,13 @@ export const postgresqlCluster = defineKind({
     backup_retain_period_days: keepsFor,
   },
   plural: 'PostgreSQL clusters',
+  nameRule: postgresNameRule,
   holdsData: true,
   isContainer: true,
   isSlow: true,
+  isInOneNetwork: true,
   outputs: ['host', 'port'],
+  exampleResults: (example) => endpointOf(example.id),
   fields: [
     DESCRIPTION,
     { input: choiceField('environment', ['production', 'prestable']), change: 'replace', flag: '--environment' },
@@ -157,8 +150,7 @@ export const postgresqlCluster = defineKind({
     health: found.health,
     uses: [found.network_id, ...found.security_group_ids],
     deletionObstacle: protectionObstacle(found.deletion_protection),
-    // This name always leads to the current master.
-    outputs: { host: `c-${found.id}.rw.mdb.yandexcloud.net`, port: PORT },
+    outputs: endpointOf(found.id),
     fields: {
       description: found.description,
       environment: found.environment.toLowerCase(),
@@ -183,6 +175,11 @@ export const postgresqlCluster = defineKind({
   },
 });
 
+/** This name always leads to the current master. */
+function endpointOf(clusterId: string): JsonObject {
+  return { host: `c-${clusterId}.rw.mdb.yandexcloud.net`, port: PORT };
+}
+
 function upgradeRefusal(desired: Json, actual: Json): string | null {
   if (typeof actual !== 'number') return `can't be changed from ${actual}, which is another edition`;
   const isJump = typeof desired === 'number' && desired > actual + 1;
@@ -199,25 +196,6 @@ function checkDisks({ disk_type_id: type, disk_size_gib: size, hosts }: ValueObj
   if (UNREPLICATED.includes(String(type)) && Array.isArray(hosts) && hosts.length < 3)
     return [problem(['hosts'], `A cluster with ${type} disks has at least 3 hosts.`)];
   return checkDiskStep('disk_type_id', type, size);
-}
-
-/** Values are kept as text, because `yc` prints some numbers as text and others not. */
-function readSettings(given: ValueObject, path: InputPath): Reading {
-  const settings = mapMembers(given, (value) => (isUnknown(value) ? value : scalar(value)));
-  const problems = Object.entries(settings).flatMap(([name, value]) => {
-    const wrong = settingProblem(name, value);
-    return wrong === null ? [] : problem([...path, name], `The setting ${quoted(name)} ${wrong}.`);
-  });
-  return { value: settings, problems };
-}
-
-function settingProblem(name: string, value: Value): string | null {
-  if (!/^[a-z][a-z0-9_]{0,99}$/.test(name)) return 'must be named as the API does, such as max_connections';
-  if (isUnknown(value)) return null;
-  if (typeof value !== 'string' || !/^[^"\p{Cc}]{1,1024}$/u.test(value))
-    return 'must be a number, a boolean, or a text without double quotes';
-  if (/^\d+ ?([kMGT]?B|ms|s|min|h|d)$/.test(value)) return 'takes no unit: write bytes or milliseconds';
-  return /^(on|off)$/.test(value) ? 'must be true or false, or a choice as the API spells it' : null;
 }
 
 /** The settings that somebody has chosen. They stand under a key with the cluster's version. */

@@ -6,7 +6,7 @@ import { allowsEach, loosens } from '../../kit/widening.ts';
 import { defineChild } from '../children/child.ts';
 import { REVISION, setField, sorted, without } from '../inputs/fields.ts';
 import { postgresNameRule } from '../inputs/formats.ts';
-import { INITIAL, userNameRule } from '../inputs/postgresql.ts';
+import { INITIAL, roleNameRule, userNameRule } from '../inputs/postgresql.ts';
 import { isSameReference, reference } from '../kind.ts';
 import type { ChildChange, ChildCommands, Inspected, Inspection } from '../model.ts';
 import { int, listOf } from '../yc/answers.ts';
@@ -41,7 +41,7 @@ export const postgresqlUser = defineChild(
         input: setField(textField('permissions', { rule: postgresNameRule }), { min: 0, max: 100 }),
         change: 'in place',
       },
-      { input: setField(textField('grants', { rule: postgresNameRule }), { min: 0, max: 100 }), change: 'in place' },
+      { input: setField(textField('grants', { rule: roleNameRule }), { min: 0, max: 100 }), change: 'in place' },
       { input: booleanField('login'), change: 'in place' },
       REVISION,
     ],

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { choiceField } from '../../kit/inputs.ts';
-import { checkLongName } from '../inputs/formats.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
+import { longName } from '../inputs/names.ts';
+import { defineKind, descriptionUpTo } from '../kind.ts';
 import { anyBase, statusOf, word } from '../yc/answers.ts';
 
 const FORMATS = ['docker', 'maven', 'npm', 'debian', 'nuget', 'pypi', 'binary', 'go'];
@@ -15,16 +15,16 @@ export const registry = defineKind({
   needsVersion: () => '1.8.0',
   noun: 'registry',
   plural: 'registries',
+  nameRule: longName,
   holdsData: true,
   replacesLabels: true,
   lacksOperations: true,
   fields: [
-    { ...DESCRIPTION, updateFlag: '--new-description' },
+    { ...descriptionUpTo(1024), updateFlag: '--new-description' },
     { input: choiceField('registry_kind', FORMATS, { required: true }), change: 'replace', flag: '--registry-kind' },
     { input: choiceField('registry_type', ['local']), change: 'replace', flag: '--registry-type' },
   ],
   defaults: () => ({ registry_type: 'local' }),
-  check: checkLongName,
   ifRefused: {
     complaint: 'refuses the kind or the type',
     words: (create) =>

@@ -15,6 +15,7 @@ export const folder = defineKind({
   // The operation lasts as long as the delay, during which the console can still cancel the deletion.
   deleteFlags: ['--delete-after', '24h', '--async'],
   outputs: ['cloud_id'],
+  exampleResults: (example) => ({ cloud_id: example.id }),
   fields: [DESCRIPTION],
   row: z.object({ ...anyBase, folder_id: z._default(id, ''), cloud_id: id, status: z.optional(word) }),
   live: ({ description, status, cloud_id }) => ({

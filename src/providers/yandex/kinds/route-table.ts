@@ -4,6 +4,7 @@ import { type JsonObject, listAt, objectOf, textAt, type ValueObject } from '../
 import { problem, textField } from '../../kit/inputs.ts';
 import { itemNaming, objectsAt, properties, repeated, setField, sorted } from '../inputs/fields.ts';
 import { cidrRule, ipv4Rule } from '../inputs/formats.ts';
+import { vpcName } from '../inputs/names.ts';
 import { settingsLost } from '../inputs/other-settings.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Words } from '../model.ts';
@@ -30,6 +31,7 @@ export const routeTable = defineKind({
   service: 'vpc',
   noun: 'route table',
   plural: 'route tables',
+  nameRule: vpcName,
   fields: [
     DESCRIPTION,
     reference('network', network, 'replace', { required: true, flag: '--network-id' }),

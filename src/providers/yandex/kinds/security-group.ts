@@ -27,6 +27,7 @@ import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { Update } from '../inputs/changes.ts';
 import { sorted } from '../inputs/fields.ts';
 import { cidrRule, idRule, ruleDescriptionRule } from '../inputs/formats.ts';
+import { vpcName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { LiveRule } from '../live.ts';
 import type { Words } from '../model.ts';
@@ -98,6 +99,8 @@ export const securityGroup = defineKind({
   noun: 'security group',
   dangers: { 'rules.cidr': OPEN_RULE, 'rules.cidrs': OPEN_RULE },
   plural: 'security groups',
+  nameRule: vpcName,
+  hasWideLabels: true,
   order: { inventory: 6, import: 3, delete: 2 },
   readyStatus: 'ACTIVE',
   fields: [

@@ -10,6 +10,7 @@ import {
   mapMembers,
   objectOf,
   omit,
+  textAt,
   type ValueObject,
 } from '../../../core/values/value.ts';
 import {
@@ -25,6 +26,19 @@ import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import type { UpdatedStep } from '../inputs/changes.ts';
 import { listItemRule, wordRule } from '../inputs/formats.ts';
 import {
+  checkDomains,
+  DOMAIN_DANGERS,
+  DOMAINS,
+  domainCommands,
+  domainRows,
+  liveDomains,
+  lostDomains,
+  namesIn,
+  shareDomain,
+  uncoveredDomain,
+  unissuedCertificates,
+} from '../inputs/gateway-domains.ts';
+import {
   LOG_DANGERS,
   LOG_OPTIONS,
   liveLogOptions,
@@ -36,6 +50,7 @@ import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Field, Words } from '../model.ts';
 import { anyBase, freeText, id, seconds, statusOf, word } from '../yc/answers.ts';
+import { certificate } from './certificate.ts';
 import { network } from './network.ts';
 
 const COMMAND = ['serverless', 'api-gateway'];
@@ -57,15 +72,19 @@ const VARIABLES: Field = {
   input: mapField('variables', readVariables),
   change: 'in place',
   mayHoldSecrets: true,
-  flag: (_, values) => {
-    const pairs = Object.entries(mapAt(values, 'variables')).map(([name, value]) => `${name}=${value}`);
-    return pairs.length === 0 ? [] : ['--variables', pairs.sort().join(',')];
-  },
+  flag: (_, values) => variableFlags(values),
   refusal: (desired) =>
     Object.keys(objectOf(desired)).length === 0
       ? "can't be emptied by yc: keep one variable, or use the console"
       : null,
 };
+
+const TIMEOUT = {
+  input: numberField('execution_timeout_seconds', { min: 1, max: 600 }),
+  change: 'in place',
+  usual: 300,
+  flag: (limit: string) => ['--execution-timeout', `${limit}s`],
+} as const satisfies Field;
 
 /** `yc` can't remove a gateway's level. The lowest one lets all its entries pass too. */
 const LOWEST_LEVEL = 'TRACE';
@@ -93,23 +112,30 @@ export const serverlessApiGateway = defineKind({
   service: 'serverless',
   noun: 'API gateway',
   plural: 'API gateways',
-  dangers: LOG_DANGERS,
+  hasWideLabels: true,
+  dangers: { ...LOG_DANGERS, ...DOMAIN_DANGERS },
   isSlow: true,
   replacesLabels: true,
   outputs: ['domain', 'url'],
+  exampleResults: (example) => addressesOf(`${example.id}.apigw.yandexcloud.net`),
   fields: [
     DESCRIPTION,
     SPEC,
     VARIABLES,
-    {
-      input: numberField('execution_timeout_seconds', { min: 1, max: 600 }),
-      change: 'in place',
-      usual: 300,
-      flag: (limit) => ['--execution-timeout', `${limit}s`],
-    },
+    TIMEOUT,
     reference('network', network, 'in place', { flag: '--network-id' }),
     LOGS,
+    DOMAINS,
   ],
+  peers: { list: 'domains', input: 'certificate_dependency', field: 'certificate_id', kind: certificate },
+  check: checkDomains,
+  misfitWith: uncoveredDomain,
+  claims: (desired) => namesIn(desired).map((name) => `the domain ${name}`),
+  succession: { clashes: [{ reason: 'A domain is attached to one gateway.', between: shareDomain }] },
+  obstacle: (...context) => unissuedCertificates(certificate, ...context),
+  updateCommands: (change) => [...change.update, ...domainCommands(COMMAND, change)],
+  resentFlags,
+  deleteNotes: lostDomains,
   row: z.object({
     ...anyBase,
     status: z.optional(word),
@@ -118,21 +144,51 @@ export const serverlessApiGateway = defineKind({
     connectivity: z.optional(z.object({ network_id: z._default(id, '') })),
     variables: z._default(z.record(z.string(), variableRow), {}),
     log_options: logOptionsRow,
+    attached_domains: domainRows,
   }),
-  live: ({ description, status, domain, connectivity, variables, ...found }) => ({
-    status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR', 'UPDATING', 'STOPPED']),
-    uses: [connectivity?.network_id ?? ''],
-    outputs: { domain, url: `https://${domain}` },
-    fields: {
-      description,
-      variables: mapMembers(objectOf(variables), (typed) => String(Object.values(objectOf(typed))[0] ?? '')),
-      execution_timeout_seconds: found.execution_timeout,
-      network_id: connectivity?.network_id ?? '',
-      log_options: liveLogOptions(found.log_options, found.folder_id),
-    },
-  }),
+  live: ({ description, status, domain, connectivity, variables, ...found }) => {
+    const { parts, domains } = liveDomains(found.attached_domains);
+    const logOptions = liveLogOptions(found.log_options, found.folder_id);
+    return {
+      status: statusOf(status, ['CREATING', 'ACTIVE', 'DELETING', 'ERROR', 'UPDATING', 'STOPPED']),
+      uses: [connectivity?.network_id ?? '', ...domains.map((one) => one.certificate_id)],
+      rules: parts,
+      outputs: addressesOf(domain),
+      otherSettings: { log_options: logOptions },
+      fields: {
+        description,
+        variables: mapMembers(objectOf(variables), (typed) => String(Object.values(objectOf(typed))[0] ?? '')),
+        execution_timeout_seconds: found.execution_timeout,
+        network_id: connectivity?.network_id ?? '',
+        log_options: logOptions,
+        domains,
+      },
+    };
+  },
   details: { words: (gatewayId) => [...COMMAND, 'get-spec', '--id', gatewayId], isSingle: true, read: liveSpec },
 });
+
+function addressesOf(domain: string): JsonObject {
+  return { domain, url: `https://${domain}` };
+}
+
+function variableFlags(values: JsonObject): Words {
+  const pairs = Object.entries(mapAt(values, 'variables')).map(([name, value]) => `${name}=${value}`);
+  return pairs.length === 0 ? [] : ['--variables', pairs.sort().join(',')];
+}
+
+/** No document says what an update keeps, so it sends each setting again that does not have its default. */
+function resentFlags(values: JsonObject, given: Words): Words {
+  const [timeout, networkId] = [values['execution_timeout_seconds'] ?? TIMEOUT.usual, textAt(values, 'network_id')];
+  const setsLogs = given.some((word) => /^--(no-logging|log-|min-log-level)/.test(word));
+  const groups = [
+    variableFlags(values),
+    timeout === TIMEOUT.usual ? [] : TIMEOUT.flag(String(timeout)),
+    networkId === '' ? [] : ['--network-id', networkId],
+    setsLogs ? [] : logFlags(values),
+  ];
+  return groups.filter(([flag = '']) => !given.includes(flag)).flat();
+}
 
 /** The cloud writes the gateway's addresses into `servers`. */
 function liveSpec(spec: unknown): Partial<Live> | null {

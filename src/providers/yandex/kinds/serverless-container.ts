@@ -6,8 +6,9 @@ import { numberField, problem, textField } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { runsAs } from '../../kit/widening.ts';
 import type { PlannedUpdate, Update } from '../inputs/changes.ts';
-import { checkLongName, matches } from '../inputs/formats.ts';
+import { matches } from '../inputs/formats.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
+import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploying,
@@ -58,9 +59,12 @@ export const serverlessContainer = defineKind({
   service: 'serverless',
   noun: 'container',
   plural: 'containers',
+  nameRule: longName,
+  hasWideLabels: true,
   dangers: { ...LOG_DANGERS, service_account_id: runsAs() },
   isSlow: true,
   outputs: ['url'],
+  exampleResults: ({ id }) => ({ url: `https://${id}.containers.yandexcloud.net/` }),
   fields: [
     DESCRIPTION,
     { input: textField('image', { required: true, rule: imageRule }), change: 'deploy' },
@@ -74,7 +78,7 @@ export const serverlessContainer = defineKind({
   defaults: () => DEFAULTS,
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, deploy(change)] : update),
   updateNotes: deploymentNotes,
-  check: (values) => [...checkLongName(values), ...checkCores(values)],
+  check: checkCores,
   checkLinks: (containers) => containers.flatMap(overriddenVariables),
   row: z.object({ ...anyBase, status: z.optional(word), url: freeText }),
   live: ({ description, status, url }) => ({

@@ -6,8 +6,9 @@ import { problem, textField } from '../../kit/inputs.ts';
 import { runsAs } from '../../kit/widening.ts';
 import type { PlannedUpdate, Update } from '../inputs/changes.ts';
 import { fileField, fileFlag } from '../inputs/fields.ts';
-import { checkLongName, digestRule, domainRule, matches, wordRule } from '../inputs/formats.ts';
+import { digestRule, domainRule, matches, wordRule } from '../inputs/formats.ts';
 import { LOG_DANGERS } from '../inputs/log-options.ts';
+import { longName } from '../inputs/names.ts';
 import { lostByDeployment, otherSettingFlags, otherSettingsOf } from '../inputs/other-settings.ts';
 import {
   deploying,
@@ -18,7 +19,7 @@ import {
   runtimeValues,
   variables,
 } from '../inputs/serverless.ts';
-import { DESCRIPTION, defineKind } from '../kind.ts';
+import { defineKind, descriptionUpTo } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { Words } from '../model.ts';
 import { anyBase, freeText, int, listOf, statusOf, word } from '../yc/answers.ts';
@@ -56,12 +57,15 @@ export const serverlessFunction = defineKind({
   service: 'serverless',
   noun: 'function',
   plural: 'functions',
+  nameRule: longName,
+  hasWideLabels: true,
   dangers: { ...LOG_DANGERS, service_account_id: runsAs() },
   isSlow: true,
   replacesLabels: true,
   outputs: ['url'],
+  exampleResults: ({ id }) => ({ url: `https://functions.yandexcloud.net/${id}` }),
   fields: [
-    DESCRIPTION,
+    descriptionUpTo(600),
     { input: textField('runtime', { required: true, rule: wordRule }), change: 'deploy' },
     { input: textField('entrypoint', { required: true, rule: wordRule }), change: 'deploy' },
     { input: textField('package_bucket_name', { rule: domainRule }), change: 'deploy' },
@@ -72,7 +76,7 @@ export const serverlessFunction = defineKind({
   ],
   // Recorded, so that a move between a local archive and a bucket is a change.
   defaults: () => ({ ...RUNTIME_DEFAULTS, package_bucket_name: '', package_object_name: '' }),
-  check: (values) => [...checkLongName(values), ...checkSource(values)],
+  check: checkSource,
   checkFiles: checkArchive,
   updateCommands: ({ update, changes, ...change }) => (changes('deploy') ? [...update, createVersion(change)] : update),
   updateNotes: versionNotes,

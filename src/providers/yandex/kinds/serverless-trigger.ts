@@ -1,11 +1,14 @@
 import * as z from 'zod/mini';
 import type { InputProblem } from '../../../core/steps/resource.ts';
+import { inlineValue } from '../../../core/text/inline-value.ts';
 import { type JsonObject, objectOf, textAt, type ValueObject } from '../../../core/values/value.ts';
 import { accepted, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
-import { runsAs } from '../../kit/widening.ts';
+import { runsAs, widening } from '../../kit/widening.ts';
 import { idRule, matches } from '../inputs/formats.ts';
+import { longName } from '../inputs/names.ts';
 import {
   checkSource,
+  disputedBatch,
   liveSource,
   queueRule,
   SOURCE_FIELDS,
@@ -13,7 +16,7 @@ import {
   TYPE,
   triggerFlag,
 } from '../inputs/trigger-sources.ts';
-import { DESCRIPTION, defineKind, fieldKey, reference } from '../kind.ts';
+import { defineKind, descriptionUpTo, fieldKey, reference } from '../kind.ts';
 import type { Field, KindDefinition, Words } from '../model.ts';
 import { anyBase, int, seconds, statusOf, word } from '../yc/answers.ts';
 import { loggingGroup } from './logging-group.ts';
@@ -67,7 +70,7 @@ const DEAD_LETTER_QUEUE = objectField('dead_letter_queue', [
 ]);
 
 const FIELDS: readonly Field[] = [
-  DESCRIPTION,
+  descriptionUpTo(500),
   TYPE,
   ...SOURCE_FIELDS,
   { ...reference('log_group', loggingGroup, 'in place'), ...triggerFlag('log-group-id') },
@@ -132,17 +135,35 @@ const ruleRow = z.object({
   logging: z.optional(z.object({ ...sourceRows.logging, ...retried })),
 });
 
+/** Other code gets the trigger's events, and runs with the account of its own version or revision. */
+function invokes(noun: string, usual = '') {
+  return widening((_, [had = usual], [has = usual]) =>
+    has === had ? [] : [`it invokes the ${noun} ${inlineValue(has)}`],
+  );
+}
+
 /** Invokes a function or a container: by a timer, or for the events of a bucket, a queue or a log group. */
 export const serverlessTrigger = defineKind({
   kind: 'serverless_trigger',
   service: 'serverless',
-  dangers: { service_account_id: runsAs() },
+  dangers: {
+    service_account_id: runsAs(),
+    function_id: invokes('function'),
+    // A baseline has no value for the usual tag.
+    function_tag: invokes('tag', '$latest'),
+    container_id: invokes('container'),
+    container_path: invokes('path', '/'),
+  },
   noun: 'trigger',
   plural: 'triggers',
+  nameRule: longName,
+  hasWideLabels: true,
   subcommand: (desired) => textAt(desired, 'type').replace('_', '-'),
   fields: FIELDS,
   oneOf: [['function_id', 'container_id']],
   check,
+  checkLinks: (triggers) => triggers.flatMap(disputedBatch),
+  claims: (desired) => ('queue_id' in desired ? [`the queue ${desired['queue_id']}`] : []),
   succession: {
     clashes: [
       {
@@ -175,12 +196,7 @@ function check(values: ValueObject): readonly InputProblem[] {
     .map(([key, target]) =>
       problem([key], `A trigger of a ${target} takes no "${key}".`, 'INPUT_CONFLICT', 'Remove it.'),
     );
-  const isShort = textAt(values, 'name').length < 3;
-  return [
-    ...(isShort ? [problem(['name'], "A trigger's name has at least three characters.")] : []),
-    ...checkSource(values, given),
-    ...misplaced,
-  ];
+  return [...checkSource(values, given), ...misplaced];
 }
 
 type Retries = z.infer<z.ZodMiniObject<typeof retries>>;

@@ -1,13 +1,12 @@
 import * as z from 'zod/mini';
-import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { overlaps } from '../../../core/values/cidr.ts';
 import { type JsonObject, textAt } from '../../../core/values/value.ts';
-import { problem, textField } from '../../kit/inputs.ts';
-import { stepDiagnostic } from '../../kit/linking.ts';
+import { textField } from '../../kit/inputs.ts';
 import type { Update } from '../inputs/changes.ts';
 import { ipv4Network, subnetCidrRule } from '../inputs/formats.ts';
+import { vpcName } from '../inputs/names.ts';
 import { added, DESCRIPTION, defineKind, reference, ZONE } from '../kind.ts';
-import type { LinkedStep, Words } from '../model.ts';
+import type { Words } from '../model.ts';
 import { base, id, listOf, word } from '../yc/answers.ts';
 import { network } from './network.ts';
 import { routeTable } from './route-table.ts';
@@ -27,6 +26,7 @@ export const subnet = defineKind({
   service: 'vpc',
   noun: 'subnet',
   plural: 'subnets',
+  nameRule: vpcName,
   order: { inventory: 4, import: 2, delete: 2 },
   fields: [
     DESCRIPTION,
@@ -39,7 +39,7 @@ export const subnet = defineKind({
     }),
   ],
   updateCommands: detachFirst,
-  checkLinks: overlappingRanges,
+  isInOneNetwork: true,
   succession: { clashes: [{ reason: "The ranges of a network's subnets can't overlap.", between: sharesRange }] },
   row,
   live: ({ description, zone_id, network_id, v4_cidr_blocks, route_table_id }) => ({
@@ -59,24 +59,4 @@ function detachFirst({ id: subnetId, changed, actual, update }: Update): readonl
 function sharesRange(old: JsonObject, next: JsonObject): boolean {
   const [one, other] = [ipv4Network(textAt(old, 'ipv4_cidr')), ipv4Network(textAt(next, 'ipv4_cidr'))];
   return old['network_id'] === next['network_id'] && one !== null && other !== null && overlaps(one, other);
-}
-
-/** Sorted by first address, a range can only overlap the last accepted range of its network. */
-function overlappingRanges(subnets: readonly LinkedStep[]): readonly Diagnostic[] {
-  const ranges = subnets.flatMap(({ step, values, needs }) => {
-    const text = textAt(values, 'ipv4_cidr');
-    const [cidr, parent] = [ipv4Network(text), needs.get('network_id')?.step.address];
-    return cidr === null || parent === undefined ? [] : [{ step, text, cidr, parent }];
-  });
-  ranges.sort((a, b) => Number(a.cidr.first - b.cidr.first) || a.cidr.prefix - b.cidr.prefix);
-  const last = new Map<string, (typeof ranges)[number]>();
-  const found: Diagnostic[] = [];
-  for (const range of ranges) {
-    const other = last.get(range.parent);
-    if (other !== undefined && range.cidr.first <= other.cidr.last) {
-      const detail = `${range.text} overlaps ${other.text} of ${other.step.address}; both are in the network ${range.parent}.`;
-      found.push(stepDiagnostic(range.step, problem(['ipv4_cidr'], detail)));
-    } else last.set(range.parent, range);
-  }
-  return found;
 }

@@ -6,6 +6,7 @@ import type { Target } from '../../lifecycle-provider.ts';
 import type { Update } from '../inputs/changes.ts';
 import { itemNaming, objectsAt, properties, repeated, setField, sorted, without } from '../inputs/fields.ts';
 import { ipv4Rule } from '../inputs/formats.ts';
+import { longName } from '../inputs/names.ts';
 import { DESCRIPTION, defineKind, peerIds } from '../kind.ts';
 import type { Live } from '../live.ts';
 import type { KindDefinition, Words } from '../model.ts';
@@ -22,6 +23,7 @@ export const targetGroup: KindDefinition = defineKind({
   command: COMMAND,
   noun: 'target group',
   plural: 'target groups',
+  nameRule: longName,
   replacesLabels: true,
   fields: [DESCRIPTION, { input: setField(TARGET, { min: 0, max: 254 }), change: 'in place' }],
   peers: { list: 'targets', input: 'subnet_dependency', field: 'subnet_id', kind: subnet },

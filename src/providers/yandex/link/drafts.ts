@@ -67,11 +67,11 @@ export function draftOf(step: Step, stack: string | null): DraftResult<Draft | R
 
 function readValues(step: Step, { verb, input, definition }: YandexAction, report: Report): ValueObject {
   const written = { ...step.input, ...(verb === 'ensure' ? step.modifiers : {}) };
-  const { values, problems, isPartial } = readInput(input, written);
+  const { values, problems } = readInput(input, written);
   report('input', ...problems);
   if (verb !== 'ensure' || definition === null) return values;
   if (problems.length === 0) report('input', ...checkChoices(definition, values));
-  if (problems.length === 0 && !isPartial) report('input', ...checkValues(definition, values));
+  if (problems.length === 0) report('input', ...checkValues(definition, values));
   const needed = definition.neededToCreate;
   if (step.resourceId === null && needed?.every((key) => (step.input[key] ?? '') === '')) {
     const hint = `A new ${definition.noun} needs one of ${needed.join(', ')}.`;

@@ -21,6 +21,8 @@ import { ownerOptions, ownershipLabels, placeOfLogicalId, positionalIds, stackPa
 import { withSpec } from '../spec.ts';
 import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder, readSources } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft, withOneMissingStack } from './drafts.ts';
+import { checkNeighbours, stepFinder } from './neighbours.ts';
+import { checkResultForms } from './result-forms.ts';
 
 /** Turns the Yandex steps of a playbook into declarations, with their URNs, dependencies and order. */
 export function link(steps: readonly Step[], stackOf: (step: Step) => string | null): LinkResult {
@@ -31,6 +33,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
   const unnamed = new Set(diagnostics.flatMap(({ code, address }) => (code === 'STATIC_REQUIRED' ? address : [])));
   diagnostics.push(
     ...bindDependencies(drafts, steps),
+    ...checkDeclared(drafts.filter(({ step }) => !unnamed.has(step.address))),
     ...sameLogicalIds(resources),
     ...sameNames(resources),
     ...sameChildren(resources.filter(({ step }) => !unnamed.has(step.address))),
@@ -70,6 +73,14 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
     });
   }
   return { declarations, diagnostics };
+}
+
+/** Finds what the declared values and the forms of results already rule out. The drafts are bound to their dependencies. */
+function checkDeclared(drafts: readonly Draft[]): readonly Diagnostic[] {
+  const ensures = drafts.filter(hasResource).filter(({ action }) => action.verb === 'ensure');
+  const find = stepFinder(ensures);
+  const byAddress = new Map(drafts.map((draft) => [draft.step.address, draft]));
+  return [...checkNeighbours(ensures, desiredOf, find), ...checkResultForms(ensures, byAddress, find)];
 }
 
 function declareResource(draft: ResourceDraft, declaredIds: readonly string[], declaredKinds: readonly string[]) {

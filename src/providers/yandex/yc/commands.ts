@@ -160,8 +160,23 @@ export function updateWords(declaration: Declaration, desired: ValueObject, base
     ];
   };
   const changes = changeWords(declaration, shown, base);
-  if (changes.length === 0) return relabel({ ...declared, ...spec }, dropped);
-  return [...relabel(declared, dropped), ...changes, ...relabel(spec, [])];
+  const commands =
+    changes.length === 0
+      ? relabel({ ...declared, ...spec }, dropped)
+      : [...relabel(declared, dropped), ...changes, ...relabel(spec, [])];
+  return commands.map((words) => withResentFlags(definition, words, shown, base));
+}
+
+/** The form for a digest is made without `otherSettings`, and so gets none of these flags. */
+function withResentFlags(definition: KindDefinition, words: Words, desired: JsonObject, base: UpdateBase): Words {
+  const { resentFlags, fields, command: start } = definition;
+  if (resentFlags === undefined || base.otherSettings === undefined || words[start.length] !== 'update') return words;
+  // A live value that no step declares may be a secret, and must not become an argument.
+  const live = omit(
+    { ...base.otherSettings, ...base.actual },
+    fields.filter((one) => one.mayHoldSecrets).map(fieldKey),
+  );
+  return [...words, ...resentFlags({ ...live, ...desired }, words)];
 }
 
 function changeWords(declaration: Declaration, desired: JsonObject, base: UpdateBase): readonly Words[] {

@@ -6,7 +6,8 @@ import type { CommandResult, CommandRunner } from '../../command-runner.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { Tape } from '../../tape.ts';
 import type { ChildKind } from '../children/child.ts';
-import { isId, nameRule } from '../inputs/formats.ts';
+import { isId } from '../inputs/formats.ts';
+import { plainName } from '../inputs/names.ts';
 import { withArticle } from '../kind.ts';
 import type { Item, Live } from '../live.ts';
 import type { KindDefinition, Parent, Words } from '../model.ts';
@@ -61,7 +62,8 @@ export async function readDocument(yc: Yc, words: Words, subject: string, asked?
 async function askYc(yc: Yc, words: Words, asked?: Asked): Promise<YcAnswer> {
   const result = await runYc(yc, words, yc.settings.commandTimeout);
   const body = result.isSuccess ? oneDocument(result.stdout) : undefined;
-  if (body !== undefined) return { body: isSpecRead(words) ? specificationIn(body) : body };
+  if (result.isSuccess && isSpecRead(words)) return { body: specificationIn(body ?? result.stdout) };
+  if (body !== undefined) return { body };
   const failure = failureOf(result, words);
   if (asked === undefined || failure.code !== 'NOT_FOUND') return { failure };
   return saysGone(result, asked) ? { gone: true } : { failure: OTHER_NOT_FOUND };
@@ -271,6 +273,7 @@ export async function listWithName(reads: Reads, definition: KindDefinition, nam
   const listed =
     definition.getFlags === undefined ? plain : { ...plain, found: await Promise.all(plain.found.map(labelled)) };
   // A name may come from a log, and must not reach a command unchecked.
+  const { nameRule = plainName } = definition;
   if (listed.cutOff === null || nameRule(name) !== null || listed.found.some((live) => live.name === name))
     return listed;
   const named = await reads.getByName(definition, name).catch(nullIfGone);

@@ -1,4 +1,4 @@
-// An API gateway's specification comes as a text inside the answer. It is parsed at once, so that a recording can hide its secrets.
+// An API gateway's specification comes as a string. It is parsed at once, so that a recording can hide its secrets.
 import { parse } from 'yaml';
 import { isJsonObject, type Json } from '../../../core/values/value.ts';
 import type { Words } from '../model.ts';
@@ -7,13 +7,18 @@ export function isSpecRead(words: Words): boolean {
   return words.includes('get-spec');
 }
 
-/** Whether `yc` wraps the specification in an object is not known. Null if its text is neither YAML nor JSON. */
+/**
+ * `yc` may print the specification alone, as YAML or JSON, or as a string inside an object. Null if the answer has
+ * none of these forms.
+ */
 export function specificationIn(answer: unknown): Json {
-  if (!isJsonObject(answer)) return null;
-  const text = answer['openapi_spec'];
-  if (typeof text !== 'string') return answer;
+  const text = isJsonObject(answer) ? (answer['openapi_spec'] ?? answer['openapiSpec']) : answer;
+  if (typeof text !== 'string') return isJsonObject(answer) ? answer : null;
   try {
-    return JSON.parse(JSON.stringify(parse(text, { merge: true, logLevel: 'error' })));
+    const spec: unknown = JSON.parse(JSON.stringify(parse(text, { merge: true, logLevel: 'error' })));
+    if (!isJsonObject(spec)) return null;
+    if ('openapi_spec' in spec) return specificationIn(spec);
+    return 'openapi' in spec || 'paths' in spec ? spec : null;
   } catch {
     return null;
   }

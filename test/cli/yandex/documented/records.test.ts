@@ -11,7 +11,6 @@ import {
   theOne,
   writesOf,
 } from '../services/support.ts';
-import { planned } from './support.ts';
 
 const ZONE: Steps = { zone: ['dns.zone', { name: 'shop', zone: 'shop.example.com', visibility: 'public' }] };
 const NAME = 'www.shop.example.com.';
@@ -55,13 +54,6 @@ test("an update keeps somebody else's description", async () => {
   declare(cloud, www('A', '192.0.2.2'));
   await settled(cloud);
   expect(liveSet(cloud)).toMatchObject({ data: ['192.0.2.2'], description: 'Ask the web team' });
-});
-
-test("a CNAME can't have the zone's own name", async () => {
-  const cloud = await cloudWith(ZONE);
-  const input = { dns_zone_dependency: 'zone', name: 'shop.example.com', type: 'CNAME', data: ['a.example.'] };
-  declare(cloud, { ...ZONE, top: ['dns.record_set', input] });
-  expect(await planned(cloud, 'top')).toMatch(/^blocked.*ANAME/s);
 });
 
 test('a prune deletes an address before it creates the CNAME of the same name', async () => {

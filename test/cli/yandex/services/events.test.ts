@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { objectAt } from '../../../../src/emulator/json.ts';
 import { expectExit } from '../../../support/e2e/cloud.ts';
 import { everythingIn, FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
 import { copying } from '../../shared-set-up.ts';
@@ -190,16 +189,6 @@ test('a step takes over the default log group that the cloud has made', async ()
   expect(theOne(cloud, 'logging group').row['retention_period']).toBe('86400s');
 });
 
-test('a step without log options keeps the live ones when it deploys', async () => {
-  const cloud = await withEvents();
-  declare(cloud, edited(EVENTS, { function: { log_options: undefined, memory_mib: 256 } }));
-  await settled(cloud);
-  expect(objectAt(theOne(cloud, 'serverless function').parts['deployments']?.at(-1) ?? {}, 'log_options')).toEqual({
-    log_group_id: theOne(cloud, 'logging group').id,
-    min_level: 'WARN',
-  });
-});
-
 test('windows that the cloud shows as one are the declared ones', async () => {
   const window = (day: string) => ({ day, start_time: '22:00', duration: '3h' });
   const nodes = { maintenance_policy: { maintenance_window: [window('sunday'), window('saturday')] } };
@@ -223,7 +212,7 @@ test.each<[string, Readonly<Record<string, object>>, string]>([
   ['a tag for a container', { uploads: { function_tag: 'stable' } }, 'takes no "function_tag"'],
   ['two targets', { errors: { container_dependency: 'container' } }, 'both given'],
   ['a cutoff of 0 for a bucket', { uploads: { batch_cutoff_seconds: 0 } }, 'cutoff of 0'],
-  ['a short name of a trigger', { jobs: { name: 'ab' } }, 'three characters'],
+  ['a short name of a trigger', { jobs: { name: 'ab' } }, 'at least 3 characters'],
   ['a short name of a log group', { logs: { name: 'ab' } }, 'two characters'],
   ['a secret in a payload', { nightly: { payload: `https://a:${BY_HAND}@example.com` } }, 'looks like a secret'],
   ['a secret in a variable', { api: { variables: { API_TOKEN: BY_HAND } } }, 'looks like a secret'],

@@ -1,0 +1,126 @@
+// The own domains of an API gateway. `yc` attaches and detaches each with a command of its own.
+import * as z from 'zod/mini';
+import { type Diagnostic, diagnostic, shortList } from '../../../core/diagnostics.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import {
+  displayObject,
+  isKnown,
+  type JsonObject,
+  listAt,
+  textAt,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import type { DangerRules } from '../../kit/dangers.ts';
+import { problem, textField } from '../../kit/inputs.ts';
+import { PLACEHOLDERS } from '../../kit/placeholders.ts';
+import { gainedIn, widening } from '../../kit/widening.ts';
+import type { Live } from '../live.ts';
+import type { Field, KindDefinition, KindTraits, LinkedStep, Words } from '../model.ts';
+import { freeText, id, listOf, word } from '../yc/answers.ts';
+import type { Update } from './changes.ts';
+import { itemNaming, objectsAt, setField, sorted, without } from './fields.ts';
+import { bareDomain, domainRule } from './formats.ts';
+
+const DOMAIN = itemNaming('domains', 'certificate', [
+  textField('domain', { required: true, rule: domainRule, normalize: bareDomain }),
+]);
+
+export const DOMAINS: Field = {
+  input: setField(DOMAIN, { min: 0, max: 100 }),
+  change: 'in place',
+  onlyIfSet: true,
+  isSetAfterCreate: true,
+};
+
+export const DOMAIN_DANGERS: DangerRules = {
+  'domains.domain': widening(gainedIn, 'public-access'),
+};
+
+export const domainRows = listOf(
+  z.object({ domain_id: z._default(word, ''), domain: freeText, certificate_id: z._default(id, '') }),
+);
+
+export function liveDomains(rows: z.infer<typeof domainRows>) {
+  const parts = rows.map(({ domain_id, domain, certificate_id }) => ({
+    id: domain_id,
+    content: { domain: bareDomain(domain), certificate_id },
+  }));
+  return { parts, domains: sorted(parts.map(({ content }) => content)) };
+}
+
+/** Without the names that are unknown until apply. */
+export function namesIn(values: ValueObject): readonly string[] {
+  return objectsAt(displayObject(values), 'domains')
+    .map((one) => textAt(one, 'domain'))
+    .filter((name) => domainRule(name) === null);
+}
+
+export function checkDomains(values: ValueObject): readonly InputProblem[] {
+  const twice = namesIn(values).find((name, at, names) => names.indexOf(name) < at);
+  return twice === undefined ? [] : [problem(['domains'], `The domain ${twice} stands twice.`)];
+}
+
+export function shareDomain(one: JsonObject, other: JsonObject): boolean {
+  return namesIn(one).some((name) => namesIn(other).includes(name));
+}
+
+/** A wildcard covers one level. */
+export function uncoveredDomain({ step, values }: LinkedStep, item: ValueObject): string | null {
+  const [domain, covered] = [textAt(item, 'domain'), listAt(values, 'domains')];
+  const isCovered = covered.includes(domain) || covered.includes(domain.replace(/^[^.]+/, '*'));
+  if (domain === '' || covered.length === 0 || !isKnown(covered) || isCovered) return null;
+  return `The certificate of ${step.address} is not for ${domain}, but for ${covered.join(', ')}.`;
+}
+
+/** Detaches first, because a domain gets another certificate only by being attached again. */
+export function domainCommands(command: Words, { id: gatewayId, changed, actual, rules }: Update): readonly Words[] {
+  if (!('domains' in changed)) return [];
+  const [wanted, live] = [objectsAt(changed, 'domains'), objectsAt(actual, 'domains')];
+  const idOf = ({ domain }: JsonObject) =>
+    rules?.find(({ content }) => content['domain'] === domain)?.id ?? PLACEHOLDERS.domainId(String(domain));
+  return [
+    ...without(live, wanted).map((one) => [...command, 'remove-domain', '--id', gatewayId, '--domain-id', idOf(one)]),
+    ...without(wanted, live).map(({ domain, certificate_id: certificateId }) => [
+      ...[...command, 'add-domain', '--id', gatewayId],
+      ...['--domain', String(domain), '--certificate-id', String(certificateId)],
+    ]),
+  ];
+}
+
+/** `successor` has the desired values of the gateway that replaces this one. */
+export function lostDomains({ fields }: Live, successor?: ValueObject): readonly Diagnostic[] {
+  const kept = namesIn(fields).filter((name) => namesIn(successor ?? {}).includes(name));
+  const lost = without(namesIn(fields), kept);
+  const ofLost = diagnostic('DOMAINS_LOST', `These domains stop being served: ${lost.join(', ')}.`, {
+    hint:
+      successor === undefined ? 'Remove their DNS records.' : 'To attach them to the new gateway, declare "domains".',
+  });
+  const ofKept = diagnostic(
+    'DOMAINS_LOST',
+    `These domains are down until their DNS records name the new gateway: ${kept.join(', ')}.`,
+    {
+      hint: 'The new gateway gets another result "domain". Update the records that no step declares.',
+    },
+  );
+  return [...(lost.length === 0 ? [] : [ofLost]), ...(kept.length === 0 ? [] : [ofKept])];
+}
+
+/** Yandex's manual says to wait until a certificate is issued. It does not say what happens otherwise. */
+export async function unissuedCertificates(
+  certificate: KindDefinition,
+  ...[target, live, list]: Parameters<NonNullable<KindTraits['obstacle']>>
+): Promise<Diagnostic | null> {
+  const added = without(objectsAt(displayObject(target.desired), 'domains'), objectsAt(live?.fields ?? {}, 'domains'));
+  if (added.length === 0) return null;
+  const requested = (target.peers ?? []).filter(
+    ({ address, action, desired }) =>
+      action.resourceType === certificate.kind && target.pending.has(address) && 'domains' in desired,
+  );
+  const waiting = (await list(certificate)).filter(
+    (one) => !['ISSUED', 'RENEWING'].includes(one.status) && added.some((item) => item['certificate_id'] === one.id),
+  );
+  const names = [...requested.map(({ desired }) => textAt(desired, 'name')), ...waiting.map(({ name }) => name)];
+  const detail = `The cloud may refuse to attach a domain whose certificate is not issued yet: ${shortList(names)}.`;
+  const hint = 'Apply the certificate and its DNS record first, and add the domain once the certificate is ISSUED.';
+  return names.length === 0 ? null : diagnostic('CONFLICT', detail, { severity: 'warning', hint });
+}

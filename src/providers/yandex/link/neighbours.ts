@@ -1,0 +1,162 @@
+// Checks a step against the declared values of other steps, so that no apply creates one and then fails on the other.
+import type { Diagnostic } from '../../../core/diagnostics.ts';
+import { groupBy } from '../../../core/graph.ts';
+import type { InputProblem } from '../../../core/steps/resource.ts';
+import { contains, overlaps } from '../../../core/values/cidr.ts';
+import {
+  displayObject,
+  isMap,
+  isUnknown,
+  listAt,
+  textAt,
+  type Value,
+  type ValueObject,
+} from '../../../core/values/value.ts';
+import { problem } from '../../kit/inputs.ts';
+import { stepDiagnostic } from '../../kit/linking.ts';
+import { ipv4Network } from '../inputs/formats.ts';
+import type { ResourceDraft } from './drafts.ts';
+
+/** The ensure step whose id this value is, as in `{{ steps.net.resource.id }}`. */
+export type StepFinder = (id: Value | undefined) => ResourceDraft | undefined;
+
+export function stepFinder(ensures: readonly ResourceDraft[]): StepFinder {
+  const byAddress = new Map(ensures.map((draft) => [draft.step.address, draft]));
+  return (id) => {
+    const [ref, ...more] = (id !== undefined && isUnknown(id) && id.parts) || [];
+    return typeof ref === 'object' && ref.path === 'resource.id' && more.length === 0
+      ? byAddress.get(ref.address)
+      : undefined;
+  };
+}
+
+/** A step that another one names, by its address or by its id. */
+interface Use {
+  readonly used: ResourceDraft;
+  /** The input that names it. */
+  readonly key: string;
+  /** The step's values, or the item of a list that names it. */
+  readonly holder: ValueObject;
+}
+
+function usesOf(draft: ResourceDraft, values: ValueObject, find: StepFinder): readonly Use[] {
+  const { dependencies, fields, peers } = draft.definition;
+  const use = (key: string, used: ResourceDraft | undefined, holder = values) => (used ? [{ used, key, holder }] : []);
+  const listed = ({ list, input, field }: NonNullable<typeof peers>) =>
+    listAt(draft.values, list)
+      .filter(isMap)
+      .flatMap((item) => use(list, draft.peers.get(textAt(item, input)) ?? find(item[field]), item));
+  return [
+    ...dependencies.flatMap(({ input, field }) => [
+      ...use(input, draft.needs.get(field)),
+      ...use(field, find(draft.values[field])),
+    ]),
+    ...fields
+      .filter(({ isListOf }) => isListOf !== undefined)
+      .flatMap(({ input: { key } }) => listAt(draft.values, key).flatMap((id) => use(key, find(id)))),
+    ...(peers ? listed(peers) : []),
+  ];
+}
+
+/** `values` are the step's own, or those with examples for the results that it waits for. */
+export function misfitsOf(draft: ResourceDraft, values: ValueObject, find: StepFinder): readonly InputProblem[] {
+  const uses = usesOf(draft, values, find);
+  const ofEach = uses.flatMap((use) => {
+    const detail =
+      otherZone(draft, use) ?? outsideOfSubnet(use) ?? draft.definition.misfitWith?.(use.used, use.holder) ?? null;
+    return detail === null ? [] : problem([use.key], detail);
+  });
+  return [...ofEach, ...misfitInParent(draft, values, uses), ...severalNetworks(draft, uses, find)];
+}
+
+function otherZone({ definition, values }: ResourceDraft, { used, holder }: Use): string | null {
+  const [own, other] = [textAt(holder, 'zone_id') || textAt(values, 'zone_id'), textAt(used.values, 'zone_id')];
+  if (own === '' || other === '' || own === other) return null;
+  return `The ${definition.noun} is in ${own}, but ${used.step.address} is in ${other}.`;
+}
+
+function outsideOfSubnet({ used, holder }: Use): string | null {
+  const [address, range] = [textAt(holder, 'ipv4_address'), textAt(used.values, 'ipv4_cidr')];
+  const [inner, outer] = [ipv4Network(`${address}/32`), ipv4Network(range)];
+  return inner && outer && !contains(outer, inner)
+    ? `${address} is not in ${range}, the range of ${used.step.address}.`
+    : null;
+}
+
+function misfitInParent({ definition: { child } }: ResourceDraft, values: ValueObject, uses: readonly Use[]) {
+  const [parent] = uses;
+  const detail = parent && child?.misfit?.(parent.used.values, values);
+  return detail ? [problem(['name'], detail)] : [];
+}
+
+/** A step's address, or a literal id. Only two of one sort can be told apart. */
+function networkOf({ needs, values }: ResourceDraft, find: StepFinder) {
+  const network = needs.get('network_id') ?? find(values['network_id']);
+  return { name: network?.step.address ?? textAt(values, 'network_id'), isStep: network !== undefined };
+}
+
+function severalNetworks(draft: ResourceDraft, uses: readonly Use[], find: StepFinder): readonly InputProblem[] {
+  if (!draft.definition.isInOneNetwork) return [];
+  const placed = [{ used: draft, key: '' }, ...uses]
+    .map(({ used, key }) => ({ key, address: used.step.address, ...networkOf(used, find) }))
+    .filter(({ name }) => name !== '');
+  return placed.flatMap((one) => {
+    const first = placed.find(({ isStep }) => isStep === one.isStep) ?? one;
+    const detail = `${first.address} is in the network ${first.name}, but ${one.address} is in ${one.name}.`;
+    return first.name === one.name ? [] : problem([one.key], detail);
+  });
+}
+
+export function checkNeighbours(
+  ensures: readonly ResourceDraft[],
+  desiredOf: (draft: ResourceDraft) => ValueObject,
+  find: StepFinder,
+): readonly Diagnostic[] {
+  const misfits = ensures.flatMap((draft) =>
+    misfitsOf(draft, draft.values, find).map((one) => stepDiagnostic(draft.step, one)),
+  );
+  const creates = ensures.filter(({ step }) => !step.dryRun && step.reconcile !== 'report');
+  return [...misfits, ...overlappingRanges(ensures, find), ...rivals(creates, desiredOf)];
+}
+
+const RANGE_KEYS = ['ipv4_cidr', 'cluster_ipv4_range', 'service_ipv4_range'];
+
+/** Sorted by first address, a range can only overlap the last accepted range of its network. */
+function overlappingRanges(ensures: readonly ResourceDraft[], find: StepFinder): readonly Diagnostic[] {
+  const ranges = ensures.flatMap((draft) =>
+    RANGE_KEYS.flatMap((key) => {
+      const text = textAt(draft.values, key);
+      const [cidr, network] = [ipv4Network(text), networkOf(draft, find).name];
+      return cidr === null || network === '' ? [] : [{ step: draft.step, key, text, cidr, network }];
+    }),
+  );
+  ranges.sort((a, b) => Number(a.cidr.first - b.cidr.first) || a.cidr.prefix - b.cidr.prefix);
+  const last = new Map<string, (typeof ranges)[number]>();
+  return ranges.flatMap((range) => {
+    const other = last.get(range.network);
+    // The cloud reserves a cluster's ranges by subnets, which an import declares too.
+    const isReservation =
+      other?.text === range.text && [other.key, range.key].filter((key) => key === 'ipv4_cidr').length === 1;
+    if (other === undefined || isReservation || !overlaps(other.cidr, range.cidr)) {
+      last.set(range.network, range);
+      return [];
+    }
+    const detail = `${range.text} overlaps ${other.text} of ${other.step.address}; both are in the network ${range.network}.`;
+    return stepDiagnostic(range.step, problem([range.key], detail));
+  });
+}
+
+/** Two steps that want what only one resource can have, such as a disk or a queue. */
+function rivals(creates: readonly ResourceDraft[], desiredOf: (draft: ResourceDraft) => ValueObject) {
+  const claims = creates.flatMap((draft) =>
+    (draft.definition.claims?.(displayObject(desiredOf(draft))) ?? []).map((what) => ({ draft, what })),
+  );
+  return [...groupBy(claims, ({ what }) => what).values()].flatMap(([first, ...others]) =>
+    others
+      .filter(({ draft }) => draft.owner.logicalId !== first?.draft.owner.logicalId)
+      .map(({ draft, what }) => {
+        const detail = `${first?.draft.step.address} and ${draft.step.address} both use ${what}, and only one ${draft.definition.noun} can.`;
+        return stepDiagnostic(draft.step, problem([], detail, 'INPUT_CONFLICT', 'Change one of them.'));
+      }),
+  );
+}

@@ -1,0 +1,197 @@
+// The domains of an API gateway, and the answers about gateways and triggers that no document settles.
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { expectExit } from '../../../support/e2e/cloud.ts';
+import { FOLDER, type YcCloud } from '../../../support/e2e/yandex.ts';
+import { drift, inConsole, planned } from '../documented/support.ts';
+import { EVENTS } from './events.ts';
+import {
+  applied,
+  census,
+  changes,
+  cloudWith,
+  declare,
+  destroy,
+  edited,
+  intercepted,
+  only,
+  openCloud,
+  type Steps,
+  settled,
+  specFor,
+  theOne,
+} from './support.ts';
+
+const GATEWAY = 'serverless api-gateway';
+const QUICK = { operationPolls: 0 };
+const SPEC = specFor('/', 'd4eexample');
+
+const certificate = (name: string) =>
+  ['certificatemanager.certificate', { name, domains: ['*.shop.example'] }] as const;
+const on = (host: string, step = 'tls') => ({ domain: `${host}.shop.example`, certificate_dependency: step });
+const withGateway = (input: object): Steps => ({
+  tls: certificate('tls'),
+  next: certificate('next'),
+  api: ['serverless.api_gateway', { name: 'api', spec: SPEC, ...input }],
+});
+
+const attached = (cloud: YcCloud) =>
+  (theOne(cloud, GATEWAY).row['attached_domains'] as { domain: string }[] | undefined)
+    ?.map(({ domain }) => domain)
+    .sort() ?? [];
+
+async function attachByHand(cloud: YcCloud, domain: string): Promise<void> {
+  const [certificateId = ''] = Object.keys(cloud.fake.state().services['certificate-manager certificate'] ?? {});
+  await cloud.yc(...`${GATEWAY} add-domain --name api --domain ${domain} --certificate-id ${certificateId}`.split(' '));
+}
+
+test('domains are attached, exchanged, given another certificate and detached', async () => {
+  const cloud = await openCloud(QUICK);
+  for (const domains of [[on('a'), on('b')], [on('b', 'next'), on('c'), on('d')], [], [on('a')]]) {
+    declare(cloud, withGateway({ domains }));
+    await settled(cloud);
+    expect(attached(cloud)).toEqual(domains.map(({ domain }) => domain));
+  }
+  expectExit(await destroy(cloud), 0);
+  expect(census(cloud)).toEqual({});
+});
+
+test('the plan warns of a certificate until it is issued', async () => {
+  const cloud = await openCloud(QUICK);
+  declare(cloud, withGateway({ domains: [on('a')] }));
+  expect(await planned(cloud, 'api')).toMatch(/^create\n.*not issued yet: tls/);
+  declare(cloud, withGateway({}));
+  await settled(cloud);
+  declare(cloud, withGateway({ domains: [on('a')] }));
+  expect(await planned(cloud, 'api')).toMatch(/^update\n.*not issued yet: tls/);
+  inConsole(cloud, 'certificate-manager certificate', ({ row }) => Object.assign(row, { status: 'ISSUED' }));
+  expect(await planned(cloud, 'api')).toBe('update');
+});
+
+test.each([
+  ['is not for a.b.shop.example', withGateway({ domains: [on('a.b')] })],
+  ['stands twice', withGateway({ domains: [on('a'), on('a', 'next')] })],
+  [
+    'both use the domain',
+    {
+      ...withGateway({ domains: [on('a')] }),
+      twin: ['serverless.api_gateway', { name: 'twin', spec: SPEC, domains: [on('a')] }],
+    } as const,
+  ],
+])('the plan says "%s"', async (says, steps) => {
+  const cloud = await openCloud();
+  declare(cloud, steps);
+  expect(await cloud.run(['plan', 'playbook.yaml'])).toMatchObject({ code: 3, stderr: expect.stringContaining(says) });
+});
+
+test('drift shows a domain that somebody has attached or detached', async () => {
+  const cloud = await cloudWith(withGateway({}), QUICK);
+  await attachByHand(cloud, 'hand.shop.example');
+  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('hand.shop.example') });
+  expect(await changes(cloud)).toEqual({});
+  declare(cloud, withGateway({ domains: [on('a')] }));
+  await settled(cloud);
+  inConsole(cloud, GATEWAY, ({ row }) => delete row['attached_domains']);
+  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('a.shop.example') });
+});
+
+test('a replacement names the domains that it loses, and attaches the declared ones again', async () => {
+  const cloud = await cloudWith(withGateway({ domains: [on('a')] }), QUICK);
+  await attachByHand(cloud, 'hand.shop.example');
+  const said = await planned(cloud, 'api', '--replace', 'api');
+  expect(said).toContain('DOMAINS_LOST: These domains stop being served: hand.shop.example.');
+  expect(said).toContain('name the new gateway: a.shop.example.');
+  await settled(cloud, '--replace', 'api');
+  expect(attached(cloud)).toEqual(['a.shop.example']);
+});
+
+test('an import declares the domains', async () => {
+  const cloud = await cloudWith(withGateway({ domains: [on('a')] }), QUICK);
+  const { stdout } = await cloud.run(
+    `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+  );
+  expect(stdout).toMatch(/domain: a.shop.example[\s,]+certificate_dependency: tls/);
+});
+
+test.each<[string, (text: string) => string]>([
+  ['YAML', (text) => stringify(JSON.parse(text))],
+  ['a JSON string', (text) => JSON.stringify(text)],
+  ['a member in camel case', (text) => JSON.stringify({ openapiSpec: text })],
+  ['a member of YAML', (text) => stringify({ openapi_spec: text })],
+])('get-spec may print the specification as %s', async (_, print) => {
+  const cloud = intercepted(await openCloud(QUICK), (run) => async (argv, ...rest) => {
+    const result = await run(argv, ...rest);
+    if (!argv.includes('get-spec')) return result;
+    return Object.create(result, { stdout: { value: print(JSON.parse(result.stdout).openapi_spec) } });
+  });
+  declare(cloud, only(withGateway({}), 'api'));
+  await settled(cloud);
+});
+
+test('an update keeps the settings of a gateway, even if yc resets those without a flag', async () => {
+  const settings = { variables: { STAGE: 'prod' }, network_dependency: 'net', log_options: { min_level: 'WARN' } };
+  const steps: Steps = { net: ['vpc.network', { name: 'net' }], ...only(withGateway(settings), 'api') };
+  const cloud = await cloudWith(edited(steps, { api: { execution_timeout_seconds: 60 } }), {
+    ...QUICK,
+    services: { gatewayUpdateResets: true },
+  });
+  declare(cloud, edited(steps, { api: { spec: specFor('/new', 'd4eexample'), labels: { team: 'web' } } }));
+  await settled(cloud);
+  expect(theOne(cloud, GATEWAY).row).toMatchObject({ execution_timeout: '60s' });
+});
+
+test.each([
+  { rule: {} },
+  { rule: undefined },
+  { rule: { telegram: {} } },
+  { rule: { timer: {} } },
+  { rule: undefined, source: { timer: {} }, action: [{}] },
+])('a trigger of "trigger v2" that is listed as %j is in nobody\'s way', async (shown) => {
+  const steps = only(EVENTS, 'net', 'logs', 'account', 'function', 'nightly');
+  const cloud = await cloudWith(steps, QUICK);
+  cloud.fake.change(({ services }) => {
+    const row = { id: 'a1sother', folder_id: FOLDER, name: 'other', ...shown };
+    Object.assign(services['serverless trigger'] ?? {}, { a1sother: { id: row.id, folderId: FOLDER, row, parts: {} } });
+  });
+  expect(await changes(cloud)).toEqual({});
+  const imported = await cloud.run(
+    `import --provider yandex --folder ${FOLDER} --credential sandbox --kind all`.split(' '),
+  );
+  expect(imported).toMatchObject({ code: 0, stdout: expect.stringContaining('a1sother') });
+});
+
+test('drift reports a trigger that somebody has pointed at another tag', async () => {
+  const steps = edited(only(EVENTS, 'net', 'logs', 'account', 'function', 'nightly'), {
+    nightly: { function_tag: undefined },
+  });
+  const cloud = await cloudWith(steps, QUICK);
+  await cloud.yc(...'serverless trigger update timer --name nightly --new-invoke-function-tag debug'.split(' '));
+  expect(await drift(cloud)).toMatchObject({ code: 2, stdout: expect.stringContaining('debug') });
+});
+
+test('log options that leave a step go back to their default', async () => {
+  const steps = only(EVENTS, 'net', 'logs', 'account', 'function', 'container', 'api');
+  const all = (log_options?: object) =>
+    edited(steps, { function: { log_options }, container: { log_options }, api: { log_options } });
+  const cloud = await cloudWith(all({ disabled: true }), QUICK);
+  declare(cloud, all());
+  expect(await changes(cloud)).toMatchObject({ function: 'update', container: 'update', api: 'update' });
+  await settled(cloud);
+  expect(await planned(cloud, 'function')).toBe('none');
+  const newest = () => theOne(cloud, 'serverless function').parts['deployments']?.at(-1) ?? {};
+  expect(newest()['log_options']).toEqual({ folder_id: FOLDER });
+});
+
+test('a step that never had log options keeps the live ones when it deploys', async () => {
+  const steps = edited(only(EVENTS, 'net', 'logs', 'account', 'function'), { function: { log_options: undefined } });
+  const cloud = await cloudWith(steps, QUICK);
+  inConsole(cloud, 'serverless function', ({ parts }) =>
+    Object.assign(parts['deployments']?.[0] ?? {}, { log_options: { min_level: 'ERROR' } }),
+  );
+  declare(cloud, edited(steps, { function: { memory_mib: 512 } }));
+  await applied(cloud);
+  expect(theOne(cloud, 'serverless function').parts['deployments']).toMatchObject([
+    {},
+    { log_options: { min_level: 'ERROR' } },
+  ]);
+});
