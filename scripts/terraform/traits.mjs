@@ -22,11 +22,14 @@ const canBeZero = (one) => (one.required || one.optional) && ['bool', 'number'].
 /** Each gives `true`, or the trait's value as a word. */
 const TRAITS = {
   computed: ({ computed, optional, key }) => computed && !optional && !COMMON.test(key),
+  mayBeComputed: ({ computed, optional, key, path }) =>
+    computed && optional && !COMMON.test(key) && !['project', 'deletion_policy'].includes(path.join()),
   sensitive: ({ sensitive }) => sensitive,
   meantWhenZero: (one) => canBeZero(one) && isMeantWhenZero(one),
   sentWhenZero: (one) => canBeZero(one) && !isMeantWhenZero(one) && isSentWhenZero(one),
   field: (one) => (one.required || one.optional) && isRenamed(one) && one.field,
   mapKey: ({ mapKey }) => mapKey,
+  preset: ({ usual, key }) => key !== 'deletion_policy' && /^[\w./-]+$/.test(usual || '') && String(usual),
   usual: (one) => one.optional && one.key !== 'deletion_policy' && usualOf(one),
 };
 

@@ -27,12 +27,14 @@ export async function translate(document: object) {
   const ended = await run(Buffer.isBuffer(document) ? document : JSON.stringify(document), '--format', 'json');
   expectExit(ended, 0);
   expect(ended.stdout + ended.stderr).not.toContain('canary');
-  const result: { playbook: string; left_out: LeftOut[]; removed: string } = JSON.parse(ended.stdout);
+  const result: { playbook: string; left_out: LeftOut[]; removed: string; partial?: { address: string }[] } =
+    JSON.parse(ended.stdout);
   const playbook: { workflow: WrittenStep[] } = parse(result.playbook);
   return {
     playbook,
     text: result.playbook,
     held: playbook.workflow.filter((step) => step.dry_run).map(({ step }) => step),
+    partial: (result.partial ?? []).map(({ address }) => address),
     removed: result.removed.match(/(?<=from = ).*/g) ?? [],
     inputs: Object.fromEntries(playbook.workflow.map(({ step, input }) => [step, input])),
     leftOut: Object.fromEntries(result.left_out.map(({ why, what }) => [why, what])),

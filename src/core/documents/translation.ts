@@ -24,6 +24,8 @@ export interface TranslationStep extends Pick<StepDraft, 'key' | 'names' | 'sect
    * The values of the Terraform configuration that the step lacks or only guesses. If there are any, the step is held.
    */
   readonly losses: readonly string[];
+  /** The notes that name values which the step does without. It is not held for them, but its resource is not whole. */
+  readonly lacks?: readonly string[];
 }
 
 export interface TerraformResource {

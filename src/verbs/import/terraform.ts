@@ -34,12 +34,19 @@ export interface TerraformImport {
 export interface TerraformResult extends ImportResult {
   /** Counts Terraform's instances. */
   readonly resources: Readonly<Record<Standing, number>>;
-  readonly held: readonly { readonly address: string; readonly why: readonly string[] }[];
+  readonly held: readonly Explained[];
+  readonly partial: readonly Explained[];
   /** Terraform's `removed` blocks. */
   readonly removed: string;
 }
 
-type Standing = 'whole' | 'held' | 'left_out';
+interface Explained {
+  readonly address: string;
+  readonly why: readonly string[];
+}
+
+/** A partial resource's steps act, but do without a value that their comments name. */
+type Standing = 'whole' | 'partial' | 'held' | 'left_out';
 type Combined = Translation & { readonly provider: string };
 
 /** Writes the playbook of a Terraform state or plan. Steps that fail the checks of `infra plan` are listed instead. */
@@ -47,7 +54,11 @@ export async function importTerraform(request: TerraformImport): Promise<Terrafo
   const { translation, order } = await acceptedTranslation(request);
   const { provider, steps, resources, leftOut } = translation;
   const holds = holdsOf(translation, order.needs, request.valuesFrom === 'cloud');
-  const removed = removedBlocks(resources, holds);
+  const partial = new Map(
+    steps.filter(({ key, lacks }) => lacks?.length && !holds.has(key)).map((one) => [one.key, one]),
+  );
+  const standing = (resource: TerraformResource) => standingOf(resource, holds, partial);
+  const removed = removedBlocks(resources, standing);
   const textWith = (loops: Layout['loops']) =>
     playbookText(
       request,
@@ -59,7 +70,7 @@ export async function importTerraform(request: TerraformImport): Promise<Terrafo
   const looped = textWith(loops);
   // Instances may depend on each other in a way that their loops can't.
   const text = loops.size === 0 || 'steps' in (await check(looped, request.catalogues)) ? looped : textWith(new Map());
-  const count = (standing: Standing) => resources.filter((one) => standingOf(one, holds) === standing).length;
+  const count = (wanted: Standing) => resources.filter((one) => standing(one) === wanted).length;
   return {
     provider,
     scope: request.path,
@@ -67,10 +78,11 @@ export async function importTerraform(request: TerraformImport): Promise<Terrafo
     steps: steps.length,
     leftOut,
     warnings: [],
-    resources: { whole: count('whole'), held: count('held'), left_out: count('left_out') },
+    resources: { whole: count('whole'), partial: count('partial'), held: count('held'), left_out: count('left_out') },
     held: steps
       .filter(({ key }) => holds.has(key))
       .map(({ key, origin }) => ({ address: origin, why: holds.get(key) ?? [] })),
+    partial: [...partial.values()].map(({ origin, lacks = [] }) => ({ address: origin, why: lacks })),
     removed,
   };
 }
@@ -131,21 +143,27 @@ async function check(text: string, catalogues: Catalogues): Promise<Prepared | r
   }
 }
 
-function standingOf({ steps }: TerraformResource, holds: Edges): Standing {
+function standingOf({ steps }: TerraformResource, holds: Edges, partial: ReadonlyMap<string, unknown>): Standing {
   if (steps === null) return 'left_out';
-  return steps.some((key) => holds.has(key)) ? 'held' : 'whole';
+  if (steps.some((key) => holds.has(key))) return 'held';
+  return steps.some((key) => partial.has(key)) ? 'partial' : 'whole';
 }
 
-/** A `removed` block takes no instance key, so one instance that is not whole keeps the others in Terraform too. */
-function removedBlocks(resources: readonly TerraformResource[], holds: Edges): string {
+/** A `removed` block takes no instance key, so one instance that is held or left out keeps the others in Terraform too. */
+function removedBlocks(
+  resources: readonly TerraformResource[],
+  standing: (one: TerraformResource) => Standing,
+): string {
   return [...groupBy(resources, ({ block }) => block)]
-    .filter(([, instances]) => instances.every((one) => standingOf(one, holds) === 'whole'))
+    .filter(([, instances]) => instances.every((one) => ['whole', 'partial'].includes(standing(one))))
     .map(([block]) => `removed {\n  from = ${block}\n  lifecycle { destroy = false }\n}\n`)
     .join('');
 }
 
 const HELD =
   'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
+const PARTIAL =
+  "Some steps lack a value that their comment names. Copy it from Terraform's state before Terraform lets go.";
 const LET_GO = advice`After ${infra('adopt')}, replace these resources in Terraform with the blocks below, and run terraform apply.`;
 
 function playbookText(
@@ -161,6 +179,7 @@ function playbookText(
     completeCommands(advice`  ${infra('plan', THIS_FILE)}`),
     completeCommands(advice`  ${infra('adopt', THIS_FILE)}, and again with --confirm <digest>`),
     ...(layout.holds.size === 0 ? [] : ['', HELD]),
+    ...(layout.steps.some(({ lacks }) => lacks?.length) ? ['', PARTIAL] : []),
     ...(remarks.length === 0 ? [] : ['', ...remarks]),
     ...leftOut.flatMap((one) => leftOutLines(one)),
   ];

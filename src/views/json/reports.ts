@@ -18,6 +18,7 @@ import {
   type UncoveredGrant,
 } from '../../core/documents/reports.ts';
 import type { Authored, SearchCoverage, UnmanagedEntry } from '../../core/documents/watching.ts';
+import { omit } from '../../core/values/value.ts';
 import type { Forgotten } from '../model/verbs/forget.ts';
 import type { ImportReport } from '../model/verbs/import.ts';
 import type { CopiedLog, VerifyReport } from '../model/verbs/log.ts';
@@ -215,9 +216,11 @@ export function importDocument(report: ImportReport): object {
 
 function originKeys({ terraform, notSearched = [] }: ImportReport): object {
   if (terraform === undefined) return searchedKeys({ notSearched });
-  const { resources, held, removed, plan } = terraform;
-  if (plan === null) return { resources, held, removed };
+  const { resources, held, partial, removed, plan } = terraform;
+  const standings =
+    partial.length === 0 ? { resources: omit(resources, ['partial']), held } : { resources, held, partial };
+  if (plan === null) return { ...standings, removed };
   const { steps, differing, gaps } = plan;
   const counts = { steps, as_declared: steps - differing.length, differing };
-  return { resources, held, removed, plan: counts, ...notChecked(gaps) };
+  return { ...standings, removed, plan: counts, ...notChecked(gaps) };
 }

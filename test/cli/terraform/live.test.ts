@@ -73,7 +73,7 @@ function factsOf({ state: { resources, policies, projects, folders } }: Cloud): 
 
 describe.each([
   ['landing-zone', 105, 0],
-  ['web-service', 39, 1],
+  ['web-service', 38, 1],
 ])('%s, as the real Terraform made it', (name, whole, secrets) => {
   const state = fixture(`${name}/terraform.tfstate`);
   const standing = () => {
@@ -86,7 +86,7 @@ describe.each([
     const cloud = await standing();
     const { plan, resources, steps, not_checked: gaps } = await importLive(cloud, String(state));
     expect(plan).toEqual({ steps, as_declared: steps, differing: [] });
-    expect(resources).toEqual({ whole, held: 0, left_out: secrets });
+    expect(resources).toEqual({ whole, ...(secrets > 0 && { partial: 1 }), held: 0, left_out: secrets });
     expect(gaps).toMatchObject(secrets === 0 ? [] : [{ reason: 'not_imported', count: secrets }]);
     await confirm(cloud, 'adopt', 'adopt');
     expect(await changesIn(cloud)).toEqual([]);
@@ -182,6 +182,65 @@ test('an id is enough, and the values are the declared ones', async () => {
   );
   expect(playbook).not.toMatch(/fingerprint|locationId|startupProbe|launchStage|md5Hash|status/);
   expect(plan.differing).toEqual([]);
+});
+
+test('values that no read returns come from the state, and others that Google lacks are named', async () => {
+  const [cache, topic] = [`${P}/locations/europe-west1/clusters/cache`, `${P}/topics/t`];
+  const redis = `${P}/locations/europe-west1/instances/old`;
+  const network = `${P}/global/networks/main`;
+  const cloud = await cloudWith({
+    'compute.networks': { name: network },
+    'redis.clusters': { name: cache, shardCount: 3, pscConfigs: [{ network }] },
+    'redis.instances': { name: redis, tier: 'BASIC', memorySizeGb: 1, locationId: 'europe-west1-c' },
+    'pubsub.topics': { name: topic },
+  });
+  const { playbook, plan, resources, partial } = await importLive(
+    cloud,
+    stateOf(
+      resource('redis_cluster.cache', { id: cache, shard_count: 5, psc_configs: [{ network }] }),
+      resource('redis_instance.old', { id: redis, location_id: 'europe-west1-c' }),
+      resource('pubsub_topic.t', { id: topic, labels: { removed: 'since' }, message_retention_duration: '600s' }),
+    ),
+  );
+  expect(parse(playbook).workflow).toMatchObject([
+    { input: { shardCount: 3, pscConfigs: [{ network }] } },
+    { input: { locationId: 'europe-west1-c' }, create_only: ['locationId'] },
+    { input: { name: topic } },
+  ]);
+  expect([resources, plan.differing]).toEqual([{ whole: 2, partial: 1, held: 0, left_out: 0 }, []]);
+  expect(partial).toEqual([
+    { address: 'google_pubsub_topic.t', why: [expect.stringContaining('messageRetentionDuration')] },
+  ]);
+});
+
+test("a bucket's notification and reader come over, and an object without its content is held", async () => {
+  const [bucket, topic] = ['acme-site', `${P}/topics/t`];
+  const cloud = await cloudWith({
+    'storage.buckets': { name: `b/${bucket}`, project, location: 'EU' },
+    'pubsub.topics': { name: topic },
+    'storage.buckets.notificationConfigs': { parent: `b/${bucket}`, topic, payload_format: 'NONE' },
+    'storage.buckets.acl': { name: `b/${bucket}/acl/allUsers`, role: 'READER' },
+    'storage.buckets.objects': { bucket, name: 'code.zip', content: 'zip' },
+  });
+  const notification = Object.keys(cloud.state.resources).find((key) => key.includes('notificationConfigs'));
+  const {
+    playbook,
+    held,
+    left_out: leftOut,
+  } = await importLive(
+    cloud,
+    stateOf(
+      resource('storage_notification.n', { id: notification?.replace(/.*\/b\//, ''), bucket, topic }),
+      resource('storage_bucket_access_control.all', { id: `${bucket}/allUsers`, bucket, entity: 'allUsers' }),
+      resource('storage_bucket_object.code', { bucket, name: 'code.zip', source: 'code.zip' }),
+    ),
+  );
+  expect(parse(playbook).workflow.map(({ step }: { step: string }) => step)).toEqual(['n', 'all', 'code']);
+  expect([held, leftOut]).toMatchObject([[{ address: 'google_storage_bucket_object.code' }], [{ why: WHY.noContent }]]);
+
+  cloud.writeText('playbook.yaml', playbook.replace(/ *dry_run: true\n/, '').replace('o/code.zip', 'o/other.zip'));
+  const code = (await cloud.plan()).plan.steps.find(({ address }) => address === 'code');
+  expect(code).toMatchObject({ change: 'blocked', diagnostics: [{ code: 'MISSING_KEY' }] });
 });
 
 test("a dataset's grant and a NAT in the provider's region come over", async () => {

@@ -156,13 +156,13 @@ test('other types are translated only where the API tables have them', async () 
   const { inputs, leftOut } = await translate(
     state(
       resource('cloud_tasks_queue.mail', { id: name, location: 'europe-west1', retry_config: [{ max_attempts: 5 }] }),
-      resource('compute_instance.vm', { project, zone: 'europe-west1-b', name: 'vm', boot_disk: [{ source: 'd' }] }),
+      resource('cloud_run_service.web', { project, location: 'europe-west1', name: 'web' }),
       resource('compute_network_peering_routes_config.x', { id: `projects/${project}/global/networks/n` }),
     ),
   );
   expect(inputs['mail']).toEqual({ name, retryConfig: { maxAttempts: 5 } });
   expect(leftOut[WHY.noKind]).toHaveLength(1);
-  expect(leftOut[WHY.needsLive]).toEqual(['google_compute_instance.vm']);
+  expect(leftOut[WHY.needsLive]).toEqual(['google_cloud_run_service.web']);
 });
 
 test('a lifecycle rule keeps an age of 0 that is its only condition', async () => {

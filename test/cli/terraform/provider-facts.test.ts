@@ -166,7 +166,7 @@ test.each([
 });
 
 test.each([
-  ['storage_bucket', { name: 'files', enable_object_retention: true }],
+  ['storage_bucket', { name: 'files', enable_novelty: true }],
   ['monitoring_dashboard', { id: `${P}/dashboards/x`, dashboard_json: '{ not JSON' }],
 ])('%s is not whole where its field is unknown or its text is no JSON', async (type, values) => {
   const { removed } = await translate(state(resource(`${type}.x`, { project, name: 'x', ...values })));

@@ -10,16 +10,14 @@ const SERVICE = { project, service: 'run.googleapis.com' };
 const SQL = { ...NAMED, region: 'europe-west1' };
 
 async function imported(type: string, values: object) {
-  const { playbook, held, leftOut, text } = await translate(state(resource(`${type}.one`, values)));
-  return { step: playbook.workflow.find(({ step }) => step === 'one'), held, leftOut, text };
+  const { playbook, held, partial, leftOut, text } = await translate(state(resource(`${type}.one`, values)));
+  return { step: playbook.workflow.find(({ step }) => step === 'one'), held, partial, leftOut, text };
 }
 
 test.each([
   ['project', PROJECT, 'auto_create_network', false],
   ['compute_network', NAMED, 'delete_default_routes_on_create', true],
   ['logging_project_sink', SINK, 'unique_writer_identity', false],
-  ['storage_bucket', BUCKET, 'force_destroy', true],
-  ['project_service', SERVICE, 'disable_dependent_services', true],
 ])('holds a %s with a switch that has no counterpart, and not at its default', async (type, values, key, value) => {
   const { held, leftOut } = await imported(type, { ...values, [key]: value });
   expect(held).toEqual(['one']);
@@ -28,6 +26,18 @@ test.each([
 });
 
 test.each([
+  ['storage_bucket', BUCKET, 'force_destroy'],
+  ['project_service', SERVICE, 'disable_dependent_services'],
+])('a %s that Terraform would delete with more force is partial, and not held', async (type, values, key) => {
+  const { held, partial, text } = await imported(type, { ...values, [key]: true });
+  expect([held, partial]).toEqual([[], [`google_${type}.one`]]);
+  expect(text).toContain(`# Left as it is: Terraform's ${key} = true`);
+  expect((await imported(type, { ...values, [key]: false })).partial).toEqual([]);
+});
+
+test.each([
+  ['vertex_ai_featurestore', { ...SQL, force_destroy: true }, { options: { force: true } }],
+  ['storage_bucket', { ...BUCKET, enable_object_retention: true }, { options: { enableObjectRetention: true } }],
   ['project_service', { ...SERVICE, disable_on_destroy: false }, { protect: true }],
   ['sql_database_instance', { ...SQL, deletion_protection: false }, { protect: false }],
   [

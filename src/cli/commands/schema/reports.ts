@@ -153,8 +153,9 @@ const REPORTS: Record<string, Shape> = {
     steps: count,
     left_out: listOf({ why: text, what: json }),
     not_searched: z.optional(texts),
-    resources: z.optional(z.looseObject({ whole: count, held: count, left_out: count })),
+    resources: z.optional(z.looseObject({ whole: count, partial: z.optional(count), held: count, left_out: count })),
     held: z.optional(listOf({ address: text, why: z.array(text) })),
+    partial: z.optional(listOf({ address: text, why: z.array(text) })),
     removed: z.optional(text),
     not_checked: z.optional(notChecked),
     plan: z.optional(

@@ -43,7 +43,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
   const sources: TerraformSource[] = [];
   for (const provider of catalogues.keys()) sources.push(await sourceOf(call, workspace, provider, request));
   const stored = document.isPlan ? 'plan' : 'state';
-  const { resources, held, removed, ...result } = await importTerraform({
+  const { resources, held, partial, removed, ...result } = await importTerraform({
     path,
     valuesFrom: flags.live ? 'cloud' : stored,
     sources,
@@ -51,7 +51,7 @@ export async function fromTerraform(call: Call, file: string): Promise<ImportRep
     stack,
     completeCommands: flags.emulator ? (line) => completeCommands(call, line) : undefined,
   });
-  const origin = { path, resources, held, removed };
+  const origin = { path, resources, held, partial, removed };
   if (!flags.live) return { ...result, terraform: { ...origin, plan: null } };
   const { steps, gaps: ofPlan = [] } = await planOf(call, workspace, result.text);
   const gaps = [...ofPlan, ...gapsOf({ not_imported: resources.left_out })];

@@ -16,6 +16,7 @@ export const WHY = {
   refused: 'steps that infra plan would refuse',
   invalid: 'values that infra would refuse',
   noField: 'attributes that have no counterpart',
+  noContent: 'objects whose content neither the state nor a variable has',
   noSwitch: "Terraform's own switches that have no counterpart",
   zero: 'zeros and false that may or may not be configured; a plan or --live tells',
   short: 'short names that only Google can resolve',
@@ -61,6 +62,8 @@ export interface TranslatedStep {
   readonly tool?: JsonObject;
   readonly createOnly?: readonly string[];
   readonly notes?: readonly string[];
+  /** Sentences that name the values which the step does without. They don't hold it, but its resource is not whole. */
+  readonly lacks?: readonly string[];
 }
 
 /** Attributes that Terraform or Google computes. */
@@ -94,6 +97,8 @@ export function isSensitive(value: Attribute | undefined): boolean {
 export class Attributes {
   readonly values: Block;
   readonly omissions: { readonly why: string; readonly detail: string }[] = [];
+  /** The paths of attributes whose fields Google alone sets. */
+  readonly reported = new Set<string>();
   readonly #used = new Set<string>();
 
   readonly #expressions: Json;
@@ -107,6 +112,11 @@ export class Attributes {
   /** A plan's values are all configured, until the resource exists. */
   get isStored(): boolean {
     return this.has('id') || this.#expressions === null;
+  }
+
+  /** The same resource with other values, of which none is used yet. */
+  with(values: Block): Attributes {
+    return new Attributes(values, this.#expressions);
   }
 
   get hasConfiguration(): boolean {
@@ -184,11 +194,14 @@ export class Attributes {
       if (!isComputed(key)) this.omitUnmatched(key, isZero(value) && isMeantZero(key) ? String(value) : value);
   }
 
-  takeRest(): Block {
-    const keys = Object.keys(this.values).filter(
+  get unused(): string[] {
+    return Object.keys(this.values).filter(
       (key) => !this.#used.has(key) && !COMPUTED.test(key) && switchRole(key) === null,
     );
-    return Object.fromEntries(keys.map((key) => [key, this.take(key)]));
+  }
+
+  takeRest(): Block {
+    return Object.fromEntries(this.unused.map((key) => [key, this.take(key)]));
   }
 }
 
@@ -213,6 +226,17 @@ export function itemsOf(value: Attribute | undefined): readonly Attribute[] {
 
 export function blocksOf(value: Attribute | undefined): readonly Block[] {
   return itemsOf(value).filter(isBlock);
+}
+
+/** The only block of an attribute. A block without attributes may be stored as null. Undefined if there is none. */
+export function blockOf(value: Attribute | undefined): Block | undefined {
+  const [first] = itemsOf(value);
+  return first === null ? {} : blocksOf(first)[0];
+}
+
+/** Rewrites each block, and keeps a withheld one. */
+export function mapBlocks(value: Attribute | undefined, change: (block: Block) => Block): readonly Attribute[] {
+  return itemsOf(value).map((item) => (item === null || isBlock(item) ? change(item ?? {}) : item));
 }
 
 /** Throws Untranslatable if any part of the value is withheld. */

@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, mapMembers } from '../../../core/values/value.ts';
 import type { Instance } from '../../kit/terraform/document.ts';
 import type { Reads } from '../reads/reads.ts';
-import type { Attributes, Block, TranslatedStep } from './terraform-attributes.ts';
+import { type Attribute, type Attributes, type Block, mapBlocks, type TranslatedStep } from './terraform-attributes.ts';
 
 /** The exceptions of a Terraform type to the general rules in `terraform/locate.ts` and `terraform/fields.ts`. */
 export interface TypeRule {
@@ -12,7 +12,11 @@ export interface TypeRule {
   readonly options?: Readonly<Record<string, string>>;
   /** The API's field for `attribute` or `block.attribute` at any depth, where traits.json lacks it. A dotted path starts at the attribute's own block. */
   readonly rename?: Readonly<Record<string, string>>;
+  /** The query parameter for an attribute, where their names differ. */
+  readonly optionFor?: Readonly<Record<string, string>>;
   readonly computed?: readonly string[];
+  /** The dotted paths of attributes that `reshape` may drop, because others repeat or override them. */
+  readonly implied?: readonly string[];
   /** Rewrites blocks by their attribute's name; '' is the resource itself. */
   readonly reshape?: Readonly<Record<string, (block: Block, resource: Block) => Block>>;
   /** The attribute that holds the API's whole body as JSON. */
@@ -20,12 +24,9 @@ export interface TypeRule {
   /** Attributes that are inputs of the action, and no fields of the API. */
   readonly ownInputs?: readonly string[];
   /** The lists that resources of other types add elements to. */
-  readonly addedTo?: {
-    readonly by: RegExp;
-    readonly paths: readonly string[];
-    /** Takes the elements of those resources out of the step's input. */
-    readonly without?: (input: JsonObject, instances: readonly Instance[]) => JsonObject;
-  };
+  readonly addedTo?: { readonly by: RegExp; readonly paths: readonly string[] };
+  /** Takes the values out of the step's input that other resources of the state, or Google, have put there. */
+  readonly ownInput?: (input: JsonObject, instances: readonly Instance[], own: Instance) => JsonObject;
   /** Its attributes differ too much from the API's fields. */
   readonly needsLive?: true;
   /** What `infra explain` can't derive from the other rules. */
@@ -52,6 +53,7 @@ export interface WrittenType {
   readonly steps: (attributes: Attributes) => TranslatedStep[];
   /** It is nothing but its secret, so it can't come over without that. */
   readonly needsSecret?: true;
+  readonly implied?: TypeRule['implied'];
   readonly isAccount?: TypeRule['isAccount'];
   /** It is a level of the hierarchy. */
   readonly container?: 'folder' | 'project';
@@ -88,6 +90,8 @@ export interface TerraformRules {
   readonly types?: Readonly<Record<string, TypeRule>>;
   /** For `infra explain`: what to do in place of a type or data source that has no action. */
   readonly instead?: Readonly<Record<string, string>>;
+  /** By a type without an action: the type whose fields show it, where the two types' names don't say so. */
+  readonly parts?: Readonly<Record<string, { readonly holder: string; readonly fields: readonly string[] }>>;
   readonly writtenTypes?: Readonly<Record<string, WrittenType>>;
   /**
    * The collection, within the resource's project, of a name that Terraform lets people shorten. The patterns match
@@ -160,8 +164,13 @@ export function inEachContainer(
   return Object.assign({}, ...Object.entries(CONTAINERS).map(([word, parent]) => typesIn(word, parent)));
 }
 
-export function withoutUsual(key: string, usual: string): (block: Block) => Block {
+export function withoutUsual(key: string, usual: string | boolean): (block: Block) => Block {
   return (block) => (block[key] === usual ? { ...block, [key]: null } : block);
+}
+
+/** Blocks that become the entries of a map, each under the value of its attribute `key`. */
+export function keyedBy(key: string, blocks: Attribute | undefined): Attribute {
+  return mapBlocks(blocks, ({ [key]: id = null, ...block }) => ({ ...block, id }));
 }
 
 interface PlainType {

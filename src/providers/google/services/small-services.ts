@@ -89,7 +89,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
       'catalogs.databases.tables': { deletion: { holdsData: true } },
     },
   },
-  bigqueryconnection: { product: 'BigQuery', preflight: { permissionPrefix: 'bigquery', isOn: 'in new projects' } },
+  bigqueryconnection: {
+    product: 'BigQuery',
+    preflight: { permissionPrefix: 'bigquery', isOn: 'in new projects' },
+    terraform: { types: { bigquery_connection: { kind: 'bigqueryconnection.connections' } } },
+  },
   bigquerydatapolicy: {
     product: 'BigQuery',
     kinds: { dataPolicies: { dangers: { grantees: allowsEach() } } },
@@ -417,6 +421,12 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   servicedirectory: {
     product: 'Service Directory',
     wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['namespaces'] },
+    terraform: {
+      types: {
+        service_directory_service: { rename: { metadata: 'annotations' } },
+        service_directory_endpoint: { rename: { metadata: 'annotations' } },
+      },
+    },
   },
   sourcerepo: {
     product: 'Cloud Source',

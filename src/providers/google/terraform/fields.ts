@@ -17,13 +17,15 @@ import {
   Withheld,
 } from '../definition/terraform-attributes.ts';
 import { Validator } from '../generic/input/validate.ts';
+import type { Collection } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
+import { isReported } from '../generic/model/reported.ts';
 import { keepsFalse } from '../inventory/generic-steps.ts';
 import { singular } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
-import { folded, type Located, locate } from './locate.ts';
+import { folded, type Located, locate, repeatsName } from './locate.ts';
 import { respelled } from './spellings.ts';
-import { hasTrait, traitAt } from './traits.ts';
+import { hasTrait, isPreset, traitAt } from './traits.ts';
 import { RESTRICTING, TYPES, terraformRulesOf } from './types.ts';
 import { declaredOfState } from './unasked.ts';
 
@@ -46,12 +48,26 @@ const SAME_AS_NO_VALUE = /\.enableNestedVirtualization=false$/;
 
 /** Translates a resource of any kind of the API tables. Throws Untranslatable. */
 export function genericStep(type: string, attributes: Attributes): TranslatedStep {
-  const rule = TYPES.get(type) ?? {};
-  if (rule.needsLive) throw new Untranslatable(WHY.needsLive, '');
+  if (TYPES.get(type)?.needsLive) throw new Untranslatable(WHY.needsLive, '');
   const located = locate(type, attributes);
+  const step = stepAt(located, type, attributes);
+  for (const { why, detail } of attributes.omissions) {
+    const [key = ''] = detail.split(/[.:]/);
+    const isKey =
+      located.api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
+      (!('name' in located.input) && key === 'display_name');
+    if (why !== WHY.inferred && (isKey || isRestricting(key)))
+      throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
+  }
+  return step;
+}
+
+/** As much of the attributes as converts. Throws Untranslatable. */
+export function stepAt(located: Located, type: string, attributes: Attributes): TranslatedStep {
+  const rule = TYPES.get(type) ?? {};
   const { api, collection, input } = located;
-  const tool = rule.options ? { options: mapMembers(rule.options, (template) => attributes.fill(template)) } : {};
   attributes.ignore('name', 'project', ...(rule.computed ?? []));
+  const options = optionsOf(type, attributes, collection);
   const own = (rule.ownInputs ?? [])
     .filter((key) => attributes.has(key))
     .map((key) => [key, attributes.secretText(key)]);
@@ -59,15 +75,33 @@ export function genericStep(type: string, attributes: Attributes): TranslatedSte
   const { fields, createOnly } = attributes.isStored
     ? declaredOfState(all, collection)
     : { fields: all, createOnly: [] };
-  for (const { why, detail } of attributes.omissions) {
-    const [key = ''] = detail.split(/[.:]/);
-    const isKey =
-      api.rules.naming.foundBy?.some((field) => folded(field) === folded(key)) ??
-      (!('name' in input) && key === 'display_name');
-    if (why !== WHY.inferred && (isKey || isRestricting(key)))
-      throw new Untranslatable(WHY.incomplete, `${detail} (${why})`);
-  }
-  return { action: `${api.name}.ensure`, input: { ...input, ...fields, ...Object.fromEntries(own) }, tool, createOnly };
+  return {
+    action: `${api.name}.ensure`,
+    input: { ...input, ...fields, ...Object.fromEntries(own) },
+    tool: isEmpty(options) ? {} : { options },
+    createOnly,
+  };
+}
+
+/** Some attributes are query parameters, and no fields of the resource. */
+function optionsOf(type: string, attributes: Attributes, collection: Collection): JsonObject {
+  const filled = mapMembers(TYPES.get(type)?.options ?? {}, (template) => attributes.fill(template));
+  const given = attributes.unused.flatMap((key) => {
+    const option = optionOf(type, collection, key);
+    const value = attributes.values[key];
+    if (option === undefined || !value || typeof value === 'object') return [];
+    attributes.ignore(key);
+    return [[option, value]];
+  });
+  return { ...filled, ...Object.fromEntries(given) };
+}
+
+export function optionOf(type: string, collection: Collection, key: string): string | undefined {
+  const { create, update, delete: remove } = collection;
+  const wanted = folded(ruleAt(TYPES.get(type)?.optionFor, key) ?? key);
+  const offered = [create, update, remove].flatMap((method) => Object.keys(method?.options ?? {}));
+  const option = offered.find((one) => folded(one) === wanted);
+  return option !== undefined && fieldOf(type, Field.of(collection), [key]) === null ? option : undefined;
 }
 
 type Path = readonly string[];
@@ -105,18 +139,22 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     const value = block[key] ?? null;
     const keys = fieldOf(type, parent, path);
     if (keys === null) {
+      if (path.length === 1 && (repeatsName(key, value, located.input) || isPreset(type, path, value))) return {};
       const isMeantZero = isZero(value) && hasTrait('meantWhenZero', type, path);
       attributes.omitUnmatched(key, isMeantZero ? String(value) : value, path.join('.'));
       return {};
     }
     const field = keys.reduce((outer, one) => outer.at(one), parent);
-    const converted = isDeclared(block, value, field, parent, path) ? convert(value, field, path) : null;
+    if (!isDeclared(block, value, field, parent, path)) return {};
+    const converted = jsonIn(value, field) ?? convert(value, field, path);
     return converted === null ? {} : objectOf(keys.reduceRight<Json>((inner, one) => ({ [one]: inner }), converted));
   }
 
   function isDeclared(block: Block, value: Attribute, field: Field, parent: Field, path: Path): boolean {
-    if (field.isOutputOnly) {
-      if (isLostSetting(value, path)) omit(WHY.noField, path);
+    const isSent = field.isDeclarable && !hasTrait('mayBeComputed', type, path);
+    if ((field.isOutputOnly && !isSent) || (attributes.isStored && isReported(field))) {
+      attributes.reported.add(path.join('.'));
+      if (field.isOutputOnly && isLostSetting(value, path)) omit(WHY.noField, path);
       return false;
     }
     if (!isZero(value)) return !isEmpty(value);
@@ -206,7 +244,11 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 
   function ofScalar(value: Attribute, field: Field, path: Path): Json {
-    if (field.type === 'any' && Array.isArray(value)) return ofList(value, field, path);
+    // No table says how a free-form field spells a block's members, or whether the block is a list.
+    if (field.type === 'any' && Array.isArray(value))
+      return value.some((item) => item === null || isBlock(item))
+        ? omit(WHY.noField, path)
+        : ofList(value, field, path);
     if (field.type === 'any' && isBlock(value)) return ofMap(value, field, path);
     if (typeof value === 'object') return value === null ? null : omit(WHY.noField, path);
     const spelled = typeof value === 'string' ? respelled(value, field, located) : value;
@@ -221,6 +263,13 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
     attributes.omit(why, path.join('.'));
     return null;
   }
+}
+
+/** Terraform holds the value of a free-form field as JSON text. Null for any other value or field. */
+function jsonIn(value: Attribute, field: Field): Json {
+  const isFreeForm = field.type === 'any' || (field.type === 'map' && field.at('*').type === 'any');
+  const given = isFreeForm && !field.isSecret && typeof value === 'string' ? parsed(value) : null;
+  return typeof given === 'object' ? given : null;
 }
 
 /** The keys from `parent` to the API's field for the attribute at the end of `path`. Null if there is none. */

@@ -11,11 +11,13 @@ import { answered, gone } from '../definition/terraform-answers.ts';
 import {
   type Attributes,
   type Block,
-  isSensitive,
+  isEmpty,
   type TranslatedStep,
   Untranslatable,
+  unlessUntranslatable,
   WHY,
 } from '../definition/terraform-attributes.ts';
+import type { LiveRead } from '../definition/terraform-rules.ts';
 import { writtenAs } from '../generic/input/parse.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
@@ -23,12 +25,15 @@ import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import type { Reads } from '../reads/reads.ts';
 import { IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { relativeName } from '../tables/names.ts';
+import { accounted } from './accounting.ts';
+import { stepAt } from './fields.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { freshGrants } from './refresh-grants.ts';
 import { grantedResource, isGeneric } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
-import { declaredOfLive, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';
+import { declaredOfLive, isUnaskedIn, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';
+import { unconverted, withUnread } from './unread.ts';
 import { attributesOf } from './values.ts';
 import { leafName } from './variables.ts';
 
@@ -79,24 +84,53 @@ class LiveReader {
     const lookup = await lookUp(asked, this.#reads);
     if (lookup.kind === 'failed') answered(lookup);
     const { name, body } = lookup.kind === 'found' ? lookup.live : gone();
-    const imported = importedFields(api.name, body, asked, meansFalse(type));
-    const ownPart = terraformRulesOf(api.service).ownParts?.[api.name];
-    const read = { name, body, declared: this.#declared, reads: this.#reads };
-    const own = declaredOfLive((await ownPart?.(imported, read)) ?? imported, collection, this.#declared);
-    const fields = { ...withoutDocumentedDefaults(own, type, collection), ...notReturned(asked, stored, body) };
+    const offline = offlineStep(located, type, stored);
+    const own = await this.#ownFields(type, api.name, asked, { name, body });
+    const { version, ownInputs = [] } = TYPES.get(type) ?? {};
+    const storedFields = omit(offline.input, [...Object.keys(located.input), ...ownInputs]);
+    const all = withUnread(
+      { live: own, stored: storedFields, shown: body, field: asked.schema },
+      isUnaskedIn(type, collection),
+    );
+    const declared = declaredOfLive(all.fields, collection, {
+      reserved: this.#declared,
+      stored: offline.createOnly ?? [],
+    });
+    const fields = withoutDocumentedDefaults(declared.fields, type, collection);
     const list = new Resource(collection, omit(located.input, ['name']));
     const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
     const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
-    const { version, ownInputs } = TYPES.get(type) ?? {};
-    const lacksContent = ownInputs?.includes('content') === true && !('content' in input);
+    const options = {
+      ...omit(objectOf(offline.tool?.['options']), Object.keys(input)),
+      ...objectOf(modifiers['options']),
+    };
     const step: TranslatedStep = {
       action: `${api.name}.ensure`,
-      input,
-      tool: { ...modifiers, ...(version && { version }) },
-      createOnly: movedPaths(own, body, collection),
-      notes: lacksContent ? ['Left as it is: the content. To manage it, give "file" or "content".'] : [],
+      input: {
+        ...input,
+        ...Object.fromEntries(Object.entries(offline.input).filter(([key]) => ownInputs.includes(key))),
+      },
+      tool: { ...modifiers, ...(!isEmpty(options) && { options }), ...(version && { version }) },
+      createOnly: [...movedPaths(declared.fields, body, collection), ...declared.createOnly],
+      lacks: [
+        ...all.missing.map((path) => `Left out: ${path}, which the state has and Google does not show.`),
+        ...unconverted(type, stored, { ...all.fields, name }).map(
+          (path) => `Left as it is: Terraform's ${path}, which has no counterpart.`,
+        ),
+      ],
     };
     return { step, values: { ...stored.values, ...givenValues(name, body) } };
+  }
+
+  async #ownFields(
+    type: string,
+    kind: string,
+    asked: Resource,
+    live: Pick<LiveRead, 'name' | 'body'>,
+  ): Promise<JsonObject> {
+    const imported = importedFields(kind, live.body, asked, meansFalse(type));
+    const ownPart = terraformRulesOf(kind).ownParts?.[kind];
+    return (await ownPart?.(imported, { ...live, declared: this.#declared, reads: this.#reads })) ?? imported;
   }
 
   /** Two resources with one display name can only be told apart by the names that Google gave them. */
@@ -147,13 +181,12 @@ async function refreshed(type: string, stored: Attributes, reads: Reads): Promis
   return { ...stored.values, ...(await fresh) };
 }
 
-/** Secrets and an object's content, which no read shows. */
-function notReturned({ schema }: Resource, stored: Attributes, live: JsonObject): JsonObject {
-  const secrets = schema.writableKeys.filter(
-    (key) => schema.at(key).isWriteOnly && isSensitive(stored.values[snakeCase(key)]),
-  );
-  if ('md5Hash' in live && isSensitive(stored.values['content'])) secrets.push('content');
-  return Object.fromEntries(secrets.map((key) => [key, REDACTED]));
+/** The step of the offline import, however much it lacks. `stored` gets its omissions. */
+function offlineStep(located: Located, type: string, stored: Attributes): TranslatedStep {
+  const [step] = unlessUntranslatable(() => accounted(type, stored, (one) => [stepAt(located, type, one)])) ?? [];
+  if (step !== undefined) return step;
+  for (const key of Object.keys(stored.values)) stored.omit(WHY.noField, key);
+  return { action: '', input: {} };
 }
 
 /** The values that other steps refer to, under Terraform's names. */

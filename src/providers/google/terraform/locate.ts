@@ -1,6 +1,6 @@
-import { mapMembers, once } from '../../../core/values/value.ts';
+import { type JsonObject, mapMembers, once } from '../../../core/values/value.ts';
 import { GENERIC_KINDS } from '../actions.ts';
-import { type Attributes, LATE, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
+import { type Attribute, type Attributes, LATE, Untranslatable, WHY } from '../definition/terraform-attributes.ts';
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
@@ -150,6 +150,20 @@ function byNaturalKey(found: Located, attributes: Attributes): Located {
   attributes.ignore(...ownKeys(collection.pattern, false));
   if (!isNamedByGoogle(collection) || !attributes.has('display_name')) return found;
   return { ...found, input: { parent: name.split('/').slice(0, -2).join('/') } };
+}
+
+/** Whether the attribute only says where the resource is, as its `name` or `parent` does: `pool`, `dataset_id`. */
+export function repeatsName(key: string, value: Attribute, input: JsonObject): boolean {
+  if (typeof value !== 'string' || value === '') return false;
+  if (key === 'project_number') return true;
+  const name = `/${input['name'] ?? input['parent'] ?? input['resource'] ?? input['secret']}/`.replace(
+    /\/projects\/[^/]+/,
+    '',
+  );
+  const noun = folded(key.replace(/_(id|name)$/, '').replace(/.*_/, ''));
+  const isPlace = /^(parent|region|zone|name$)|_id$/.test(key) || folded(name).includes(noun.replace(/y$/, ''));
+  // The name may have the project's number where the attribute has its id.
+  return isPlace && name.includes(`/${relativeName(value).replace(/^projects\/[^/]+\//, '')}/`);
 }
 
 function isNamedByGoogle(collection: Collection): boolean {

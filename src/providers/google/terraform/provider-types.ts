@@ -1,4 +1,5 @@
 // Reads arguments.json, which scripts/terraform/arguments.mjs writes. Each type here is without its `google_` prefix.
+import { once } from '../../../core/values/value.ts';
 import { type Argument, parseArguments } from '../../kit/terraform/arguments.ts';
 import { GENERIC_KINDS } from '../actions.ts';
 import type { Field } from '../generic/model/field.ts';
@@ -12,9 +13,7 @@ export const ARGUMENTS: ReadonlyMap<string, string> = new Map(Object.entries(PRO
 const DEFINITIONS: ReadonlyMap<string, string> = new Map(Object.entries(PROVIDER.definition));
 const BLOCKS: ReadonlyMap<string, string> = new Map(Object.entries(PROVIDER.blocks));
 
-export function argumentsOf(type: string): readonly Argument[] {
-  return parseArguments(ARGUMENTS.get(type) ?? '');
-}
+export const argumentsOf = once((type: string): readonly Argument[] => parseArguments(ARGUMENTS.get(type) ?? ''));
 
 export function definitionOf(type: string) {
   const [service = '', source = ''] = DEFINITIONS.get(type)?.split(' ') ?? [];

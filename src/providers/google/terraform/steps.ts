@@ -1,8 +1,10 @@
 import type { Attributes, TranslatedStep } from '../definition/terraform-attributes.ts';
 import { policyResource } from '../iam/requests.ts';
 import { containerOfGrants, IAM_TYPE, iamSteps } from '../services/iam/terraform-grants.ts';
+import { accounted } from './accounting.ts';
 import { genericStep } from './fields.ts';
-import { grantedName, kindsOf } from './locate.ts';
+import { grantedName, kindsOf, repeatsName } from './locate.ts';
+import { hasTrait } from './traits.ts';
 import { WRITTEN_TYPES } from './types.ts';
 
 export function isGeneric(type: string): boolean {
@@ -10,7 +12,23 @@ export function isGeneric(type: string): boolean {
 }
 
 /** The steps of one resource. Notes in `attributes` what they leave out, and throws Untranslatable. */
-export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
+export function stepsOf(type: string, attributes: Attributes, grants: Set<string>): readonly TranslatedStep[] {
+  const translate = (one: Attributes) => {
+    const steps = draftsOf(type, one, new Set());
+    one.omitRest(
+      (key) =>
+        hasTrait('computed', type, [key]) ||
+        steps.some(({ input }) => repeatsName(key, one.values[key] ?? null, input)),
+      (key) => hasTrait('meantWhenZero', type, [key]),
+    );
+    return steps;
+  };
+  const steps = accounted(type, attributes, translate);
+  // A grant that an earlier resource has declared is accounted for, and gets no second step.
+  return IAM_TYPE.test(type) ? draftsOf(type, attributes, grants) : steps;
+}
+
+export function draftsOf(type: string, attributes: Attributes, grants: Set<string>): TranslatedStep[] {
   const [, holder] = IAM_TYPE.exec(type) ?? [];
   if (holder !== undefined) return iamSteps(type, grantedResource(holder, attributes), attributes, grants);
   return WRITTEN_TYPES.get(type)?.steps(attributes) ?? [genericStep(type, attributes)];

@@ -1,5 +1,5 @@
 import { objectOf, omit } from '../../../core/values/value.ts';
-import { actionNamed } from '../actions.ts';
+import { actionNamed, GENERIC_KINDS } from '../actions.ts';
 import {
   type Attribute,
   type Attributes,
@@ -38,16 +38,28 @@ const CARRIED: ReadonlyMap<string, Carry> = new Map([
   ['skip_delete=true', PROTECTED],
   ['keep_on_destroy=true', PROTECTED],
   ['bigquery_dataset delete_contents_on_destroy=true', withOption('deleteContents')],
-  ['monitoring_notification_channel force_delete=true', withOption('force')],
-  ['alloydb_cluster deletion_policy=FORCE', withOption('force')],
   [
     'send_secondary_ip_range_if_empty=true',
     (step) => ({ ...step, input: { ...step.input, secondaryIpRanges: step.input['secondaryIpRanges'] ?? [] } }),
   ],
 ]);
 
+/** These make Terraform delete a resource with its contents. */
+const FORCES = ['force_destroy=true', 'force_delete=true', 'deletion_policy=FORCE'];
+
+/** Without a counterpart of these, a delete is only more careful. So they hold no step. */
+const DELETES_MORE = /^(force_(destroy|delete)|disable_dependent_services|delete_\w+_on_destroy)=true$/;
+
+/** Many APIs have the option `force` on their delete. */
+function forcing(setting: string, { action = '' }: Partial<TranslatedStep> = {}): Carry | undefined {
+  if (!FORCES.includes(setting)) return undefined;
+  const collections = GENERIC_KINDS.named(action.replace(/\.ensure$/, ''))?.api.collections() ?? [];
+  return collections.some((one) => one.delete?.options?.['force'] !== undefined) ? withOption('force') : undefined;
+}
+
 /** The step's keys that the values of a switch become. */
-export function keysOfSwitch(type: string, key: string): readonly string[] {
+export function keysOfSwitch(type: string, key: string, action = ''): readonly string[] {
+  const isForce = FORCES.some((one) => one.startsWith(`${key}=`) && forcing(one, { action }) !== undefined);
   const steps = [...CARRIED]
     .filter(([setting]) => setting.replace(`${type} `, '').startsWith(`${key}=`))
     .map(([, carry]) => carry({ action: '', input: {} }));
@@ -56,7 +68,7 @@ export function keysOfSwitch(type: string, key: string): readonly string[] {
     ...Object.keys(objectOf(options)).map((option) => `options.${option}`),
     ...Object.keys(input).map((field) => `input.${field}`),
   ]);
-  return [...new Set(keys)];
+  return [...new Set([...keys, ...(isForce ? ['options.force'] : [])])];
 }
 
 /** Their `false` is never just the state's filler for no value. */
@@ -88,11 +100,12 @@ export function withSwitches(
   for (const [key, value] of Object.entries(attributes.values)) {
     if (switchRole(key) !== 'effect' || isUsual(type, key, value)) continue;
     const setting = typeof value === 'object' ? key : `${key}=${value}`;
-    const carry = CARRIED.get(`${type} ${setting}`) ?? CARRIED.get(setting);
+    const carry = CARRIED.get(`${type} ${setting}`) ?? CARRIED.get(setting) ?? forcing(setting, steps[0]);
     const shown = setting.replace('=', ' = ');
     const note = `Left as it is: Terraform's ${shown}, which has no counterpart.`;
     if (carry !== undefined) carries.push(carry);
-    else if (isLive) carries.push((step) => ({ ...step, notes: [...(step.notes ?? []), note] }));
+    else if (isLive || DELETES_MORE.test(setting))
+      carries.push((step) => ({ ...step, lacks: [...(step.lacks ?? []), note] }));
     else attributes.omit(WHY.noSwitch, shown);
   }
   return steps.map((step, index) =>

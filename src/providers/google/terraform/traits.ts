@@ -22,6 +22,11 @@ export function traitAt(trait: Trait, type: string, path: readonly string[]): st
   return traitsOf(trait, type).get(path.slice(-2).join('.'));
 }
 
+/** Whether the provider gives the attribute this value if the configuration has none. */
+export function isPreset(type: string, path: readonly string[], value: unknown): boolean {
+  return typeof value !== 'object' && traitAt('preset', type, path) === String(value);
+}
+
 export function hasTrait(trait: Trait, type: string, path: readonly string[]): boolean {
   return traitAt(trait, type, path) !== undefined;
 }

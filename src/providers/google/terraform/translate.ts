@@ -1,9 +1,8 @@
 import type { LeftOut } from '../../../core/documents/inventory.ts';
 import type { Translation, TranslationStep, Translator } from '../../../core/documents/translation.ts';
 import { append } from '../../../core/graph.ts';
-import { valueAt } from '../../../core/paths.ts';
 import { isAuthoritative } from '../../../core/steps/authority.ts';
-import type { JsonObject } from '../../../core/values/value.ts';
+import { type Json, type JsonObject, memberOf } from '../../../core/values/value.ts';
 import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
 import { type Instance, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
@@ -16,8 +15,9 @@ import {
   Untranslatable,
   WHY,
 } from '../definition/terraform-attributes.ts';
+import { withoutParts } from './parts.ts';
 import { plannedValue, References, type Translated } from './references.ts';
-import { stepsOf } from './steps.ts';
+import { draftsOf, stepsOf } from './steps.ts';
 import { withSwitches } from './switches.ts';
 import { hasTrait } from './traits.ts';
 import { TYPES } from './types.ts';
@@ -78,7 +78,11 @@ function translateAll(
   const grants = new Set<string>();
   const variables = new Variables(live?.exposed ?? null);
   const types = [...new Set(instances.filter(isGoogleResource).map(typeOf))];
-  const all = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
+  const drafted = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
+  const all = withoutParts(
+    drafted,
+    drafted.filter(staysInTerraform).map(({ instance }) => instance),
+  );
   const references = new References(all);
   const resources = all
     .filter(({ instance }) => isGoogleResource(instance))
@@ -116,21 +120,18 @@ function translateAll(
     const found = live?.resources.get(instance);
     if (found instanceof Untranslatable) throw found;
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
-    const drafts = found?.step === undefined ? stepsOf(type, attributes, grants) : [found.step];
-    if (found === undefined)
-      attributes.omitRest(
-        (key) => hasTrait('computed', type, [key]),
-        (key) => hasTrait('meantWhenZero', type, [key]),
-      );
+    const drafts = found === undefined ? stepsOf(type, attributes, grants) : liveSteps(type, found, attributes, grants);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)
+      .map((step) => ({ ...step, input: TYPES.get(type)?.ownInput?.(step.input, instances, instance) ?? step.input }))
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
-      .map((step) => ({ ...step, input: TYPES.get(type)?.addedTo?.without?.(step.input, instances) ?? step.input }))
       .map((step) => withCreateOnly(step, type, types))
       .filter(({ suffix }) => {
         const problem = refusals.get(stepKey(instance, suffix));
         if (problem !== undefined) attributes.omit(WHY.refused, problem);
         return problem === undefined;
       });
+    const lacksContent = TYPES.get(type)?.ownInputs?.some((key) => steps.some(({ input }) => !(key in input)));
+    if (lacksContent && found !== undefined) attributes.omit(WHY.noContent, 'give "file" or "content"');
     return { attributes, steps };
   }
 
@@ -147,9 +148,10 @@ function translateAll(
     const { instance, position, steps } = resource;
     return steps.map((step) => ({
       ...originOf(instance, document, step.suffix),
-      tool: references.toolOf(step, position),
+      tool: references.toolOf(withCreateOnlyKey(step), position),
       after: configuration.dependenciesOf(instance).map((group) => group.map((other) => other.address)),
-      notes: (step.notes ?? []).map(secrets.redact),
+      notes: [...(step.notes ?? []), ...(step.lacks ?? [])].map(secrets.redact),
+      lacks: (step.lacks ?? []).map(secrets.redact),
       losses: lossesOf(resource).map(secrets.redact),
     }));
   }
@@ -158,9 +160,36 @@ function translateAll(
 /** A list that other resources add to is not enforced, or an apply would remove their elements. */
 function withCreateOnly(step: TranslatedStep, type: string, types: readonly string[]): TranslatedStep {
   const { by, paths = [] } = TYPES.get(type)?.addedTo ?? {};
-  const shared = types.some((other) => by?.test(other)) ? paths.filter((path) => valueAt(step.input, path)) : [];
-  const createOnly = [...(step.createOnly ?? []), ...shared];
+  const shared = types.some((other) => by?.test(other)) ? paths : [];
+  return { ...step, createOnly: [...(step.createOnly ?? []), ...shared] };
+}
+
+function withCreateOnlyKey(step: TranslatedStep): TranslatedStep {
+  const createOnly = [...new Set(step.createOnly)].filter((path) => hasValueAt(step.input, path.split('.')));
   return createOnly.length === 0 ? step : { ...step, tool: { ...step.tool, create_only: createOnly } };
+}
+
+function hasValueAt(value: Json | undefined, keys: readonly string[]): boolean {
+  if (keys.length === 0) return value !== undefined;
+  if (Array.isArray(value)) return value.some((item) => hasValueAt(item, keys));
+  return hasValueAt(memberOf(value, keys[0] ?? ''), keys.slice(1));
+}
+
+/** A read has made up for the values that the attributes lack, except those that Google never shows. */
+function liveSteps(type: string, { step }: LiveResource, attributes: Attributes, grants: Set<string>) {
+  if (step !== undefined) return [step];
+  const checked = attributes.with(attributes.values);
+  stepsOf(type, checked, new Set());
+  const lacks = checked.omissions
+    .filter(({ why }) => why === WHY.noField)
+    .map(({ detail }) => `Left as it is: Terraform's ${detail}, which has no counterpart.`);
+  return draftsOf(type, attributes, grants).map((one, index) => (index === 0 ? { ...one, lacks } : one));
+}
+
+function staysInTerraform(resource: Translated): boolean {
+  const { instance, steps, attributes } = resource;
+  const isGone = attributes.omissions.some(({ why }) => why === WHY.gone);
+  return isGoogleResource(instance) && steps.length === 0 && lossesOf(resource).length > 0 && !isGone;
 }
 
 function shown(detail: string): string {

@@ -22,6 +22,8 @@ export const WRITTEN_TYPES: ReadonlyMap<string, WrittenType> = new Map(
 
 export const INSTEAD: ReadonlyMap<string, string> = new Map(ALL.flatMap(({ instead = {} }) => Object.entries(instead)));
 
+export const PARTS = new Map(ALL.flatMap(({ parts = {} }) => Object.entries(parts)));
+
 /** By the type prefixes that are not the name of their API. */
 export const SERVICES: ReadonlyMap<string, string> = new Map(
   [...BY_SERVICE].flatMap(([service, { prefixes = [] }]) => prefixes.map((prefix) => [prefix, service] as const)),

@@ -29,16 +29,41 @@ export interface Declared {
   readonly createOnly: readonly string[];
 }
 
-/** The part of a live resource that a person would declare. `reserved` has the IP addresses of other resources. */
-export function declaredOfLive(live: JsonObject, collection: Collection, reserved: ReadonlySet<Json>): JsonObject {
+/**
+ * The part of a live resource that a person would declare. `reserved` has the IP addresses of other resources. Google's
+ * usual choices stay only for a create, and only at the paths in `stored`, which the offline import keeps.
+ */
+export function declaredOfLive(
+  live: JsonObject,
+  collection: Collection,
+  { reserved, stored }: { readonly reserved: ReadonlySet<Json>; readonly stored: readonly string[] },
+): Declared {
   const { isChosen, isDefault } = rulesOf(collection);
+  const createOnly = new Set<string>();
   // People plan their internal addresses, but leave the range of a peering to Google.
   const isPlanned = (value: Json) =>
     collection.kind === 'addresses'
       ? live['addressType'] === 'INTERNAL' && live['purpose'] !== 'VPC_PEERING'
       : reserved.has(value);
-  const isUnasked = (value: Json, field: Field) => isDefault(value, field) || (isChosen(field) && !isPlanned(value));
-  return objectOf(without(live, new Field(collection), isUnasked));
+  const fields = without(live, new Field(collection), (value, field) => {
+    if (isDefault(value, field)) return true;
+    if (!isChosen(field) || isPlanned(value)) return false;
+    if (stored.includes(field.path)) createOnly.add(field.path);
+    return !stored.includes(field.path);
+  });
+  return { fields: objectOf(fields), createOnly: [...createOnly] };
+}
+
+/** Whether a resource of this type may get the value although nobody asks for it. */
+export function isUnaskedIn(type: string, collection: Collection): (value: Json, field: Field) => boolean {
+  const { isChosen, isDefault } = rulesOf(collection);
+  const isDocumented = isDocumentedDefault(type);
+  return (value, field) =>
+    isChosen(field) ||
+    isDefault(value, field) ||
+    isDocumented(value, field) ||
+    value === field.zero ||
+    /UNSPECIFIED$/.test(String(value));
 }
 
 /** The end of an attribute's or a field's path, in a form that both share. */
@@ -57,15 +82,19 @@ export function meansFalse(type: string): (field: Field) => boolean {
   return (field) => meant.has(plain(field.path));
 }
 
-/** Drops the defaults that Google documents for a Terraform type. An object that has no other member keeps them: being there may be its meaning. */
-export function withoutDocumentedDefaults(fields: JsonObject, type: string, collection: Collection): JsonObject {
+function isDocumentedDefault(type: string): (value: Json, field: Field) => boolean {
   const defaults = new Map([...traitsOf('usual', type)].map(([path, usual]) => [plain(path), usual]));
-  const isDefault = (value: Json, field: Field) => {
+  return (value, field) => {
     // Without presence, Google reads no value as `false`, whatever its documents say.
     if (typeof value === 'object' || field.isRequired || (value === true && !field.hasPresence)) return false;
     const usual = defaults.get(plain(field.path));
     return typeof value === 'number' ? Number(usual) === value : usual === String(value);
   };
+}
+
+/** Drops the defaults that Google documents for a Terraform type. An object that has no other member keeps them: being there may be its meaning. */
+export function withoutDocumentedDefaults(fields: JsonObject, type: string, collection: Collection): JsonObject {
+  const isDefault = isDocumentedDefault(type);
   const strip = (value: Json, field: Field): Json => {
     if (Array.isArray(value)) return value.map((item) => strip(item, field.item));
     if (!isJsonObject(value)) return value;
@@ -87,9 +116,7 @@ export function movedPaths(fields: JsonObject, live: JsonObject, { rules }: Coll
 export function declaredOfState(stored: JsonObject, collection: Collection): Declared {
   const { isChosen } = rulesOf(collection);
   const createOnly = new Set<string>();
-  const isPublicAddress = collection.kind === 'addresses' && stored['addressType'] !== 'INTERNAL';
   const fields = without(withoutReported(stored, collection), new Field(collection), (_, field) => {
-    if (isPublicAddress && isChosen(field)) return true;
     if (isChosen(field)) createOnly.add(field.path);
     return false;
   });

@@ -28,7 +28,7 @@ export class Variables {
 
   /** Replaces the secrets in a step. Throws Untranslatable if the resource is nothing but a secret that is not set. */
   fill(step: TranslatedStep, { name: owner, type }: Instance, attributes: Attributes): TranslatedStep {
-    const notes = [...(step.notes ?? [])];
+    const lacks = [...(step.lacks ?? [])];
     // The keys of a grant only look like secrets: `roles/secretmanager.secretAccessor`.
     const takesNoSecret = isGrantAction(step.action);
     const input = mapLeaves(step.input, (leaf, keys) => {
@@ -39,10 +39,10 @@ export class Variables {
       if (this.#exposed?.includes(name) !== false) return `${LATE}env.${name}${LATE}`;
       const remedy = `To manage it, set ${name}, list it under expose_env, and import again.`;
       if (WRITTEN_TYPES.get(type.replace(/^google_/, ''))?.needsSecret) throw new Untranslatable(WHY.secret, remedy);
-      notes.push(`Left as it is: ${place} is secret. ${remedy}`);
+      lacks.push(`Left as it is: ${place} is secret. ${remedy}`);
       return REDACTED;
     });
-    return { ...step, notes, input: leaveOutSecrets(objectOf(input), (leaf) => leaf === REDACTED).fields };
+    return { ...step, lacks, input: leaveOutSecrets(objectOf(input), (leaf) => leaf === REDACTED).fields };
   }
 
   /** The name itself makes the variable a secret, wherever a playbook uses it. */

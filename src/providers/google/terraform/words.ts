@@ -14,7 +14,7 @@ import type { WrittenType } from '../definition/terraform-rules.ts';
 import { Field } from '../generic/model/field.ts';
 import { takesGrantTypes } from '../services/iam/terraform-grants.ts';
 import { serviceNames } from '../tables/tables.ts';
-import { fieldOf, ruleAt } from './fields.ts';
+import { fieldOf, optionOf, ruleAt } from './fields.ts';
 import { counterpartOfGrants } from './grant-words.ts';
 import { folded, nameTemplate } from './locate.ts';
 import { ARGUMENTS, argumentsOf, collectionsOf, definitionOf, fieldOfBlock } from './provider-types.ts';
@@ -66,7 +66,9 @@ function ofGeneric(type: string): Counterpart | null {
     const filled = [...keysFilledBy(name, 'input', input), ...keysFilledBy(name, 'options', rule.options)];
     if (filled.length > 0) return filled;
     if (switchRole(name) !== null)
-      return [...new Set([...keysOfSwitch(type, name), ...fieldKeys(type, root, all, [name])])];
+      return [...new Set([...keysOfSwitch(type, name, found.api.name), ...fieldKeys(type, root, all, [name])])];
+    const option = optionOf(type, found.collection, name);
+    if (option !== undefined) return [`options.${option}`];
     if (name === rule.body) return ['input'];
     if (rule.ownInputs?.includes(name)) return [`input.${name}`];
     const fields = rule.computed?.includes(name) ? [] : fieldKeys(type, root, all, [name]);

@@ -21,8 +21,9 @@ export interface ImportReport {
 interface TerraformOrigin {
   readonly path: string;
   /** Counts Terraform's instances. */
-  readonly resources: Readonly<Record<'whole' | 'held' | 'left_out', number>>;
+  readonly resources: Readonly<Record<'whole' | 'partial' | 'held' | 'left_out', number>>;
   readonly held: readonly { readonly address: string; readonly why: readonly string[] }[];
+  readonly partial: TerraformOrigin['held'];
   /** Terraform's `removed` blocks. */
   readonly removed: string;
   /** The plan of the new playbook. Null without `--live`. */
@@ -42,7 +43,8 @@ export function importNotes({ scope, steps, leftOut, notSearched = [], terraform
 }
 
 function terraformNotes(steps: number, { path, resources, plan }: TerraformOrigin): readonly string[] {
-  const counts = `${count(steps, 'step')} for ${path}. Resources: ${resources.whole} whole, ${resources.held} held, ${resources.left_out} left out.`;
+  const partial = resources.partial === 0 ? '' : ` ${resources.partial} partial,`;
+  const counts = `${count(steps, 'step')} for ${path}. Resources: ${resources.whole} whole,${partial} ${resources.held} held, ${resources.left_out} left out.`;
   if (plan === null) return [counts];
   return [
     counts,

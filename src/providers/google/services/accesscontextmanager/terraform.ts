@@ -11,7 +11,8 @@ export const terraform: TerraformRules = {
       `${ACCESS}.servicePerimeters`,
       '{parent}/servicePerimeters/{name}',
       {
-        addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'], without: withoutElements },
+        addedTo: { by: /_service_perimeter_\w+/, paths: ['status', 'spec'] },
+        ownInput: withoutElements,
       },
     ),
   },

@@ -18,6 +18,7 @@ export const terraform: TerraformRules = {
         storage_target: 'autoscalingTargets.storageUtilizationGibPerNode',
         cluster: 'clusters',
       },
+      implied: ['cluster.num_nodes'],
       reshape: {
         '': (instance, { name = null }) => ({
           ...instance,

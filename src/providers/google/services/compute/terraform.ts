@@ -1,7 +1,14 @@
 import { omit } from '../../../../core/values/value.ts';
-import { type Block, blocksOf, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
-import { named, type TerraformRules, type TypeRule, within } from '../../definition/terraform-rules.ts';
-import { withDisksAsCreated } from './terraform-machines.ts';
+import { type Attribute, type Block, blocksOf, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
+import {
+  keyedBy,
+  named,
+  type TerraformRules,
+  type TypeRule,
+  within,
+  withoutUsual,
+} from '../../definition/terraform-rules.ts';
+import { MACHINE, TEMPLATE, withDisksAsCreated, withoutEphemeralAddresses } from './terraform-machines.ts';
 import { PROJECT_TYPES } from './terraform-projects.ts';
 
 const ROUTER = 'projects/{project}/regions/{region}/routers/{router}';
@@ -17,12 +24,21 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
   instance_group_manager: {
     rename: {
       distribution_policy_zones: 'distributionPolicy.zones',
+      stateful_disk: 'statefulPolicy.preservedState.disks',
+      stateful_internal_ip: 'statefulPolicy.preservedState.internalIPs',
+      stateful_external_ip: 'statefulPolicy.preservedState.externalIPs',
+      delete_rule: 'autoDelete',
     },
+    implied: ['update_policy.max_surge_fixed', 'update_policy.max_unavailable_fixed', 'version.target_size.fixed'],
     reshape: {
       '': (group) => ({
         ...group,
+        stateful_disk: keyedBy('device_name', group['stateful_disk']),
+        stateful_internal_ip: keyedBy('interface_name', group['stateful_internal_ip']),
+        stateful_external_ip: keyedBy('interface_name', group['stateful_external_ip']),
         distribution_policy_zones: itemsOf(group['distribution_policy_zones']).map((zone) => ({ zone })),
       }),
+      version: (version) => (isEmpty(version['target_size']) ? { ...version, target_size: [{}] } : version),
       target_size: (size) => (isEmpty(size['percent']) ? size : { ...size, fixed: null }),
       update_policy: (policy) => ({
         ...policy,
@@ -31,6 +47,7 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
       }),
     },
   },
+  target_https_proxy: { reshape: { '': withManagedCertificates } },
   target_tcp_proxy: { rename: { backend_service: 'service' } },
   security_policy: { addedTo: { by: /security_policy_rule$/, paths: ['rules'] } },
 };
@@ -51,27 +68,9 @@ const MACHINE_DEFAULTS = {
   deviceName: /^persistent-disk-\d+$/,
 };
 
-const TEMPLATE: TypeRule = {
-  needsLive: true,
-  rename: {
-    name_prefix: 'name',
-    metadata_startup_script: 'properties.metadata.items',
-    network_interface: 'properties.networkInterfaces',
-    'disk.disk_name': 'initializeParams.diskName',
-    'disk.disk_size_gb': 'initializeParams.diskSizeGb',
-    'disk.disk_type': 'initializeParams.diskType',
-    'disk.labels': 'initializeParams.labels',
-    'disk.provisioned_iops': 'initializeParams.provisionedIops',
-    'disk.provisioned_throughput': 'initializeParams.provisionedThroughput',
-    'disk.resource_manager_tags': 'initializeParams.resourceManagerTags',
-    'disk.resource_policies': 'initializeParams.resourcePolicies',
-    'disk.source_image': 'initializeParams.sourceImage',
-    'disk.source_image_encryption_key': 'initializeParams.sourceImageEncryptionKey',
-    'disk.source_snapshot': 'initializeParams.sourceSnapshot',
-    'disk.source_snapshot_encryption_key': 'initializeParams.sourceSnapshotEncryptionKey',
-    'disk.storage_pool': 'initializeParams.storagePool',
-  },
-};
+const EPHEMERAL: TypeRule = { ownInput: withoutEphemeralAddresses };
+
+const PEERING_ROUTES = ['CustomRoutes', 'SubnetRoutesWithPublicIp'].flatMap((end) => [`import${end}`, `export${end}`]);
 
 const MEANT_WHEN_ZERO =
   /(^|\.)(capacityScaler|minNumReplicas|targetSize|max(Surge|Unavailable)(\.fixed)?|cdnPolicy\.(default|client|max)Ttl)$/;
@@ -122,6 +121,7 @@ export const terraform: TerraformRules = {
       computed: ['firewall_policy_id'],
       beforeId: 'locations/global/firewallPolicies/',
     }),
+    compute_resource_policy: { reshape: { disk_consistency_group_policy: withoutUsual('enabled', true) } },
     compute_vpn_gateway: { kind: 'compute.targetVpnGateways' },
     compute_ha_vpn_gateway: { kind: 'compute.vpnGateways' },
     compute_managed_ssl_certificate: {
@@ -133,11 +133,15 @@ export const terraform: TerraformRules = {
     compute_backend_bucket: { reshape: { cdn_policy: withoutUnusedTtls } },
     compute_vpn_tunnel: { reshape: { '': withInterfaces } },
     compute_image: { rename: KEY },
-    compute_snapshot: { rename: KEY, computed: ['zone'] },
+    compute_snapshot: { rename: KEY, computed: ['zone'], implied: ['zone'] },
     compute_target_ssl_proxy: { rename: { backend_service: 'service' } },
     compute_node_group: { options: { initialNodeCount: '{initial_size}' } },
-    compute_instance: { needsLive: true, explained: { keys: { allow_stopping_for_update: 'allow_restart' } } },
-    compute_instance_from_template: { kind: 'compute.instances', needsLive: true },
+    compute_instance: MACHINE,
+    compute_instance_from_template: MACHINE,
+    compute_address: EPHEMERAL,
+    compute_global_address: EPHEMERAL,
+    compute_forwarding_rule: EPHEMERAL,
+    compute_global_forwarding_rule: EPHEMERAL,
     compute_instance_template: TEMPLATE,
     compute_region_instance_template: TEMPLATE,
   },
@@ -147,6 +151,9 @@ export const terraform: TerraformRules = {
     [/^compute.disks:type$/, '{scope}/diskTypes'],
     [/^compute.disks:replicaZones$|^compute.*distributionPolicy\.zones\.zone$/, 'zones'],
     [/^compute.instances:machineType$/, '{scope}/machineTypes'],
+    [/^compute.instances:.*\.diskType$/, '{scope}/diskTypes'],
+    [/^compute.instances:.*\.acceleratorType$/, '{scope}/acceleratorTypes'],
+    [/^compute.instances:disks\.source$/, '{scope}/disks'],
     [/^compute.*:sourceSnapshot$/, 'global/snapshots'],
     [/^compute.*:resourcePolicies$/, '{region}/resourcePolicies'],
     [/^compute.*:linkedVpnTunnel$/, '{region}/vpnTunnels'],
@@ -172,6 +179,11 @@ export const terraform: TerraformRules = {
       null,
     ],
   ],
+  parts: {
+    compute_attached_disk: { holder: 'compute_instance', fields: ['disks'] },
+    compute_resource_policy_attachment: { holder: 'compute_instance', fields: ['resourcePolicies'] },
+    compute_network_peering_routes_config: { holder: 'compute_network_peering', fields: PEERING_ROUTES },
+  },
   unasked: {
     compute: {
       defaults: { networkTier: 'PREMIUM', stackType: 'IPV4_ONLY', logConfig: {}, iap: {} },
@@ -187,7 +199,7 @@ export const terraform: TerraformRules = {
       defaults: { checkIntervalSec: 5, timeoutSec: 5, healthyThreshold: 2, unhealthyThreshold: 2, proxyHeader: 'NONE' },
     },
     'compute.instances': {
-      chosen: 'networkIP natIP',
+      chosen: 'networkIP natIP externalIpv6 ipv6Address',
       defaults: MACHINE_DEFAULTS,
     },
     'compute.instanceTemplates': { defaults: MACHINE_DEFAULTS },
@@ -236,6 +248,13 @@ function* firewallPolicyTypes(): Generator<[string, TypeRule]> {
 function withCheckType(check: Block): Block {
   const key = Object.keys(check).find((one) => one.endsWith('_health_check') && blocksOf(check[one]).length > 0);
   return { ...check, type: key?.replace('_health_check', '').replace('_tls', '_with_tls').toUpperCase() ?? null };
+}
+
+/** Certificate Manager's certificates share the list with Compute's own. */
+function withManagedCertificates({ certificate_manager_certificates: managed, ...proxy }: Block): Block {
+  const withHost = (name: Attribute) =>
+    typeof name === 'string' && name.startsWith('projects/') ? `//certificatemanager.googleapis.com/${name}` : name;
+  return isEmpty(managed) ? proxy : { ...proxy, ssl_certificates: itemsOf(managed).map(withHost) };
 }
 
 /** Interfaces count from 0, and a tunnel has one only beside its gateway. */

@@ -1,10 +1,12 @@
 import { type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
+import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
+import { type Block, blockOf, isEmpty, itemsOf, Withheld } from '../../definition/terraform-attributes.ts';
+import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 const CLUSTERS = 'projects/{project}/locations/{location}/clusters';
 
-const NODES = {
+const NODE_NAMES = {
   node_config: 'config',
   taint: 'taints',
   guest_accelerator: 'accelerators',
@@ -12,7 +14,46 @@ const NODES = {
   'guest_accelerator.type': 'acceleratorType',
   node_locations: 'locations',
   max_pods_per_node: 'maxPodsConstraint.maxPodsPerNode',
+  'additional_pod_network_configs.max_pods_per_node': 'maxPodsPerNode.maxPodsPerNode',
   logging_variant: 'loggingConfig.variantConfig.variant',
+  hugepages_config: 'hugepages',
+  resource_manager_tags: 'resourceManagerTags.tags',
+  'pod_cidr_overprovision_config.disabled': 'disable',
+};
+
+const IP_ENDPOINTS = 'controlPlaneEndpointsConfig.ipEndpointsConfig';
+
+const CLUSTER_NAMES = {
+  ...NODE_NAMES,
+  first_node_config: 'nodeConfig',
+  ip_endpoints: IP_ENDPOINTS,
+  master_authorized_networks_config: 'authorizedNetworksConfig',
+  private_nodes: 'networkConfig.defaultEnablePrivateNodes',
+  autopilot_cluster_policy_config: 'autopilot.clusterPolicyConfig',
+  cluster_autoscaling: 'autoscaling',
+  'cluster_autoscaling.enabled': 'enableNodeAutoprovisioning',
+  auto_provisioning_defaults: 'autoprovisioningNodePoolDefaults',
+  default_compute_class_enabled: 'defaultComputeClassConfig.enabled',
+  disk_size: 'diskSizeGb',
+  default_snat_status: 'networkConfig.defaultSnatStatus',
+  dns_config: 'networkConfig.dnsConfig',
+  gateway_api_config: 'networkConfig.gatewayApiConfig',
+  cluster_bandwidth: 'networkConfig.networkPerformanceConfig',
+  service_external_ips_config: 'networkConfig.serviceExternalIpsConfig',
+  managed_prometheus: 'managedPrometheusConfig',
+  daily_maintenance_window: 'window.dailyMaintenanceWindow',
+  recurring_window: 'window.recurringWindow',
+  'recurring_window.start_time': 'window.startTime',
+  'recurring_window.end_time': 'window.endTime',
+  maintenance_exclusion: 'window.maintenanceExclusions',
+  exclusion_options: 'maintenanceExclusionOptions',
+};
+
+const NODE_SHAPES = {
+  node_config: ownNodeConfig,
+  first_node_config: ownNodeConfig,
+  kubelet_config: withPortSwitch,
+  autoscaling: (limits: Block): Block => ({ enabled: true, ...limits }),
 };
 
 const EMPTY_IN_GKE =
@@ -21,9 +62,33 @@ const EMPTY_IN_GKE =
 export const terraform: TerraformRules = {
   types: {
     container_cluster: named('container.clusters', `${CLUSTERS}/{name}`, {
-      needsLive: true,
+      rename: CLUSTER_NAMES,
+      reshape: {
+        ...NODE_SHAPES,
+        '': (cluster, stored) => withEndpoints(withNetworking(withNodes(withoutFillers(cluster, stored), stored))),
+        node_pool: withCount,
+        network_config: withoutInheritedAccess,
+        node_config_defaults: withPortSwitch,
+        node_kubelet_config: withPortSwitch,
+        master_authorized_networks_config: (networks) => ({ ...networks, enabled: true }),
+        maintenance_policy: (policy) => ({
+          ...policy,
+          maintenance_exclusion: keyedBy('exclusion_name', policy['maintenance_exclusion']),
+        }),
+      },
+      implied: [
+        'node_config',
+        'node_version',
+        'cluster_ipv4_cidr',
+        'node_pool.initial_node_count',
+        'node_pool.name_prefix',
+      ],
+      ownInput: withOwnPools,
       explained: {
-        keys: { 'cluster_autoscaling.enabled': 'input.autoscaling.enableNodeAutoprovisioning' },
+        keys: {
+          node_config: 'input.nodeConfig',
+          'cluster_autoscaling.enabled': 'input.autoscaling.enableNodeAutoprovisioning',
+        },
         notes: [
           'masterAuthorizedNetworksConfig needs enabled: true, which Terraform adds by itself.',
           'For remove_default_node_pool, add a google.container.clusters.nodePools.delete step for default-pool.',
@@ -32,16 +97,10 @@ export const terraform: TerraformRules = {
       },
     }),
     container_node_pool: named('container.clusters.nodePools', `${CLUSTERS}/{cluster}/nodePools/{name}`, {
-      rename: NODES,
+      rename: NODE_NAMES,
       explained: { notes: ['autoscaling needs enabled: true, which Terraform adds by itself.'] },
-      reshape: {
-        '': ({ node_count: count, ...pool }) => ({
-          ...pool,
-          initial_node_count: count ?? pool['initial_node_count'] ?? null,
-        }),
-        node_config: withoutUsual('logging_variant', 'DEFAULT'),
-        autoscaling: (limits) => ({ enabled: true, ...limits }),
-      },
+      reshape: { ...NODE_SHAPES, '': withCount },
+      implied: ['initial_node_count'],
     }),
   },
   instead: {
@@ -66,9 +125,105 @@ export const terraform: TerraformRules = {
     },
   },
   ownParts: { 'container.clusters': ownCluster },
-  sameAsNoValue: /=0$|\.(flexStart|singleProcessOomKill|respectPdb\w+)=false$/,
+  sameAsNoValue:
+    /=0$|\.(flexStart|singleProcessOomKill|respectPdb\w+|disableL4Lb\w+|enable(Cilium\w+|Fqdn)NetworkPolicy)=false$/,
   meantWhenZero: (path) => /(^|\.)max(Surge|Unavailable)$/.test(path),
 };
+
+function ownNodeConfig({ effective_taints: _taints, ...config }: Block): Block {
+  return withoutUsual('logging_variant', 'DEFAULT')(config);
+}
+
+function withCount({ node_count: count, name_prefix: _prefix, ...pool }: Block): Block {
+  return { ...pool, initial_node_count: count ?? pool['initial_node_count'] ?? null };
+}
+
+/** In a cluster without private nodes, a pool's `false` is the same as no value. */
+function withoutInheritedAccess(network: Block, cluster: Block): Block {
+  const isPrivate = blockOf(cluster['private_cluster_config'])?.['enable_private_nodes'] === true;
+  return isPrivate ? network : withoutUsual('enable_private_nodes', false)(network);
+}
+
+/** Terraform holds this boolean as `TRUE` or `FALSE`. */
+function withPortSwitch(config: Block): Block {
+  const key = 'insecure_kubelet_readonly_port_enabled';
+  return { ...config, [key]: typeof config[key] === 'string' ? config[key].toLowerCase() : (config[key] ?? null) };
+}
+
+/** Once a cluster exists, its `node_config` only mirrors a pool. A zonal cluster's `node_locations` lack its own zone. */
+function withNodes({ node_config: config = null, node_version: _version, ...cluster }: Block, stored: Block): Block {
+  const { location = null, id } = stored;
+  const zones = itemsOf(cluster['node_locations']);
+  const lacksZone = zones.length > 0 && /-[a-z]$/.test(String(location)) && !zones.includes(location);
+  return {
+    ...cluster,
+    ...(lacksZone && { node_locations: [location, ...zones] }),
+    first_node_config:
+      isEmpty(id) || (isEmpty(cluster['node_pool']) && cluster['enable_autopilot'] !== true) ? config : null,
+  };
+}
+
+/**
+ * The provider makes values up for the fields that a response lacks. Two of them could also be choices, but only in a
+ * cluster that GKE has given its networking, as the range of its Pods shows.
+ */
+function withoutFillers(cluster: Block, { id }: Block): Block {
+  const isOff = (key: string) => blockOf(cluster[key])?.['enabled'] === false;
+  const isBare = !isEmpty(id) && isEmpty(cluster['cluster_ipv4_cidr']);
+  const fillers = [
+    ...['secret_manager_config', 'secret_sync_config'].filter(isOff),
+    ...(isBare && cluster['networking_mode'] === 'ROUTES' ? ['networking_mode'] : []),
+    ...(isBare && blockOf(cluster['release_channel'])?.['channel'] === 'UNSPECIFIED' ? ['release_channel'] : []),
+  ];
+  return omit(cluster, fillers);
+}
+
+function withNetworking(given: Block): Block {
+  const { networking_mode: mode = null, network_performance_config: bandwidth = null, ...rest } = given;
+  const cluster: Block = { ...rest, cluster_bandwidth: bandwidth };
+  const policy = blockOf(cluster['ip_allocation_policy']);
+  if (!isEmpty(mode) && mode !== 'ROUTES' && mode !== 'VPC_NATIVE')
+    return { ...cluster, unknown_networking_mode: mode };
+  if (mode === 'ROUTES') return { ...cluster, ip_allocation_policy: { ...policy, use_routes: true } };
+  if (policy === undefined) return cluster;
+  return { ...cluster, cluster_ipv4_cidr: null, ip_allocation_policy: { ...policy, use_ip_aliases: true } };
+}
+
+/** Google has moved most of `private_cluster_config`, and the provider sends the new fields. */
+function withEndpoints({ master_authorized_networks_config: networks = null, ...cluster }: Block): Block {
+  if (cluster['private_cluster_config'] instanceof Withheld) return { ...cluster, master_networks: networks };
+  const {
+    enable_private_endpoint: isPrivate,
+    enable_private_nodes: hasPrivateNodes = null,
+    master_global_access_config: access,
+    private_endpoint_subnetwork: subnetwork = null,
+    ...rest
+  } = blockOf(cluster['private_cluster_config']) ?? {};
+  const hasIpEndpoints =
+    blockOf(blockOf(cluster['control_plane_endpoints_config'])?.['ip_endpoints_config'])?.['enabled'] !== false;
+  const endpoints = {
+    enable_public_endpoint: isPrivate instanceof Withheld ? isPrivate : String(isPrivate !== true),
+    global_access: blockOf(access)?.['enabled'] ?? null,
+    private_endpoint_subnetwork: subnetwork,
+    master_authorized_networks_config: isEmpty(networks) ? null : networks,
+    authorized_networks_config: isEmpty(networks) ? [{}] : null,
+  };
+  return {
+    ...cluster,
+    private_cluster_config: isEmpty(rest['master_ipv4_cidr_block']) ? null : rest,
+    private_nodes: hasPrivateNodes || null,
+    ip_endpoints: hasIpEndpoints ? endpoints : null,
+  };
+}
+
+/** A cluster's state also has the pools of other resources, and of node auto-provisioning. */
+function withOwnPools(input: JsonObject, instances: readonly Instance[]): JsonObject {
+  const isOwn = ({ name }: JsonObject) =>
+    !String(name).startsWith('nap-') &&
+    !instances.some(({ values }) => values['id'] === `${input['name']}/nodePools/${name}`);
+  const nodePools = objectOf(input['autopilot'])['enabled'] === true ? [] : objectsIn(input['nodePools']).filter(isOwn);
+  return nodePools.length === 0 ? omit(input, ['nodePools']) : { ...omit(input, ['initialNodeCount']), nodePools };
+}
 
 /** A cluster shows the node pools that other resources of the state, or Google, have made. */
 function ownCluster(imported: JsonObject, { name, body, declared }: LiveRead): JsonObject {

@@ -1,8 +1,24 @@
-import type { TerraformRules } from '../../definition/terraform-rules.ts';
+import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {
     monitoring_dashboard: { body: 'dashboard_json' },
+    monitoring_slo: {
+      kind: 'monitoring.services.serviceLevelObjectives',
+      rename: {
+        basic_sli: 'serviceLevelIndicator.basicSli',
+        request_based_sli: 'serviceLevelIndicator.requestBased',
+        windows_based_sli: 'serviceLevelIndicator.windowsBased',
+        rolling_period_days: 'rollingPeriod',
+      },
+      reshape: {
+        '': ({ rolling_period_days: days = null, ...slo }) => ({
+          ...slo,
+          rolling_period_days: days && typeof days === 'number' ? `${days}d` : days,
+        }),
+        availability: withoutUsual('enabled', true),
+      },
+    },
     monitoring_uptime_check_config: {
       explained: { notes: ["Its uptime_check_id is resource.name | split('/') | last."] },
     },

@@ -1,3 +1,27 @@
-import type { TerraformRules } from '../../definition/terraform-rules.ts';
+import type { Block } from '../../definition/terraform-attributes.ts';
+import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
-export const terraform: TerraformRules = { meantWhenZero: (path) => /(^|\.)caOptions\.isCa$/.test(path) };
+const X509 = { ca_options: withMeantZeros };
+
+export const terraform: TerraformRules = {
+  types: {
+    privateca_ca_pool: { reshape: X509 },
+    privateca_certificate: { reshape: X509, optionFor: { certificate_authority: 'issuingCertificateAuthorityId' } },
+    privateca_certificate_authority: {
+      reshape: { ...X509, '': withoutUsual('desired_state', 'ENABLED') },
+      optionFor: { ignore_active_certificates_on_deletion: 'ignoreActiveCertificates' },
+    },
+    privateca_certificate_template: { reshape: X509 },
+  },
+  meantWhenZero: (path) => /(^|\.)caOptions\.(isCa|maxIssuerPathLength)$/.test(path),
+};
+
+/** Terraform has flags that tell `false` and `0` from no value. */
+function withMeantZeros(given: Block): Block {
+  const { non_ca: isNoCa, null_ca: isUnset, zero_max_issuer_path_length: isZero, ...options } = given;
+  return {
+    ...options,
+    is_ca: options['is_ca'] || (isNoCa === true || isUnset === false ? false : null),
+    max_issuer_path_length: options['max_issuer_path_length'] || (isZero === true ? 0 : null),
+  };
+}

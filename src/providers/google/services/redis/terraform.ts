@@ -1,6 +1,13 @@
-import type { TerraformRules } from '../../definition/terraform-rules.ts';
+import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
+  types: {
+    // The provider never sends this `false`.
+    redis_cluster: { reshape: { '': withoutUsual('deletion_protection_enabled', false) } },
+  },
+  parts: {
+    redis_cluster_user_created_connections: { holder: 'redis_cluster', fields: ['clusterEndpoints'] },
+  },
   unasked: {
     redis: {
       chosen: 'locationId alternativeLocationId reservedIpRange',

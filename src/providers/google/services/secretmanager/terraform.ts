@@ -1,6 +1,12 @@
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { type Attributes, type TranslatedStep, Untranslatable, WHY } from '../../definition/terraform-attributes.ts';
-import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { named, type TerraformRules, type WrittenType } from '../../definition/terraform-rules.ts';
+
+const VERSION: WrittenType = {
+  steps: versionSteps,
+  needsSecret: true,
+  implied: ['secret_data', 'secret_data_wo_version'],
+};
 
 export const terraform: TerraformRules = {
   types: {
@@ -9,8 +15,8 @@ export const terraform: TerraformRules = {
     }),
   },
   writtenTypes: {
-    secret_manager_secret_version: { steps: versionSteps, needsSecret: true },
-    secret_manager_regional_secret_version: { steps: versionSteps, needsSecret: true },
+    secret_manager_secret_version: VERSION,
+    secret_manager_regional_secret_version: VERSION,
   },
   nameResult: { field: 'name' },
 };

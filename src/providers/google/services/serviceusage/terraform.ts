@@ -16,6 +16,7 @@ export const terraform: TerraformRules = {
     },
     project_service_identity: {
       isAccount: true,
+      implied: ['email', 'member'],
       steps: plainSteps({
         action: 'serviceusage.serviceIdentities.ensure',
         input: { project_id: '{project}', service: '{service}' },

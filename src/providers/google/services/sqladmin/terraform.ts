@@ -8,6 +8,7 @@ export const terraform: TerraformRules = {
   types: {
     sql_database_instance: {
       kind: 'sqladmin.instances',
+      implied: ['settings.read_pool_auto_scale_config'],
       reshape: {
         // Terraform makes this block up for every instance.
         settings: ({ read_pool_auto_scale_config: scaling, ...settings }) => ({

@@ -3,6 +3,7 @@
 import type { Change } from '../../../../core/changes/change.ts';
 import { diffFields, withDiff } from '../../../../core/changes/diff.ts';
 import { type InputEdit, LEFT_AS_IT_IS } from '../../../../core/changes/edits.ts';
+import { diagnostic } from '../../../../core/diagnostics.ts';
 import { OTHER_SECRET, REDACTED } from '../../../../core/secrets/redaction.ts';
 import { ResolvedSecrets, SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type {
@@ -37,6 +38,12 @@ import { checksumOf, isUploadOption, uploadRequest, withBytes } from './upload.t
 
 /** A difference in one of these keys of `desired` takes an upload. */
 const UPLOADED = ['content', SOURCES, REVISION];
+
+const NO_CONTENT = diagnostic(
+  'MISSING_KEY',
+  'The object does not exist, and the step has neither "content" nor "file" to create it from.',
+  { hint: 'Add "file" or "content" to the input. For an empty object, write content: "".' },
+);
 
 export function withContent(generic: BuiltKind): Partial<BuiltKind> {
   return {
@@ -102,6 +109,8 @@ async function observe(
   const applied = isJsonObject(recorded) ? omit(recorded, ['content']) : recorded;
   const ofObject = { ...ofFields(target), recorded: applied };
   const seen = withChange(await generic.observe(ofObject, reads), ofObject);
+  const isMissing = seen.kind === 'absent' || seen.kind === 'not_visible';
+  if (isMissing && !('content' in desired) && target.createsIfAbsent) return { ...seen, uncreatable: NO_CONTENT };
   if (seen.kind !== 'present') return seen;
   const ofField = (edit: InputEdit) => seen.whyUnsent?.(edit) ?? null;
   if (!('content' in desired))

@@ -1,5 +1,8 @@
 import { type Block, isEmpty } from '../../definition/terraform-attributes.ts';
-import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
+import { named, type TerraformRules, type TypeRule, within } from '../../definition/terraform-rules.ts';
+
+/** An entry repeats its bucket. */
+const ACL: TypeRule = { reshape: { '': (entry, { bucket = null }) => ({ ...entry, bucket }) } };
 
 export const terraform: TerraformRules = {
   types: {
@@ -22,10 +25,22 @@ export const terraform: TerraformRules = {
     }),
     storage_bucket_object: named('storage.buckets.objects', 'b/{bucket}/o/{name}', {
       computed: ['detect_md5hash', 'source_md5hash'],
+      implied: ['detect_md5hash', 'source_md5hash'],
       ownInputs: ['content'],
     }),
-    storage_notification: { kind: 'storage.buckets.notificationConfigs' },
+    storage_notification: within('storage.buckets.notificationConfigs', 'b/{bucket}'),
+    storage_bucket_access_control: named('storage.buckets.acl', 'b/{bucket}/acl/{entity}', ACL),
+    storage_default_object_access_control: named(
+      'storage.buckets.defaultObjectAcl',
+      'b/{bucket}/defaultObjectAcl/{entity}',
+      ACL,
+    ),
+    storage_object_access_control: named('storage.buckets.objects.acl', 'b/{bucket}/o/{object}/acl/{entity}', ACL),
     storage_hmac_key: { holdsSecret: true },
+  },
+  idAsName: (id) => id.replace(/^[^/]+\/notificationConfigs\/\d+$/, 'b/$&'),
+  parts: {
+    storage_default_object_acl: { holder: 'storage_bucket', fields: ['defaultObjectAcl'] },
   },
   unasked: {
     'storage.buckets': {

@@ -1,0 +1,86 @@
+// Google shows some of Terraform's resources as parts of another one, such as the rules of a security policy. If such a
+// part stays in Terraform, its holder's step leaves it out, so that only one tool manages it.
+
+import { groupBy } from '../../../core/graph.ts';
+import { eachLeaf } from '../../../core/paths.ts';
+import { isJsonObject, type Json, type JsonObject, textAt } from '../../../core/values/value.ts';
+import type { Instance } from '../../kit/terraform/document.ts';
+import type { TranslatedStep } from '../definition/terraform-attributes.ts';
+import { singular } from '../tables/names.ts';
+import { folded } from './locate.ts';
+import type { Translated } from './references.ts';
+import { PARTS } from './types.ts';
+
+const lastId = (name: unknown) => String(name).replace(/.*\//, '');
+
+/** `parts` are all the resources that stay in Terraform. */
+export function withoutParts(all: readonly Translated[], parts: readonly Instance[]): readonly Translated[] {
+  const byType = groupBy(parts, ({ type }) => type);
+  return all.map((holder) => {
+    const [main, ...others] = holder.steps;
+    if (main === undefined) return holder;
+    const step = [...byType].reduce((outer, [type, ofType]) => {
+      const isOwnField = fieldTest(type, holder.instance.type);
+      if (isOwnField === null) return outer;
+      const own = ofType.filter((part) => liesIn(part, holder.instance, main));
+      return own.reduce((one, part) => withoutPart(one, part, isOwnField), outer);
+    }, main);
+    return { ...holder, steps: [step, ...others] };
+  });
+}
+
+/** A part's type is mostly its holder's, followed by the field: `compute_security_policy_rule`. Null: it is no part. */
+function fieldTest(type: string, holder: string): ((key: string) => boolean) | null {
+  const known = PARTS.get(type.replace(/^google_/, ''));
+  if (known !== undefined) return holder === `google_${known.holder}` ? (key) => known.fields.includes(key) : null;
+  if (!type.startsWith(`${holder}_`)) return null;
+  const noun = folded(type.slice(holder.length).replace(/_attachment$/, ''));
+  return (key) => [key, singular(key)].some((word) => folded(word).endsWith(singular(noun)) || folded(word) === noun);
+}
+
+function liesIn({ values }: Instance, holder: Instance, { input }: TranslatedStep): boolean {
+  const name = textAt(input, 'name');
+  const isElsewhere = ['project', 'region', 'zone'].some(
+    (key) => values[key] && holder.values[key] && lastId(values[key]) !== lastId(holder.values[key]),
+  );
+  const namesHolder = (value: Json) =>
+    typeof value === 'string' && (value.includes('/') ? `${value}/`.includes(`${name}/`) : value === lastId(name));
+  return name !== '' && !isElsewhere && Object.values(values).some(namesHolder);
+}
+
+/** The rest of the list is not enforced, or an apply would remove the part. */
+function withoutPart(step: TranslatedStep, part: Instance, isOwnField: (key: string) => boolean): TranslatedStep {
+  const shared: string[] = [];
+  const strip = (fields: JsonObject, path: readonly string[]): JsonObject => {
+    const members = Object.entries(fields).flatMap(([key, value]): [string, Json][] => {
+      if (!isOwnField(key)) return [[key, isJsonObject(value) && path.length === 0 ? strip(value, [key]) : value]];
+      const rest = Array.isArray(value) ? value.filter((element) => !isElementOf(part, element)) : [];
+      shared.push([...path, key].join('.'));
+      return rest.length === 0 ? [] : [[key, rest]];
+    });
+    return Object.fromEntries(members);
+  };
+  const input = strip(step.input, []);
+  if (shared.length === 0) return step;
+  const note = `Left to Terraform: ${part.address}, in ${shared.join(', ')}.`;
+  return { ...step, input, createOnly: [...(step.createOnly ?? []), ...shared], notes: [...(step.notes ?? []), note] };
+}
+
+/** The members that tell the elements of a list apart, each with the attribute that has its value. */
+const KEYS = { priority: 'priority', name: 'name', source: 'disk' };
+
+/** An element without a key is the part if the part has all its strings. */
+function isElementOf({ values }: Instance, element: Json): boolean {
+  const own = isJsonObject(element) ? element : {};
+  for (const [key, attribute] of Object.entries(KEYS))
+    if (key in own && attribute in values) return lastId(own[key]) === lastId(values[attribute]);
+  const known = stringsIn(values);
+  return stringsIn(element).every((text) => known.includes(text));
+}
+
+/** BigQuery gives some roles two names, so a role tells nothing. */
+function stringsIn(value: Json): string[] {
+  const texts: string[] = [];
+  eachLeaf(value, (leaf, keys) => typeof leaf === 'string' && keys.at(-1) !== 'role' && texts.push(lastId(leaf)));
+  return texts;
+}

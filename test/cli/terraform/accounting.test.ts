@@ -1,0 +1,107 @@
+import { expect, test } from 'vitest';
+import { Attributes, type Block, WHY } from '../../../src/providers/google/definition/terraform-attributes.ts';
+import { accounted } from '../../../src/providers/google/terraform/accounting.ts';
+import { project, resource, state, translate } from '../../support/terraform.ts';
+
+const P = `projects/${project}`;
+const [region, zone] = ['europe-west1', 'europe-west1-b'];
+
+const SUBSCRIPTION = {
+  project,
+  name: 'mail',
+  filter: 'attributes.kind = "mail"',
+  enable_message_ordering: true,
+  ack_deadline_seconds: 20,
+  retain_acked_messages: false,
+  labels: { team: 'shop' },
+  push_config: [{ push_endpoint: 'https://mail.example', no_wrapper: [] }],
+  expiration_policy: [],
+};
+
+/** The losses of a translation that reshapes every value, but never looks at `forgotten`. */
+function lossesWithout(forgotten: string, values: Block = SUBSCRIPTION) {
+  const attributes = new Attributes(values);
+  accounted('pubsub_subscription', attributes, (one) => {
+    const packed = JSON.stringify(one.values, (key, value) => (key === forgotten ? undefined : value));
+    return [{ action: 'pubsub.subscriptions.ensure', input: { name: `${P}/subscriptions/mail`, packed } }];
+  });
+  return attributes.omissions.map(({ detail }) => detail);
+}
+
+test.each([
+  ['filter', ['filter']],
+  ['enable_message_ordering', ['enable_message_ordering']],
+  ['ack_deadline_seconds', ['ack_deadline_seconds']],
+  ['team', ['labels']],
+  ['push_endpoint', ['push_config.push_endpoint']],
+  ['retain_acked_messages', []],
+  ['name', []],
+])('a translation that forgets %s has the losses %j', (forgotten, losses) => {
+  expect(lossesWithout(forgotten)).toEqual(losses);
+});
+
+test('a block without values counts too', () => {
+  expect(lossesWithout('retry_policy', { ...SUBSCRIPTION, retry_policy: [{}] })).toEqual(['retry_policy']);
+});
+
+test.each([
+  ['alloydb_cluster', { location: region, cluster_id: 'x', name: null }, 'cluster_type', 'SECONDARY', 'PRIMARY'],
+  ['secret_manager_secret', { secret_id: 'x' }, 'tags', { 'tagKeys/1': 'tagValues/2' }, {}],
+])('a value of a %s is in the step or holds it, unless it is the default', async (type, values, key, value, usual) => {
+  const imported = (given: unknown) => translate(state(resource(`${type}.x`, { project, ...values, [key]: given })));
+  const { inputs, held, text } = await imported(value);
+  if (!(key in (inputs['x'] ?? {}))) expect([held, text]).toEqual([['x'], expect.stringContaining(`Held: ${key}`)]);
+  expect((await imported(usual)).held).toEqual([]);
+});
+
+test("blocks in a free-form field come over in the API's shape, or hold their step", async () => {
+  const config = [{ dimensions: 2, approximate_neighbors_count: 40, algorithm_config: [{ brute_force_config: [{}] }] }];
+  const values = { project, region, display_name: 'x', metadata: [{ contents_delta_uri: '', config }] };
+  const { inputs, held, leftOut } = await translate(
+    state(
+      resource('vertex_ai_index.known', values),
+      resource('vertex_ai_dataset.unknown', { ...values, id: `${P}/locations/${region}/datasets/1` }),
+    ),
+  );
+  expect(inputs['known']?.['metadata']).toEqual({
+    config: { dimensions: 2, approximateNeighborsCount: 40, algorithmConfig: { bruteForceConfig: {} } },
+  });
+  expect([held, leftOut]).toEqual([['unknown'], { [WHY.noField]: ['google_vertex_ai_dataset.unknown: metadata'] }]);
+});
+
+const rule = (priority: number) => ({ priority, action: 'allow' });
+const DISK = `${P}/zones/${zone}/disks`;
+const GROUP = { id: `${P}/zones/${zone}/instanceGroups/x`, name: 'x', zone };
+
+test.each([
+  [
+    ['compute_security_policy', { name: 'x', rule: [rule(10), rule(20)] }],
+    ['compute_security_policy_rule', { security_policy: 'x', ...rule(20) }],
+    { rules: [rule(10)] },
+  ],
+  [
+    ['compute_instance', { name: 'x', zone, boot_disk: [{ source: 'boot' }], attached_disk: [{ source: 'data' }] }],
+    ['compute_attached_disk', { instance: `${P}/zones/${zone}/instances/x`, disk: `${DISK}/data` }],
+    { disks: [{ boot: true, source: `${DISK}/boot` }] },
+  ],
+  [
+    ['compute_instance_group', { ...GROUP, named_port: [80, 81].map((port) => ({ name: `p${port}`, port })) }],
+    ['compute_instance_group_named_port', { group: 'x', zone, name: 'p81', port: 81 }],
+    { namedPorts: [{ name: 'p80', port: 80 }] },
+  ],
+  [
+    ['compute_disk', { name: 'x', zone, resource_policies: ['daily', 'weekly'] }],
+    ['compute_disk_resource_policy_attachment', { disk: 'x', zone, name: 'weekly' }],
+    { resourcePolicies: [`${P}/regions/${region}/resourcePolicies/daily`] },
+  ],
+] as const)(
+  'the step of %j leaves out a part that stays in Terraform',
+  async ([type, holder], [partType, part], kept) => {
+    const { playbook, text, removed } = await translate(
+      state(resource(`${type}.x`, { project, ...holder }), resource(`${partType}.part`, { project, ...part })),
+    );
+    expect(playbook.workflow[1]).toMatchObject({ input: kept, create_only: Object.keys(kept) });
+    expect(text).toContain(`# Left to Terraform: google_${partType}.part`);
+    expect(removed).toEqual(['google_folder.top', `google_${type}.x`]);
+  },
+);
