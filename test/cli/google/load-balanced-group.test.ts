@@ -24,7 +24,7 @@ it('leaves a backend service alone when its managed group is updated', async () 
 });
 
 it.each([
-  [{ httpsHealthCheck: { port: 443 } }, 'HTTPS'],
+  [{ httpsHealthCheck: { port: 443 } }, undefined],
   [{ type: 'TCP', grpcTlsHealthCheck: {} }, 'GRPC_WITH_TLS'],
   [{ type: 'HTTP', httpHealthCheck: {} }, undefined],
 ])('warns unless the type of the health check %j fits its settings', async (fields, type) => {

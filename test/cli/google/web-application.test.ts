@@ -8,7 +8,7 @@ const service = (...env: object[]) =>
   google('web', 'run.services.ensure', { name: SERVICE, template: { containers: [{ image: 'web:1', env }] } });
 
 it.each([
-  [{}, true],
+  [{}, false],
   [{ type: 'SELF_MANAGED' }, true],
   [{ type: 'MANAGED' }, false],
 ])('warns unless a certificate with domains and %j is managed', async (fields, warns) => {

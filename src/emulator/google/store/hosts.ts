@@ -159,7 +159,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       experiments: { operations: 'd' },
     },
   },
-  alloydb: { ...LONG, collections: { users: AT_ONCE } },
+  alloydb: { ...LONG, methods: { createsecondary: create }, collections: { users: AT_ONCE } },
   apigee: {
     ...LONG,
     names: 'short',
@@ -198,11 +198,19 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   sqladmin: CLOUD_SQL,
   redis: REDIS,
   run: CLOUD_RUN,
+  cloudtasks: {
+    collections: {
+      queues: {
+        defaults: () => ({ state: 'RUNNING' }),
+        setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'RUNNING' }) },
+      },
+    },
+  },
   cloudscheduler: {
     rewrites: ({ state = 'ENABLED' }) => ({ state }),
     setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
   },
-  ...all('biglake bigqueryreservation cloudtasks parametermanager servicedirectory vision', {}),
+  ...all('biglake bigqueryreservation parametermanager servicedirectory vision', {}),
   ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights osconfig', NUMBER),
   apikeys: { ...LONG, ...NUMBER },
   cloudbuild: CLOUD_BUILD,

@@ -130,7 +130,10 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   contactcenterinsights: { product: 'Contact Center Insights', kinds: { datasets: { deletion: { holdsData: true } } } },
   containeranalysis: {
     product: 'Artifact Analysis',
-    kinds: { notes: { lock: { per: 'projects' } }, occurrences: { lock: { per: 'projects', with: 'notes' } } },
+    kinds: {
+      notes: { lock: { per: 'projects' } },
+      occurrences: { lock: { per: 'projects', with: 'notes' }, update: { repeats: ['noteName'] } },
+    },
   },
   dataflow: {
     product: 'Dataflow',
@@ -332,6 +335,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   networkconnectivity: {
     product: 'Network Connectivity',
+    kinds: { serviceConnectionPolicies: { update: { repeats: ['network'] } } },
     successors: {
       internalRanges: clashing({
         reason: "The internal ranges of a network can't overlap.",

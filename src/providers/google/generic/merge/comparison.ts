@@ -202,6 +202,7 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     history: history?.isOurs ? history : null,
     droppedLabels,
     isWritten,
+    leftOut: mergeHistory.createdWith && rules.create.setsLater?.(fields),
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
     emptyValues: emptyValuesOf(resource, mergeHistory),

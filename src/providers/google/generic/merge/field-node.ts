@@ -24,6 +24,8 @@ export interface MergeInput {
   readonly spellings: readonly Spelling[];
   /** The declared values have just been sent, so they count as applied where Google does not answer them. */
   readonly isWritten: boolean;
+  /** The declared fields that the create had to leave out, and that no update has sent since. */
+  readonly leftOut?: readonly string[] | undefined;
   /** Null where an empty value is judged by the last applied one alone, as under `exec`. */
   readonly emptyValues: EmptyValues | null;
   numberOf(projectId: string): string | undefined;

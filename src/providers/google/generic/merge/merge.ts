@@ -134,7 +134,8 @@ function isUnanswered({ field, live, isInputOnly }: FieldNode): boolean {
 }
 
 /** Puts the last applied value in place of the live one. Without a fact, the declared value has to be believed. */
-function asLastApplied({ isWritten }: MergeInput, node: FieldNode, declared: Json): FieldNode {
+function asLastApplied({ isWritten, leftOut }: MergeInput, node: FieldNode, declared: Json): FieldNode {
+  if (leftOut?.includes(node.path)) return { ...node, live: undefined };
   const known = isWritten || node.applied === undefined ? declared : node.applied;
   // Members that left the playbook are not known to be live, so they are neither dropped nor sent.
   return { ...node, live: declaredPart(known, declared) ?? undefined, isInputOnly: false, isAssumed: true };

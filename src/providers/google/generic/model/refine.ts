@@ -29,6 +29,11 @@ export type Same = (
   numberOf?: (projectId: string) => string | undefined,
 ) => boolean;
 
+export interface Refusal {
+  readonly detail: string;
+  readonly hint: string;
+}
+
 /** A call of a method of the resource that holds a part: `{ suffix: '/addPeering', body }`. POST by default. */
 export type PartCall = Partial<Pick<ApiRequest, 'method' | 'query'>> & {
   readonly suffix: string;
@@ -271,7 +276,7 @@ interface RequestRules {
 /** What a create takes, and the requests that many creates can do without. A kind in doubt does without none. */
 interface CreateRules {
   /** Why Google would refuse to create the declared resource. One that exists is not asked about. */
-  readonly refusal?: (fields: JsonObject, name: string) => { detail: string; hint: string } | null;
+  readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;
   /** The top-level fields that Google refuses in the create of this resource. An update sets them afterwards. */
   readonly setsLater?: (fields: JsonObject) => Paths;
   /**
@@ -304,6 +309,8 @@ interface UpdateRules {
   readonly removeFirst?: Paths;
   /** Live fields that an update leaves out unless the step declares them. */
   readonly notSentBack?: Paths;
+  /** Top-level fields that Google wants in every update, outside the mask. They keep their live values. */
+  readonly repeats?: Paths;
   /** Top-level fields that every update repeats as declared while Google answers another value that is the `same`. */
   readonly sentAlong?: Paths;
 }
@@ -322,6 +329,8 @@ interface DeletionRules {
   readonly guard?: string;
   /** Resources with data that are deleted with it, although they are not inside it. `words` are for the warning. */
   readonly takesAlong?: { readonly words: string; readonly linksIn: (fields: JsonObject) => readonly string[] };
+  /** Why Google refuses to delete this live resource, whatever it contains. */
+  readonly refusal?: (live: JsonObject) => Refusal | null;
   /** The contents and users with which Google refuses the delete. */
   readonly refused?: RefusedDelete;
   /** The lists that bind it to other resources, each with its elements' link. The delete clears them first. */
@@ -350,7 +359,7 @@ interface ReplacementRules {
   /** Whether an item of those collections is no loss: it comes with every new resource, or is empty. */
   readonly isNoLoss?: (item: JsonObject) => boolean;
   /** A further reason to refuse. */
-  readonly refusal?: (declared: JsonObject, live: JsonObject) => { detail: string; hint: string } | null;
+  readonly refusal?: (declared: JsonObject, live: JsonObject) => Refusal | null;
 }
 
 /** How `import` finds and writes it. */

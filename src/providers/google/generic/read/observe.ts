@@ -203,7 +203,7 @@ export async function observeLive(resource: Resource, live: Live, target: Target
   const seen = create === null ? compared : { ...compared, isOfOperation: isMadeBy(create.body, live.body) };
   if (!target.forDelete) return noteRestart(resource, seen, target.wasRestarting === true);
   const blockers = [
-    ...deleteBlockers(resource),
+    ...deleteBlockers(resource, live.body),
     ...(await whyBuiltIn(resource, reads)),
     ...unbindingWarnings(resource, live.body),
   ];
@@ -278,7 +278,7 @@ export async function inOtherProject(
   return diagnostic('ALREADY_EXISTS', detail, { hint: 'Choose another name, or correct "project".' });
 }
 
-function deleteBlockers(resource: Resource): Diagnostic[] {
+function deleteBlockers(resource: Resource, live: JsonObject): Diagnostic[] {
   const { rules, urn } = resource;
   if (!hasDelete(resource))
     return [
@@ -286,6 +286,8 @@ function deleteBlockers(resource: Resource): Diagnostic[] {
         hint: advice`Remove its delete step, if it has one. To give it up: ${infra('forget', urn ?? SOME_URN)}`,
       }),
     ];
+  const refusal = rules.deletion.refusal?.(live);
+  if (refusal != null) return [diagnostic('UNSUPPORTED', refusal.detail, { hint: refusal.hint })];
   if (rules.deletion.alsoDeletes === undefined) return [];
   return [
     diagnostic('CONTENTS_GO', `Deleting it also deletes ${rules.deletion.alsoDeletes}.`, { severity: 'warning' }),

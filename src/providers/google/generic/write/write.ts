@@ -248,7 +248,8 @@ class Writer {
       return uncertain(this.#operation, mayBeNamesake(found.seen, doubted));
     }
     this.#isUnproven = true;
-    this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create' };
+    const createdWith = Object.keys(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    this.#reader.spellings.mergeHistory = { ...this.#reader.spellings.mergeHistory, unanswered: 'create', createdWith };
     return this.#update(found);
   }
 

@@ -16,7 +16,7 @@ export const refinement = [
   refine('aiplatform.featurestores.entityTypes', {
     deletion: { holdsData: true, refused: { contents: ['features'], option: 'force' } },
   }),
-  refine('aiplatform.indexes', { deletion: { holdsData: true } }),
+  refine('aiplatform.indexes', { update: { ownUpdates: [['metadata']] }, deletion: { holdsData: true } }),
   refine('aiplatform.memoryBanks', { deletion: { holdsData: true } }),
   refine('aiplatform.metadataStores', { deletion: { holdsData: true } }),
   refine('aiplatform.models', { deletion: { holdsData: true } }),

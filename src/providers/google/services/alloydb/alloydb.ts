@@ -1,6 +1,8 @@
+import type { JsonObject } from '../../../../core/values/value.ts';
 import { keepsFor, opensToInternet, opensWith, protects } from '../../../kit/dangers.ts';
 import { allowsEach } from '../../../kit/widening.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { withFields } from '../../generic/model/common-rules.ts';
+import { type Completion, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('alloydb', {
@@ -8,7 +10,21 @@ export const service = describeService('alloydb', {
   idForms: { 'clusters.instances': hostLabel(63), backups: hostLabel(63) },
 });
 
+/** A secondary cluster and its instance have creates of their own. */
+function secondaryIf(isSecondary: (fields: JsonObject) => boolean): Completion {
+  return (request, desired) =>
+    isSecondary(desired) ? { ...request, path: `${request.path}:createsecondary` } : request;
+}
+
+const isSecondaryInstance = ({ instanceType }: JsonObject) => instanceType === 'SECONDARY';
+
+const GOES_WITH_CLUSTER = {
+  detail: 'Google deletes a secondary instance only together with its cluster.',
+  hint: "Forget this step's resource, and apply options: { force: true } to the cluster's step.",
+};
+
 const cluster = refine('alloydb.clusters', {
+  requests: { complete: { create: secondaryIf(({ secondaryConfig }) => secondaryConfig != null) } },
   changes: {
     knownInDepth: true,
     fixed: ['encryptionConfig'],
@@ -28,6 +44,7 @@ const cluster = refine('alloydb.clusters', {
 });
 
 const instance = refine('alloydb.clusters.instances', {
+  requests: { complete: { create: secondaryIf(isSecondaryInstance) } },
   changes: { knownInDepth: true, fixed: ['instanceType', 'networkConfig.allocatedIpRangeOverride'] },
   dangers: {
     'networkConfig.enablePublicIp': opensWith(true),
@@ -36,14 +53,17 @@ const instance = refine('alloydb.clusters.instances', {
     'pscInstanceConfig.allowedConsumerProjects': allowsEach(),
     'clientConnectionConfig.requireConnectors': protects(),
   },
-  deletion: { holdsData: true },
+  deletion: { holdsData: true, refusal: (live) => (isSecondaryInstance(live) ? GOES_WITH_CLUSTER : null) },
   lock: { per: 'clusters' },
 });
 
 export const refinement = [
   cluster,
   instance,
-  refine('alloydb.backups', { deletion: { holdsData: true } }),
+  refine('alloydb.backups', {
+    requests: { complete: { create: withFields(() => ({ type: 'ON_DEMAND' })) } },
+    deletion: { holdsData: true },
+  }),
   refine('alloydb.clusters.users', {
     lock: { per: 'clusters', with: 'instances' },
     dangers: { databaseRoles: allowsEach() },

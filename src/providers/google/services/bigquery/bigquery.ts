@@ -182,6 +182,8 @@ export const refinement = [
   table,
   refine('bigquery.datasets.models', { deletion: { holdsData: true } }),
   refine('bigquery.datasets.tables.rowAccessPolicies', {
+    // Without `force`, Google refuses to delete a table's last policy.
+    requests: { complete: { delete: (request) => ({ ...request, query: { force: 'true', ...request.query } }) } },
     dangers: {
       grantees: allowsEach(),
       filterPredicate: [

@@ -6,6 +6,7 @@ import { describeService } from '../../generic/model/service-rules.ts';
 export const service = describeService('cloudbuild', { product: 'Cloud Build' });
 
 export const refinement = refine('cloudbuild.triggers', {
+  update: { repeats: ['id'] },
   dangers: { serviceAccount: runsAs({ hasDefault: true }), 'approvalConfig.approvalRequired': protects() },
   import: { reported: ['pubsubConfig.state', 'pubsubConfig.subscription', 'webhookConfig.state'] },
 });

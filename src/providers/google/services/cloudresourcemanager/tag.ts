@@ -36,6 +36,12 @@ const value = refine('cloudresourcemanager.tagValues', {
 const binding = refine('cloudresourcemanager.tagBindings', {
   example: { parent: '//cloudresourcemanager.googleapis.com/folders/1001', tagValue: 'tagValues/281474976710002' },
   naming: { foundBy: ['parent', 'tagValue', 'tagValueNamespacedName'] },
+  create: {
+    refusal: ({ tagValue }) =>
+      /^(?!tagValues\/)[\w.:-]+\/[^/]+\/[^/]+$/.test(String(tagValue))
+        ? { detail: 'Google takes only tagValues/ID as tagValue.', hint: `Write tagValueNamespacedName: ${tagValue}` }
+        : null,
+  },
   changes: { knownInDepth: true },
   requests: {
     // The bindings of a regional or zonal resource are on that location's host.

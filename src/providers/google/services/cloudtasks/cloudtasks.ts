@@ -9,6 +9,7 @@ export const service = describeService('cloudtasks', {
 });
 
 export const refinement = refine('cloudtasks.queues', {
+  update: { methods: { state: { PAUSED: 'pause', RUNNING: 'resume' } } },
   replacement: { reservesName: true },
   dangers: {
     'httpTarget.oauthToken.serviceAccountEmail': runsAs(),

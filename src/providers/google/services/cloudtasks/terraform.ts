@@ -1,9 +1,12 @@
-import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
+import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
   types: {
-    cloud_tasks_queue: { reshape: { '': withoutUsual('desired_state', 'RUNNING') } },
+    cloud_tasks_queue: {
+      reshape: { '': ({ desired_state: state, ...queue }) => ({ ...queue, state: state === 'PAUSED' ? state : null }) },
+    },
   },
+  unasked: { cloudtasks: { defaults: { '.state': 'RUNNING' } } },
   nameResult: { field: 'name' },
   sameAsNoValue: /=0$/,
 };

@@ -1,4 +1,4 @@
-import { unansweredDefault } from '../../generic/model/common-rules.ts';
+import { unansweredDefault, withFields } from '../../generic/model/common-rules.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
 import { withNetworkPath } from './network.ts';
 import { COMPUTE_LINKS } from './users.ts';
@@ -12,6 +12,15 @@ export const refinement = refine('compute.addresses', {
     templates: ['projects/{project}/regions/{region}/addresses/{name}', 'projects/{project}/global/addresses/{name}'],
   },
   input: { normalize: withNetworkPath },
+  requests: {
+    complete: {
+      // A project's default tier may be STANDARD, and a global address can't have that.
+      create: withFields(
+        ({ addressType }, { name }) =>
+          String(name).includes('/global/') && addressType !== 'INTERNAL' && { networkTier: 'PREMIUM' },
+      ),
+    },
+  },
   changes: { knownInDepth: true },
   compare: { same: { ipVersion: unansweredDefault('IPV4'), addressType: unansweredDefault('EXTERNAL') } },
   deletion: {

@@ -76,16 +76,23 @@ export const refinement = [
   }),
   refine('compute.machineImages', { deletion: { holdsData: true } }),
   refine('compute.serviceAttachments', {
+    update: { repeats: ['name', 'enableProxyProtocol'] },
     dangers: { connectionPreference: loosens('public-access', ['ACCEPT_MANUAL', 'ACCEPT_AUTOMATIC']) },
   }),
   refine('compute.snapshotGroups', { deletion: { holdsData: true } }),
   refine('compute.snapshots', { deletion: { holdsData: true } }),
   refine('compute.storagePools', { deletion: { holdsData: true } }),
   refine('compute.instanceGroups', { deletion: { refused: { users: usersAmong(['backendServices']) } } }),
-  refine('compute.futureReservations', { compare: { same: { 'shareSettings.projectMap': sameProjects } } }),
+  refine('compute.futureReservations', {
+    update: { repeats: ['name'] },
+    compare: { same: { 'shareSettings.projectMap': sameProjects } },
+  }),
   refine('compute.reservations', {
     compare: { same: { 'shareSettings.projectMap': sameProjects } },
-    update: { setters: [{ method: 'resize', slots: { 'specificReservation.count': 'specificSkuCount' } }] },
+    update: {
+      repeats: ['name'],
+      setters: [{ method: 'resize', slots: { 'specificReservation.count': 'specificSkuCount' } }],
+    },
   }),
   refine('compute.resourcePolicies', { deletion: { refused: { users: usersAmong(['disks', 'instances']) } } }),
   refine('compute.sslPolicies', {

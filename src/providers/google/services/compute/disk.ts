@@ -55,6 +55,7 @@ export const refinement = refine('compute.disks', {
     canUpdateTo: { sizeGb: (declared, live) => Number(declared) >= Number(live ?? 0) },
   },
   compare: { keptByPrune: { sizeGb: true, resourcePolicies: true }, same: { sourceImage: ofFamily } },
+  update: { repeats: ['name'] },
   lists: {
     // The image adds its own.
     shared: { guestOsFeatures: true, licenses: true },

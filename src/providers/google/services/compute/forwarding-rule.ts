@@ -3,6 +3,8 @@ import { isSameAddress } from '../../generic/merge/meaning.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { projectOf, relativeName } from '../../tables/names.ts';
 
+const PRIVATE_SERVICE_CONNECT = /\/serviceAttachments\/|^(all-apis|vpc-sc)$/;
+
 export const refinement = refine('compute.forwardingRules', {
   example: {
     project: 'acme-web',
@@ -16,6 +18,7 @@ export const refinement = refine('compute.forwardingRules', {
       'projects/{project}/global/forwardingRules/{name}',
     ],
   },
+  create: { setsLater: ({ target }) => (PRIVATE_SERVICE_CONNECT.test(String(target)) ? ['labels'] : []) },
   changes: {
     knownInDepth: true,
     fixed: [

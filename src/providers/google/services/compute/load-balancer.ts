@@ -1,24 +1,53 @@
 import { valueAt } from '../../../../core/paths.ts';
-import { isKnown, isUnknown, mapAt, type Value, type ValueObject } from '../../../../core/values/value.ts';
+import {
+  isJsonObject,
+  isKnown,
+  isUnknown,
+  type JsonObject,
+  mapAt,
+  type Value,
+  type ValueObject,
+} from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { withFields } from '../../generic/model/common-rules.ts';
+import { type Refusal, refine } from '../../generic/model/refine.ts';
+import { isEndpointGroup, UNUSED_TTLS, whyLimitIsRefused, whyTtlIsRefused } from './backend-settings.ts';
 import { usersAmong } from './users.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];
 
-/** Terraform's provider takes the type from the block. Google does not. */
+const protocolOf = (check: ValueObject) => PROTOCOLS.find((one) => check[`${one}HealthCheck`]);
+const typeOf = (check: ValueObject) => protocolOf(check)?.replace('Tls', '_with_tls').toUpperCase();
+
+/** Google does not take the type from the block. */
+const withCheckType = withFields((check, desired) => {
+  const type = typeOf(check);
+  return type !== undefined && desired['type'] == null && { type };
+});
+
 function warnOfOtherType(check: ValueObject): LinkProblem[] {
-  const protocol = PROTOCOLS.find((one) => check[`${one}HealthCheck`]);
-  const { type = null } = check;
-  const fitting = protocol?.replace('Tls', '_with_tls').toUpperCase();
-  if (fitting === undefined || type === fitting || !isKnown(type)) return [];
+  const [protocol, fitting, { type = null }] = [protocolOf(check), typeOf(check), check];
+  if (fitting === undefined || type === null || type === fitting || !isKnown(type)) return [];
   const field = `${protocol}HealthCheck`;
   const detail = `Google takes ${field} only in a health check of the type ${fitting}.`;
   return [{ ...problem([field], detail, 'INVALID_VALUE', `write type: ${fitting}`), isFormat: true, isDoubt: true }];
 }
 
+/** The other protocols have a default port. */
+function whyPortIsMissing({ grpcHealthCheck, grpcTlsHealthCheck }: JsonObject): Refusal | null {
+  const check = grpcHealthCheck ?? grpcTlsHealthCheck;
+  if (!isJsonObject(check) || check['port'] != null || check['portName'] != null) return null;
+  if ((check['portSpecification'] ?? 'USE_FIXED_PORT') !== 'USE_FIXED_PORT') return null;
+  return {
+    detail: 'A gRPC health check has no default port.',
+    hint: 'Give it a port, or portSpecification: USE_SERVING_PORT.',
+  };
+}
+
 const healthCheck = refine('compute.healthChecks', {
+  requests: { complete: { create: withCheckType, update: withCheckType } },
+  create: { refusal: whyPortIsMissing },
   input: { check: warnOfOtherType },
   changes: { knownInDepth: true, changeable: ['type'] },
   choices: { alternatives: [PROTOCOLS.map((protocol) => `${protocol}HealthCheck`)] },
@@ -29,6 +58,7 @@ const healthCheck = refine('compute.healthChecks', {
 const limits = (...names: string[]) => names.map((name) => `backends.max${name}`);
 
 const backendService = refine('compute.backendServices', {
+  create: { refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name) },
   changes: { knownInDepth: true, fixed: ['network'] },
   compare: {
     same: {
@@ -43,6 +73,7 @@ const backendService = refine('compute.backendServices', {
     ordered: ['localityLbPolicies'],
   },
   choices: {
+    ruledOut: { ...UNUSED_TTLS, 'backends.maxUtilization': isEndpointGroup },
     alternatives: [
       ['localityLbPolicy', 'localityLbPolicies'],
       limits(
@@ -65,6 +96,8 @@ const backendService = refine('compute.backendServices', {
 });
 
 const backendBucket = refine('compute.backendBuckets', {
+  create: { refusal: whyTtlIsRefused },
+  choices: { ruledOut: UNUSED_TTLS },
   changes: { knownInDepth: true },
   lists: { sets: ['customResponseHeaders'] },
   dangers: { edgeSecurityPolicy: protects() },
@@ -124,15 +157,16 @@ const proxies = [
 
 const withoutFinalDot = (domain: string) => domain.replace(/\.$/, '');
 
-/** Terraform's managed certificate sends its type unasked. */
 function warnOfSelfManaged({ managed, type = null }: ValueObject): LinkProblem[] {
-  if (!managed || type === 'MANAGED' || !isKnown(type)) return [];
-  const detail = 'Google issues only a certificate of the type MANAGED. The default type is SELF_MANAGED.';
+  if (!managed || type === null || type === 'MANAGED' || !isKnown(type)) return [];
+  const detail = 'Google issues only a certificate of the type MANAGED.';
   return [formatProblem(['managed'], { detail, hint: 'write type: MANAGED', isDoubt: true })];
 }
 
 const certificate = refine('compute.sslCertificates', {
   input: { check: warnOfSelfManaged },
+  // Google's default is SELF_MANAGED, also beside `managed`.
+  requests: { complete: { create: withFields((body) => 'managed' in body && { type: 'MANAGED' }) } },
   changes: { knownInDepth: true },
   compare: {
     // Google issues and renews a managed certificate.

@@ -1,6 +1,7 @@
+import { objectOf } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { allocatedRange, isUpgrade, maintained } from '../../generic/model/common-rules.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { type Completion, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel, PAGE_SIZE } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('redis', {
@@ -10,6 +11,18 @@ export const service = describeService('redis', {
   wholeLists: { version: 'v1', page: PAGE_SIZE, kinds: ['instances'] },
   reported: ['maintenanceVersion', 'availableMaintenanceVersions'],
 });
+
+const BACKUPS = 'automatedBackupConfig';
+
+/** Google goes by the mode: a schedule alone starts no backups, and a cleared object ends none. */
+const withBackupMode: Completion = (request) => {
+  const body = objectOf(request.body);
+  const isWritten = BACKUPS in body || String(request.query?.['updateMask']).split(',').includes(BACKUPS);
+  if (!isWritten) return request;
+  const backups = objectOf(body[BACKUPS]);
+  const automatedBackupMode = 'fixedFrequencySchedule' in backups ? 'ENABLED' : 'DISABLED';
+  return { ...request, body: { ...body, [BACKUPS]: { automatedBackupMode, ...backups } } };
+};
 
 export const refinement = [
   refine('redis.instances', {
@@ -40,6 +53,9 @@ export const refinement = [
     dangers: { authEnabled: protects(), 'persistenceConfig.persistenceMode': protects('RDB') },
     deletion: { holdsData: true },
   }),
-  refine('redis.clusters', { deletion: { holdsData: true, guard: 'deletionProtectionEnabled' } }),
+  refine('redis.clusters', {
+    requests: { complete: { create: withBackupMode, update: withBackupMode } },
+    deletion: { holdsData: true, guard: 'deletionProtectionEnabled' },
+  }),
   refine('redis.clusters.tokenAuthUsers', { deletion: { refused: { contents: ['authTokens'], option: 'force' } } }),
 ];

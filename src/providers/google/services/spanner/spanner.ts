@@ -1,8 +1,9 @@
 import { advice, onRealCloud } from '../../../../core/advice.ts';
-import { type Json, type JsonObject, listOf } from '../../../../core/values/value.ts';
+import { type Json, type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import type { CallsFor } from '../../generic/model/calls.ts';
-import { refine } from '../../generic/model/refine.ts';
+import { withMask } from '../../generic/model/common-rules.ts';
+import { type Completion, type Refusal, refine } from '../../generic/model/refine.ts';
 import { describeService, hostLabel } from '../../generic/model/service-rules.ts';
 
 export const service = describeService('spanner', { product: 'Spanner', idForms: { instances: hostLabel(64) } });
@@ -10,7 +11,25 @@ export const service = describeService('spanner', { product: 'Spanner', idForms:
 const autoscaled = (_declared: Json, _live: Json | undefined, { autoscalingConfig }: JsonObject) =>
   autoscalingConfig === undefined ? null : 'autoscalingConfig';
 
+const CAPACITIES = ['nodeCount', 'processingUnits', 'autoscalingConfig'];
+
+function whyCapacityIsRefused(fields: JsonObject): Refusal | null {
+  const capacity = CAPACITIES.find((key) => fields[key]);
+  if (fields['instanceType'] !== 'FREE_INSTANCE' || capacity === undefined) return null;
+  return { detail: `Google refuses ${capacity} for a free instance.`, hint: `Remove ${capacity}.` };
+}
+
+/** Google has no default for the capacity. */
+const withOneNode: Completion = (request) => {
+  const body = objectOf(request.body);
+  const fields = objectOf(body['instance']);
+  if (fields['instanceType'] === 'FREE_INSTANCE' || CAPACITIES.some((key) => fields[key])) return request;
+  return { ...request, body: { ...body, instance: { ...fields, nodeCount: 1 } } };
+};
+
 const instance = refine('spanner.instances', {
+  create: { refusal: whyCapacityIsRefused },
+  requests: { complete: { create: withOneNode } },
   changes: {
     knownInDepth: true,
     fixed: ['config'],
@@ -55,7 +74,18 @@ const runAppended: CallsFor = ({ changes: [change] }) => {
   ];
 };
 
+const isPostgres = ({ databaseDialect }: JsonObject) => databaseDialect === 'POSTGRESQL';
+
+/** PostgreSQL has no backticks. */
+const withDialectsQuotes: Completion = (request, desired) => {
+  const body = objectOf(request.body);
+  if (!isPostgres(desired)) return request;
+  return { ...request, body: { ...body, createStatement: textAt(body, 'createStatement').replaceAll('`', '"') } };
+};
+
 const database = refine('spanner.instances.databases', {
+  create: { setsLater: (fields) => (isPostgres(fields) ? ['extraStatements'] : []) },
+  requests: { complete: { create: withDialectsQuotes } },
   changes: {
     knownInDepth: true,
     fixed: ['databaseDialect', 'encryptionConfig'],
@@ -71,6 +101,14 @@ const database = refine('spanner.instances.databases', {
 export const refinement = [
   instance,
   database,
+  refine('spanner.instances.databases.backupSchedules', {
+    requests: {
+      complete: {
+        update: (request) =>
+          withMask(request, (paths) => paths.map((path) => path.replace(/^spec$/, 'spec.cronSpec.text'))),
+      },
+    },
+  }),
   refine('spanner.instances.backups', { deletion: { holdsData: true } }),
   refine('spanner.instanceConfigs', { deletion: { refused: { users: { kinds: ['spanner.instances'] } } } }),
 ];

@@ -1,0 +1,172 @@
+import { expect, it } from 'vitest';
+import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { declare } from '../../support/e2e/keys.ts';
+import { google } from '../../support/e2e/playbooks.ts';
+import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
+
+const [GLOBAL, REGION, LOCATION] = ['global', 'regions/r1', 'locations/l1'].map((place) => `${PROJECT}/${place}`);
+const ensure = (kind: string, name: string, fields: object, tool = {}) => [
+  google('it', `${kind}.ensure`, { name, ...fields }, tool),
+];
+const SCHEDULE = { fixedFrequencySchedule: { startTime: { hours: 3 } } };
+const DATABASE = `${PROJECT}/instances/main/databases/orders`;
+
+it.each([
+  ['compute.healthChecks', `${GLOBAL}/healthChecks/a`, { httpsHealthCheck: {} }, { type: 'HTTPS' }],
+  [
+    'compute.sslCertificates',
+    `${GLOBAL}/sslCertificates/a`,
+    { managed: { domains: ['a.example'] } },
+    { type: 'MANAGED' },
+  ],
+  ['compute.addresses', `${GLOBAL}/addresses/a`, {}, { networkTier: 'PREMIUM' }],
+  ['monitoring.services', `${PROJECT}/services/a`, { displayName: 'A' }, { custom: {} }],
+  ['spanner.instances', `${PROJECT}/instances/main`, { config: 'c', displayName: 'A' }, { instance: { nodeCount: 1 } }],
+  ['alloydb.backups', `${LOCATION}/backups/a`, { clusterName: 'c' }, { type: 'ON_DEMAND' }],
+  [
+    'redis.clusters',
+    `${LOCATION}/clusters/a`,
+    { automatedBackupConfig: SCHEDULE },
+    { automatedBackupConfig: { automatedBackupMode: 'ENABLED' } },
+  ],
+])('completes the create of %s', async (kind, name, fields, added) => {
+  const cloud = await openProject();
+  const { writes, plan } = await applySteps(cloud, ensure(kind, name, fields));
+  expect(writes.map(({ body }) => body)).toMatchObject([added]);
+  expect(stepAt(plan, 'it').would_call).toMatchObject([{ body: added }]);
+  expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
+});
+
+it.each([
+  ['compute.addresses', `${GLOBAL}/addresses/a`, { addressType: 'INTERNAL' }, 'networkTier'],
+  ['compute.addresses', `${REGION}/addresses/a`, {}, 'networkTier'],
+  ['monitoring.services', `${PROJECT}/services/a`, { basicService: { serviceType: 'APP_ENGINE' } }, 'custom'],
+  ['spanner.instances', `${PROJECT}/instances/main`, { config: 'c', processingUnits: 100 }, 'instance.nodeCount'],
+])('adds nothing to the create of %s %s with %j', async (kind, name, fields, path) => {
+  const { writes } = await applySteps(await openProject(), ensure(kind, name, fields));
+  expect(writes[0]?.body).not.toHaveProperty(path);
+});
+
+const cdn = (cacheMode: string, ttls = {}) => ({ bucketName: 'b', cdnPolicy: { cacheMode, ...ttls } });
+
+it.each([
+  [
+    'compute.healthChecks',
+    `${GLOBAL}/healthChecks/a`,
+    { tcpHealthCheck: {} },
+    { httpHealthCheck: {} },
+    { type: 'HTTP' },
+  ],
+  [
+    'compute.backendBuckets',
+    `${GLOBAL}/backendBuckets/a`,
+    cdn('CACHE_ALL_STATIC', { maxTtl: 60 }),
+    cdn('USE_ORIGIN_HEADERS'),
+    { cdnPolicy: { maxTtl: null } },
+  ],
+  [
+    'compute.serviceAttachments',
+    `${REGION}/serviceAttachments/a`,
+    { enableProxyProtocol: true },
+    { description: 'new' },
+    { name: 'a', enableProxyProtocol: true },
+  ],
+  [
+    'networkconnectivity.serviceConnectionPolicies',
+    `${LOCATION}/serviceConnectionPolicies/a`,
+    { network: 'n' },
+    { network: 'n', description: 'new' },
+    { network: 'n' },
+  ],
+])('completes the update of %s', async (kind, name, before, after, added) => {
+  const cloud = await openProject();
+  await applySteps(cloud, ensure(kind, name, before));
+  const { writes } = await applySteps(cloud, ensure(kind, name, after));
+  expect(writes.map(({ body }) => body)).toMatchObject([added]);
+  expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
+});
+
+it.each([
+  ['compute.healthChecks', `${GLOBAL}/healthChecks/a`, { grpcHealthCheck: {} }, 'no default port'],
+  ['compute.backendBuckets', `${GLOBAL}/backendBuckets/a`, cdn('FORCE_CACHE_ALL', { maxTtl: 60 }), 'cdnPolicy.maxTtl'],
+  [
+    'compute.backendServices',
+    `${GLOBAL}/backendServices/a`,
+    { backends: [{ group: `${REGION}/networkEndpointGroups/g`, maxUtilization: 0.8 }] },
+    'maxUtilization',
+  ],
+  [
+    'compute.backendServices',
+    `${REGION}/backendServices/a`,
+    { loadBalancingScheme: 'INTERNAL', backends: [{ group: 'g', capacityScaler: 1 }] },
+    'capacityScaler',
+  ],
+  ['compute.routers.nats', `${REGION}/routers/r/nats/a`, { type: 'PRIVATE', rules: [{ ruleNumber: 1 }] }, 'no ranges'],
+  ['spanner.instances', `${PROJECT}/instances/main`, { instanceType: 'FREE_INSTANCE', nodeCount: 1 }, 'free instance'],
+])('refuses to create %s with %3$j', async (kind, name, fields, words) => {
+  const cloud = await openProject();
+  declare(cloud, ensure(kind, name, fields));
+  const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'it');
+  expect([change, diagnostics.at(-1)?.detail]).toEqual(['blocked', expect.stringContaining(words)]);
+});
+
+it('labels an endpoint of Private Service Connect after its create', async () => {
+  const steps = ensure('compute.forwardingRules', `${GLOBAL}/forwardingRules/a`, {
+    target: 'all-apis',
+    labels: { a: 'b' },
+  });
+  const { writes, plan } = await applySteps(await openProject(), steps);
+  expect(writes.map(({ body }) => Object(body).labels)).toEqual([undefined, { a: 'b' }]);
+  expect(stepAt(plan, 'it').would_call).toHaveLength(2);
+});
+
+it("runs a PostgreSQL database's statements after its create, and again if they were refused", async () => {
+  const cloud = await openProject();
+  const statements = ['CREATE TABLE t (id bigint PRIMARY KEY)'];
+  const steps = ensure('spanner.instances.databases', DATABASE, {
+    databaseDialect: 'POSTGRESQL',
+    extraStatements: statements,
+  });
+  declare(cloud, steps);
+  cloud.emulator.addFault({ path: '/ddl', nth: 1, action: { kind: 'respond', status: 400 } });
+  expect((await cloud.converge()).code).not.toBe(0);
+  expect(cloud.emulator.requests.flatMap(({ body }) => body ?? [])).toEqual([
+    { databaseDialect: 'POSTGRESQL', createStatement: 'CREATE DATABASE "orders"' },
+    { statements },
+  ]);
+  expect((await applySteps(cloud, steps)).writes.map(({ body }) => body)).toEqual([{ statements }]);
+});
+
+it('creates a secondary cluster of AlloyDB by its own method, and refuses to delete its instance alone', async () => {
+  const cloud = await openProject();
+  const name = `${LOCATION}/clusters/a`;
+  const { writes } = await applySteps(cloud, [
+    google('cluster', 'alloydb.clusters.ensure', { name, secondaryConfig: { primaryClusterName: 'p' } }),
+    ...ensure('alloydb.clusters.instances', `${name}/instances/a`, { instanceType: 'SECONDARY' }),
+  ]);
+  expect(writes.map(({ path }) => path.replace(/.*\//, ''))).toEqual([
+    'clusters:createsecondary',
+    'instances:createsecondary',
+  ]);
+  declare(cloud, [google('it', 'alloydb.clusters.instances.delete', { name: `${name}/instances/a` })]);
+  expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('blocked');
+});
+
+it('pauses a new queue', async () => {
+  const { writes } = await applySteps(
+    await openProject(),
+    ensure('cloudtasks.queues', `${LOCATION}/queues/a`, { state: 'PAUSED' }),
+  );
+  expect(writes.map(({ path }) => path.replace(/.*\//, ''))).toEqual(['queues', 'a:pause']);
+});
+
+it('reads and deletes a BigQuery job in its location', async () => {
+  const cloud = await openProject();
+  const job = { configuration: { query: { query: 'SELECT 1' } }, jobReference: { location: 'europe-west1' } };
+  await applySteps(cloud, ensure('bigquery.jobs', `${PROJECT}/jobs/a`, job));
+  cloud.resetRequests();
+  expectExit(await destroyAll(cloud), 0);
+  expect(cloud.writes).toEqual([`DELETE /bigquery/v2/${PROJECT}/jobs/a/delete`]);
+  const ofJob = cloud.emulator.requests.filter(({ path }) => path.includes('/jobs/'));
+  expect([...new Set(ofJob.map(({ query }) => String(query['location'])))]).toEqual(['europe-west1']);
+});
