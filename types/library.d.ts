@@ -1982,7 +1982,6 @@ type OtherService =
   | 'agenciesandbrands'
   | 'agentidentity'
   | 'agentregistry'
-  | 'aiplatform'
   | 'airquality'
   | 'alertcenter'
   | 'analytics'
@@ -2025,7 +2024,6 @@ type OtherService =
   | 'chronicle'
   | 'classroom'
   | 'cloudasset'
-  | 'cloudbuild'
   | 'cloudchannel'
   | 'cloudcommerceprocurement'
   | 'cloudcontrolspartner'
@@ -2039,13 +2037,11 @@ type OtherService =
   | 'cloudsecuritycompliance'
   | 'cloudshell'
   | 'cloudsupport'
-  | 'cloudtasks'
   | 'cloudtrace'
   | 'colaboratory'
   | 'config'
   | 'connectors'
   | 'contactcenterinsights'
-  | 'containeranalysis'
   | 'content'
   | 'contentwarehouse'
   | 'css'
@@ -2136,10 +2132,8 @@ type OtherService =
   | 'mybusinessplaceactions'
   | 'mybusinessqanda'
   | 'netapp'
-  | 'networkconnectivity'
   | 'networkmanagement'
   | 'networksecurity'
-  | 'networkservices'
   | 'observability'
   | 'oracledatabase'
   | 'osconfig'
@@ -2152,7 +2146,6 @@ type OtherService =
   | 'policysimulator'
   | 'pollen'
   | 'poly'
-  | 'privateca'
   | 'pubsublite'
   | 'rapidmigrationassessment'
   | 'readerrevenuesubscriptionlinking'
@@ -2257,6 +2250,8 @@ type Call =
   | GoogleAccesscontextmanagerAccessPoliciesAccessLevelsListCall
   | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersEnsureCall
   | GoogleAccesscontextmanagerAccessPoliciesServicePerimetersListCall
+  | GoogleAiplatformIndexesEnsureCall
+  | GoogleAiplatformIndexesListCall
   | GoogleAlloydbClustersEnsureCall
   | GoogleAlloydbClustersListCall
   | GoogleAlloydbClustersInstancesEnsureCall
@@ -2275,6 +2270,8 @@ type Call =
   | GoogleBillingbudgetsBudgetsListCall
   | GoogleBinaryauthorizationAttestorsEnsureCall
   | GoogleBinaryauthorizationAttestorsListCall
+  | GoogleCloudbuildTriggersEnsureCall
+  | GoogleCloudbuildTriggersListCall
   | GoogleCloudfunctionsFunctionsEnsureCall
   | GoogleCloudfunctionsFunctionsListCall
   | GoogleCloudidentityGroupsEnsureCall
@@ -2299,6 +2296,8 @@ type Call =
   | GoogleCloudresourcemanagerTagValuesListCall
   | GoogleCloudschedulerJobsEnsureCall
   | GoogleCloudschedulerJobsListCall
+  | GoogleCloudtasksQueuesEnsureCall
+  | GoogleCloudtasksQueuesListCall
   | GoogleComposerEnvironmentsEnsureCall
   | GoogleComposerEnvironmentsListCall
   | GoogleComputeAddressesEnsureCall
@@ -2355,6 +2354,8 @@ type Call =
   | GoogleComputeRoutesListCall
   | GoogleComputeSecurityPoliciesEnsureCall
   | GoogleComputeSecurityPoliciesListCall
+  | GoogleComputeServiceAttachmentsEnsureCall
+  | GoogleComputeServiceAttachmentsListCall
   | GoogleComputeSslCertificatesEnsureCall
   | GoogleComputeSslCertificatesListCall
   | GoogleComputeSubnetworksEnsureCall
@@ -2375,6 +2376,8 @@ type Call =
   | GoogleContainerClustersListCall
   | GoogleContainerClustersNodePoolsEnsureCall
   | GoogleContainerClustersNodePoolsListCall
+  | GoogleContaineranalysisOccurrencesEnsureCall
+  | GoogleContaineranalysisOccurrencesListCall
   | GoogleDatastreamStreamsEnsureCall
   | GoogleDatastreamStreamsListCall
   | GoogleDnsManagedZonesEnsureCall
@@ -2429,12 +2432,18 @@ type Call =
   | GoogleMonitoringNotificationChannelsListCall
   | GoogleMonitoringUptimeCheckConfigsEnsureCall
   | GoogleMonitoringUptimeCheckConfigsListCall
+  | GoogleNetworkconnectivityServiceConnectionPoliciesEnsureCall
+  | GoogleNetworkconnectivityServiceConnectionPoliciesListCall
+  | GoogleNetworkservicesGatewaysEnsureCall
+  | GoogleNetworkservicesGatewaysListCall
   | GoogleNotebooksInstancesEnsureCall
   | GoogleNotebooksInstancesListCall
   | GoogleOrgpolicyCustomConstraintsEnsureCall
   | GoogleOrgpolicyCustomConstraintsListCall
   | GoogleOrgpolicyPoliciesEnsureCall
   | GoogleOrgpolicyPoliciesListCall
+  | GooglePrivatecaCaPoolsCertificateAuthoritiesEnsureCall
+  | GooglePrivatecaCaPoolsCertificateAuthoritiesListCall
   | GooglePrivilegedaccessmanagerEntitlementsEnsureCall
   | GooglePrivilegedaccessmanagerEntitlementsListCall
   | GooglePubsubSchemasEnsureCall
@@ -2571,6 +2580,7 @@ type Call =
   | YandexVpcRouteTableGetCall
   | YandexInventoryDiscoverCall
   | GenericCall<'accesscontextmanager', WithVerb<'accessPolicies.authorizedOrgsDescs' | 'gcpUserAccessBindings' | 'services'>>
+  | GenericCall<'aiplatform', WithVerb<'batchPredictionJobs' | 'datasets' | 'datasets.datasetVersions' | 'cacheConfig' | 'agentAnomalyDetectionScopes' | 'agents' | 'cachedContents' | 'customJobs' | 'dataLabelingJobs' | 'datasets.annotationSpecs' | 'deploymentResourcePools' | 'endpoints' | 'endpoints.responses' | 'evaluationItems' | 'evaluationMetrics' | 'evaluationRuns' | 'evaluationSets' | 'featureGroups' | 'featureGroups.features' | 'featureOnlineStores' | 'featureOnlineStores.featureViews' | 'featureOnlineStores.featureViews.featureViewSyncs' | 'featurestores' | 'featurestores.entityTypes' | 'featurestores.entityTypes.features' | 'hyperparameterTuningJobs' | 'indexEndpoints' | 'interactionsHttp' | 'memoryBanks.memories' | 'memoryBanks.memories.revisions' | 'metadataStores' | 'metadataStores.artifacts' | 'metadataStores.contexts' | 'metadataStores.executions' | 'metadataStores.metadataSchemas' | 'modelDeploymentMonitoringJobs' | 'models' | 'models.evaluations' | 'models.evaluations.slices' | 'monitoredAgents' | 'monitoredAgents.analyzedSessions' | 'monitoredAgents.analyzedSessions.analyzedInvocations' | 'nasJobs' | 'nasJobs.nasTrialDetails' | 'notebookExecutionJobs' | 'notebookRuntimeTemplates' | 'notebookRuntimes' | 'onlineEvaluators' | 'persistentResources' | 'pipelineJobs' | 'publishers.files' | 'publishers.v1.responses' | 'ragCorpora' | 'ragCorpora.ragFiles' | 'ragEngineConfig' | 'reasoningEngines' | 'reasoningEngines.memories' | 'reasoningEngines.memories.revisions' | 'reasoningEngines.sandboxEnvironmentSnapshots' | 'reasoningEngines.sandboxEnvironmentTemplates' | 'reasoningEngines.sandboxEnvironments' | 'reasoningEngines.sessions' | 'schedules' | 'semanticGovernancePolicies' | 'semanticGovernancePolicyEngine' | 'servingProfiles' | 'specialistPools' | 'studies' | 'studies.trials' | 'tensorboards' | 'tensorboards.experiments' | 'tensorboards.experiments.runs' | 'tensorboards.experiments.runs.timeSeries' | 'trainingPipelines' | 'tuningJobs' | 'publishers.models' | 'agents.tasks' | 'collaborativeProjects' | 'collaborativeProjects.memories' | 'detectors' | 'evaluationExperiments' | 'evaluationItems.revisions' | 'evaluationSets.revisions' | 'exampleStores' | 'extensions' | 'featureGroups.featureMonitors' | 'featureGroups.featureMonitors.featureMonitorJobs' | 'memoryBanks' | 'modelMonitors' | 'modelMonitors.modelMonitoringJobs' | 'ragCorpora.ragDataSchemas' | 'ragCorpora.ragFiles.ragMetadata' | 'reasoningEngines.a2a.tasks' | 'reasoningEngines.a2a.tasks.pushNotificationConfigs' | 'reasoningEngines.a2a.v1.tasks' | 'reasoningEngines.a2a.v1.tasks.pushNotificationConfigs' | 'reasoningEngines.a2aTasks' | 'reasoningEngines.feedbackEntries' | 'reasoningEngines.feedbackEntries.feedbackContext' | 'reasoningEngines.runtimeRevisions' | 'reasoningEngines.runtimeRevisions.a2a.tasks' | 'reasoningEngines.runtimeRevisions.a2a.tasks.pushNotificationConfigs' | 'reasoningEngines.runtimeRevisions.a2a.v1.tasks' | 'reasoningEngines.runtimeRevisions.a2a.v1.tasks.pushNotificationConfigs' | 'skills' | 'skills.revisions' | 'taskStores.a2aTaskRecords' | 'tasks'>>
   | GenericCall<'alloydb', WithVerb<'backups' | 'clusters.users' | 'endpoints'>>
   | GenericCall<'artifactregistry', WithVerb<'projectConfig' | 'repositories.attachments' | 'repositories.dockerImages' | 'repositories.files' | 'repositories.mavenArtifacts' | 'repositories.npmPackages' | 'repositories.packages' | 'repositories.packages.tags' | 'repositories.packages.versions' | 'repositories.pythonPackages' | 'repositories.rules' | 'vpcscConfig' | 'projectSettings'>>
   | GenericCall<'bigquery', WithVerb<'datasets.models' | 'datasets.routines' | 'datasets.tables.rowAccessPolicies' | 'jobs' | 'queries'>>
@@ -2578,13 +2588,16 @@ type Call =
   | GenericCall<'bigtableadmin', WithVerb<'instances' | 'instances.appProfiles' | 'instances.clusters' | 'instances.clusters.backups' | 'instances.clusters.memoryLayer' | 'instances.logicalViews' | 'instances.materializedViews' | 'instances.tables.authorizedViews' | 'instances.tables.schemaBundles'>>
   | GenericCall<'binaryauthorization', WithVerb<'platforms.policies' | 'policy'>>
   | GenericCall<'cloudbilling', WithVerb<'billingAccounts' | 'billingInfo' | 'services' | 'skuGroups' | 'skuGroups.skus' | 'skus'>>
+  | GenericCall<'cloudbuild', WithVerb<'connections' | 'connections.repositories' | 'builds' | 'githubEnterpriseConfigs' | 'bitbucketServerConfigs' | 'workerPools'>>
   | GenericCall<'cloudidentity', WithVerb<'allowlistedDomains' | 'customers.userinvitations' | 'devices' | 'devices.deviceUsers' | 'devices.deviceUsers.clientStates' | 'groups.securitySettings' | 'inboundOidcSsoProfiles' | 'inboundSamlSsoProfiles' | 'inboundSamlSsoProfiles.idpCredentials' | 'inboundSsoAssignments' | 'policies'>>
   | GenericCall<'cloudkms', WithVerb<'autokeyConfig' | 'kajPolicyConfig' | 'ekmConfig' | 'ekmConnections' | 'keyHandles' | 'keyRings.importJobs' | 'retiredResources' | 'singleTenantHsmInstances' | 'singleTenantHsmInstances.proposals'>>
   | GenericCall<'cloudquotas', WithVerb<'quotaAdjusterSettings' | 'services.quotaInfos'>>
   | GenericCall<'cloudresourcemanager', WithVerb<'boundaries' | 'boundaryConfig' | 'capabilities' | 'capabilityConfigs' | 'effectiveTagBindingCollections' | 'tagBindingCollections' | 'organizations' | 'tagValues.tagHolds' | 'v2.folders' | 'v2'> | 'folders.describe' | 'projects.list'>
   | GenericCall<'cloudscheduler', WithVerb<'cmekConfig'>>
+  | GenericCall<'cloudtasks', WithVerb<'cmekConfig' | 'queues.tasks'>>
   | GenericCall<'composer', WithVerb<'environments.userWorkloadsConfigMaps' | 'environments.userWorkloadsSecrets'>>
-  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instanceGroups' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'serviceAttachments' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
+  | GenericCall<'compute', WithVerb<'projects' | 'crossSiteNetworks' | 'crossSiteNetworks.wireGroups' | 'externalVpnGateways' | 'globalFrontendSettings' | 'httpHealthChecks' | 'httpsHealthChecks' | 'images.family' | 'interconnectAttachmentGroups' | 'interconnectGroups' | 'interconnectLocations' | 'interconnectRemoteLocations' | 'licenseCodes' | 'licenses' | 'machineImages' | 'managedRulesets' | 'networkProfiles' | 'previewFeatures' | 'publicAdvertisedPrefixes' | 'publicDelegatedPrefixes' | 'reliabilityRisks' | 'rolloutPlans' | 'rollouts' | 'snapshotSettings' | 'snapshots' | 'sslPolicies' | 'targetGrpcProxies' | 'vmExtensionPolicies' | 'regions' | 'commitments' | 'compositeHealthChecks' | 'diskTypes' | 'healthAggregationPolicies' | 'healthCheckServices' | 'healthSources' | 'imageViews' | 'instanceGroupManagers.resizeRequests' | 'instanceGroups' | 'instantSnapshotGroups' | 'instantSnapshots' | 'interconnectAttachments' | 'networkAttachments' | 'networkEdgeSecurityServices' | 'nodeTemplates' | 'notificationEndpoints' | 'packetMirrorings' | 'resourcePolicies' | 'targetPools' | 'targetVpnGateways' | 'vpnGateways' | 'zones' | 'hosts' | 'acceleratorTypes' | 'imageFamilyViews' | 'instanceSettings' | 'machineTypes' | 'nodeGroups' | 'nodeTypes' | 'reservations.reservationBlocks' | 'reservations.reservationBlocks.reservationSubBlocks' | 'reservations.reservationBlocks.reservationSubBlocks.reservationSlots' | 'storagePoolTypes' | 'storagePools' | 'targetInstances' | 'snapshotRecycleBinPolicy' | 'recoverableSnapshots' | 'snapshotGroups' | 'dhcpOptionsConfigs' | 'diskSettings' | 'multiMigs' | 'multiMigs.multiMigMembers' | 'networkPolicies' | 'instances.vmExtensionStates'>>
+  | GenericCall<'containeranalysis', WithVerb<'notes'>>
   | GenericCall<'datastream', WithVerb<'connectionProfiles' | 'privateConnections' | 'privateConnections.routes' | 'streams.objects'>>
   | GenericCall<'dns', WithVerb<'managedZones.dnsKeys' | 'policies' | 'responsePolicies' | 'projects' | 'outboundEndpoints'>>
   | GenericCall<'eventarc', WithVerb<'channelConnections' | 'channels' | 'enrollments' | 'googleApiSources' | 'googleChannelConfig' | 'messageBuses' | 'pipelines' | 'providers'>>
@@ -2595,7 +2608,10 @@ type Call =
   | GenericCall<'logging', WithVerb<'cmekSettings' | 'exclusions' | 'buckets.links' | 'buckets.views' | 'settings' | 'savedQueries' | 'logScopes' | 'metrics'>>
   | GenericCall<'memorystore', WithVerb<'backupCollections' | 'backupCollections.backups' | 'instances.tokenAuthUsers' | 'instances.tokenAuthUsers.authTokens'>>
   | GenericCall<'monitoring', WithVerb<'services' | 'services.serviceLevelObjectives' | 'alerts' | 'groups' | 'monitoredResourceDescriptors' | 'notificationChannelDescriptors' | 'snoozes' | 'metricsScopes'>>
+  | GenericCall<'networkconnectivity', WithVerb<'automatedDnsRecords' | 'internalRanges' | 'multicloudDataTransferConfigs' | 'multicloudDataTransferConfigs.destinations' | 'multicloudDataTransferSupportedServices' | 'pscAuthorizationPolicies' | 'regionalEndpoints' | 'remoteTransportProfiles' | 'serviceClasses' | 'serviceConnectionMaps' | 'serviceConnectionTokens' | 'spokes' | 'spokes.gatewayAdvertisedRoutes' | 'transports' | 'hubs' | 'hubs.groups' | 'hubs.routeTables' | 'hubs.routeTables.routes' | 'policyBasedRoutes'>>
+  | GenericCall<'networkservices', WithVerb<'agentConnectivityTemplates' | 'agentGateways' | 'authzExtensions' | 'cdnEdgeExtensions' | 'endpointPolicies' | 'extensionBindings' | 'gateways.routeViews' | 'grpcRoutes' | 'httpRoutes' | 'lbEdgeExtensions' | 'lbRouteExtensions' | 'lbTrafficExtensions' | 'meshes' | 'meshes.routeViews' | 'multicastConsumerAssociations' | 'multicastGroupConsumerActivations' | 'producerExtensions' | 'serviceBindings' | 'serviceLbPolicies' | 'tcpRoutes' | 'tlsRoutes' | 'wasmPlugins' | 'wasmPlugins.versions' | 'expressLinks' | 'lbTcpExtensions' | 'telemetryPolicies'>>
   | GenericCall<'notebooks', WithVerb<'environments' | 'executions' | 'schedules'>>
+  | GenericCall<'privateca', WithVerb<'caPools' | 'caPools.certificateAuthorities.certificateRevocationLists' | 'caPools.certificates' | 'certificateTemplates'>>
   | GenericCall<'privilegedaccessmanager', WithVerb<'entitlements.grants'>>
   | GenericCall<'pubsub', WithVerb<'snapshots'>>
   | GenericCall<'redis', WithVerb<'aclPolicies' | 'aclPolicies.revisions' | 'backupCollections' | 'backupCollections.backups' | 'clusters' | 'clusters.tokenAuthUsers' | 'clusters.tokenAuthUsers.authTokens'>>
@@ -2899,6 +2915,18 @@ interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersListCall {
   service?: Service<'accesscontextmanager'>;
 }
 
+interface GoogleAiplatformIndexesEnsureCall {
+  action: 'google.aiplatform.indexes.ensure' | 'google.aiplatform.indexes.delete' | 'google.aiplatform.indexes.describe' | 'indexes.ensure' | 'indexes.delete' | 'indexes.describe';
+  input?: GoogleAiplatformIndexes | Open;
+  service?: Service<'aiplatform'>;
+}
+
+interface GoogleAiplatformIndexesListCall {
+  action: 'google.aiplatform.indexes.list' | 'indexes.list';
+  input?: GoogleAiplatformIndexesListInput | Open;
+  service?: Service<'aiplatform'>;
+}
+
 interface GoogleAlloydbClustersEnsureCall {
   action: 'google.alloydb.clusters.ensure' | 'google.alloydb.clusters.delete' | 'google.alloydb.clusters.describe' | 'clusters.ensure' | 'clusters.delete' | 'clusters.describe';
   input?: GoogleAlloydbClusters | Open;
@@ -3005,6 +3033,18 @@ interface GoogleBinaryauthorizationAttestorsListCall {
   action: 'google.binaryauthorization.attestors.list' | 'attestors.list';
   input?: GoogleBinaryauthorizationAttestorsListInput | Open;
   service?: Service<'binaryauthorization'>;
+}
+
+interface GoogleCloudbuildTriggersEnsureCall {
+  action: 'google.cloudbuild.triggers.ensure' | 'google.cloudbuild.triggers.delete' | 'google.cloudbuild.triggers.describe' | 'triggers.ensure' | 'triggers.delete' | 'triggers.describe';
+  input?: GoogleCloudbuildTriggers | Open;
+  service?: Service<'cloudbuild'>;
+}
+
+interface GoogleCloudbuildTriggersListCall {
+  action: 'google.cloudbuild.triggers.list' | 'triggers.list';
+  input?: GoogleCloudbuildTriggersListInput | Open;
+  service?: Service<'cloudbuild'>;
 }
 
 interface GoogleCloudfunctionsFunctionsEnsureCall {
@@ -3149,6 +3189,18 @@ interface GoogleCloudschedulerJobsListCall {
   action: 'google.cloudscheduler.jobs.list' | 'jobs.list';
   input?: GoogleCloudschedulerJobsListInput | Open;
   service?: Service<'cloudscheduler'>;
+}
+
+interface GoogleCloudtasksQueuesEnsureCall {
+  action: 'google.cloudtasks.queues.ensure' | 'google.cloudtasks.queues.delete' | 'google.cloudtasks.queues.describe' | 'queues.ensure' | 'queues.delete' | 'queues.describe';
+  input?: GoogleCloudtasksQueues | Open;
+  service?: Service<'cloudtasks'>;
+}
+
+interface GoogleCloudtasksQueuesListCall {
+  action: 'google.cloudtasks.queues.list' | 'queues.list';
+  input?: GoogleCloudtasksQueuesListInput | Open;
+  service?: Service<'cloudtasks'>;
 }
 
 interface GoogleComposerEnvironmentsEnsureCall {
@@ -3487,6 +3539,18 @@ interface GoogleComputeSecurityPoliciesListCall {
   service?: Service<'compute'>;
 }
 
+interface GoogleComputeServiceAttachmentsEnsureCall {
+  action: 'google.compute.serviceAttachments.ensure' | 'google.compute.serviceAttachments.delete' | 'google.compute.serviceAttachments.describe' | 'serviceAttachments.ensure' | 'serviceAttachments.delete' | 'serviceAttachments.describe';
+  input?: GoogleComputeServiceAttachments | Open;
+  service?: Service<'compute'>;
+}
+
+interface GoogleComputeServiceAttachmentsListCall {
+  action: 'google.compute.serviceAttachments.list' | 'serviceAttachments.list';
+  input?: GoogleComputeServiceAttachmentsListInput | Open;
+  service?: Service<'compute'>;
+}
+
 interface GoogleComputeSslCertificatesEnsureCall {
   action: 'google.compute.sslCertificates.ensure' | 'google.compute.sslCertificates.delete' | 'google.compute.sslCertificates.describe' | 'sslCertificates.ensure' | 'sslCertificates.delete' | 'sslCertificates.describe';
   input?: GoogleComputeSslCertificates | Open;
@@ -3605,6 +3669,18 @@ interface GoogleContainerClustersNodePoolsListCall {
   action: 'google.container.clusters.nodePools.list' | 'clusters.nodePools.list';
   input?: GoogleContainerClustersNodePoolsListInput | Open;
   service?: Service<'container'>;
+}
+
+interface GoogleContaineranalysisOccurrencesEnsureCall {
+  action: 'google.containeranalysis.occurrences.ensure' | 'google.containeranalysis.occurrences.delete' | 'google.containeranalysis.occurrences.describe' | 'occurrences.ensure' | 'occurrences.delete' | 'occurrences.describe';
+  input?: GoogleContaineranalysisOccurrences | Open;
+  service?: Service<'containeranalysis'>;
+}
+
+interface GoogleContaineranalysisOccurrencesListCall {
+  action: 'google.containeranalysis.occurrences.list' | 'occurrences.list';
+  input?: GoogleContaineranalysisOccurrencesListInput | Open;
+  service?: Service<'containeranalysis'>;
 }
 
 interface GoogleDatastreamStreamsEnsureCall {
@@ -3931,6 +4007,30 @@ interface GoogleMonitoringUptimeCheckConfigsListCall {
   service?: Service<'monitoring'>;
 }
 
+interface GoogleNetworkconnectivityServiceConnectionPoliciesEnsureCall {
+  action: 'google.networkconnectivity.serviceConnectionPolicies.ensure' | 'google.networkconnectivity.serviceConnectionPolicies.delete' | 'google.networkconnectivity.serviceConnectionPolicies.describe' | 'serviceConnectionPolicies.ensure' | 'serviceConnectionPolicies.delete' | 'serviceConnectionPolicies.describe';
+  input?: GoogleNetworkconnectivityServiceConnectionPolicies | Open;
+  service?: Service<'networkconnectivity'>;
+}
+
+interface GoogleNetworkconnectivityServiceConnectionPoliciesListCall {
+  action: 'google.networkconnectivity.serviceConnectionPolicies.list' | 'serviceConnectionPolicies.list';
+  input?: GoogleNetworkconnectivityServiceConnectionPoliciesListInput | Open;
+  service?: Service<'networkconnectivity'>;
+}
+
+interface GoogleNetworkservicesGatewaysEnsureCall {
+  action: 'google.networkservices.gateways.ensure' | 'google.networkservices.gateways.delete' | 'google.networkservices.gateways.describe' | 'gateways.ensure' | 'gateways.delete' | 'gateways.describe';
+  input?: GoogleNetworkservicesGateways | Open;
+  service?: Service<'networkservices'>;
+}
+
+interface GoogleNetworkservicesGatewaysListCall {
+  action: 'google.networkservices.gateways.list' | 'gateways.list';
+  input?: GoogleNetworkservicesGatewaysListInput | Open;
+  service?: Service<'networkservices'>;
+}
+
 interface GoogleNotebooksInstancesEnsureCall {
   action: 'google.notebooks.instances.ensure' | 'google.notebooks.instances.delete' | 'google.notebooks.instances.describe' | 'instances.ensure' | 'instances.delete' | 'instances.describe';
   input?: GoogleNotebooksInstances | Open;
@@ -3965,6 +4065,18 @@ interface GoogleOrgpolicyPoliciesListCall {
   action: 'google.orgpolicy.policies.list' | 'policies.list';
   input?: GoogleOrgpolicyPoliciesListInput | Open;
   service?: Service<'orgpolicy'>;
+}
+
+interface GooglePrivatecaCaPoolsCertificateAuthoritiesEnsureCall {
+  action: 'google.privateca.caPools.certificateAuthorities.ensure' | 'google.privateca.caPools.certificateAuthorities.delete' | 'google.privateca.caPools.certificateAuthorities.describe' | 'caPools.certificateAuthorities.ensure' | 'caPools.certificateAuthorities.delete' | 'caPools.certificateAuthorities.describe';
+  input?: GooglePrivatecaCaPoolsCertificateAuthorities | Open;
+  service?: Service<'privateca'>;
+}
+
+interface GooglePrivatecaCaPoolsCertificateAuthoritiesListCall {
+  action: 'google.privateca.caPools.certificateAuthorities.list' | 'caPools.certificateAuthorities.list';
+  input?: GooglePrivatecaCaPoolsCertificateAuthoritiesListInput | Open;
+  service?: Service<'privateca'>;
 }
 
 interface GooglePrivilegedaccessmanagerEntitlementsEnsureCall {
@@ -5735,6 +5847,24 @@ interface GoogleAccesscontextmanagerAccessPoliciesServicePerimetersListInput {
   parent?: Scalar;
 }
 
+interface GoogleAiplatformIndexes {
+  name?: Scalar;
+  parent?: Scalar;
+  description?: Scalar;
+  /** Required. */
+  displayName?: Scalar;
+  encryptionSpec?: AiplatformV1EncryptionSpec | Open;
+  etag?: Scalar;
+  indexUpdateMethod?: 'BATCH_UPDATE' | 'STREAM_UPDATE' | Unspecified | Open;
+  labels?: Mapping<Scalar> | Open;
+  metadata?: unknown;
+  metadataSchemaUri?: Scalar;
+}
+
+interface GoogleAiplatformIndexesListInput {
+  parent?: Scalar;
+}
+
 interface GoogleAlloydbClusters {
   name?: Scalar;
   annotations?: Mapping<Scalar> | Open;
@@ -5947,6 +6077,39 @@ interface GoogleBinaryauthorizationAttestorsListInput {
   parent?: Scalar;
 }
 
+interface GoogleCloudbuildTriggers {
+  name?: Scalar;
+  approvalConfig?: CloudbuildV1ApprovalConfig | Open;
+  autodetect?: Flag;
+  bitbucketServerTriggerConfig?: CloudbuildV1BitbucketServerTriggerConfig | Open;
+  build?: CloudbuildV1Build | Open;
+  description?: Scalar;
+  developerConnectEventConfig?: CloudbuildV1DeveloperConnectEventConfig | Open;
+  disabled?: Flag;
+  eventType?: 'REPO' | 'WEBHOOK' | 'PUBSUB' | 'MANUAL' | Unspecified | Open;
+  filename?: Scalar;
+  filter?: Scalar;
+  gitFileSource?: CloudbuildV1GitFileSource | Open;
+  github?: CloudbuildV1GitHubEventsConfig | Open;
+  ignoredFiles?: List<Scalar>;
+  includeBuildLogs?: 'INCLUDE_BUILD_LOGS_WITH_STATUS' | Unspecified | Open;
+  includedFiles?: List<Scalar>;
+  pubsubConfig?: CloudbuildV1PubsubConfig | Open;
+  repositoryEventConfig?: CloudbuildV1RepositoryEventConfig | Open;
+  resourceName?: Scalar;
+  serviceAccount?: Scalar;
+  sourceToBuild?: CloudbuildV1GitRepoSource | Open;
+  substitutions?: Mapping<Scalar> | Open;
+  tags?: List<Scalar>;
+  triggerTemplate?: CloudbuildV1RepoSource | Open;
+  webhookConfig?: CloudbuildV1WebhookConfig | Open;
+  parent?: Scalar;
+}
+
+interface GoogleCloudbuildTriggersListInput {
+  parent?: Scalar;
+}
+
 interface GoogleCloudfunctionsFunctions {
   name?: Scalar;
   buildConfig?: CloudfunctionsV2BuildConfig | Open;
@@ -6152,6 +6315,21 @@ interface GoogleCloudschedulerJobs {
 }
 
 interface GoogleCloudschedulerJobsListInput {
+  parent?: Scalar;
+}
+
+interface GoogleCloudtasksQueues {
+  name?: Scalar;
+  appEngineRoutingOverride?: CloudtasksV2AppEngineRouting | Open;
+  httpTarget?: CloudtasksV2HttpTarget | Open;
+  rateLimits?: CloudtasksV2RateLimits | Open;
+  retryConfig?: CloudtasksV2RetryConfig | Open;
+  stackdriverLoggingConfig?: CloudtasksV2StackdriverLoggingConfig | Open;
+  state?: 'PAUSED' | 'RUNNING' | Unspecified | Open;
+  parent?: Scalar;
+}
+
+interface GoogleCloudtasksQueuesListInput {
   parent?: Scalar;
 }
 
@@ -6879,6 +7057,29 @@ interface GoogleComputeSecurityPoliciesListInput {
   parent?: Scalar;
 }
 
+interface GoogleComputeServiceAttachments {
+  name?: Scalar;
+  connectionPreference?: 'ACCEPT_AUTOMATIC' | 'ACCEPT_MANUAL' | Unspecified | Open;
+  consumerAcceptLists?: List<ComputeV1ServiceAttachmentConsumerProjectLimit>;
+  consumerRejectLists?: List<Scalar>;
+  description?: Scalar;
+  domainNames?: List<Scalar>;
+  enableProxyProtocol?: Flag;
+  fingerprint?: Scalar;
+  metadata?: Mapping<Scalar> | Open;
+  natIpsPerEndpoint?: Numeric;
+  natSubnets?: List<Scalar>;
+  producerForwardingRule?: Scalar;
+  propagatedConnectionLimit?: Numeric;
+  reconcileConnections?: Flag;
+  targetService?: Scalar;
+  parent?: Scalar;
+}
+
+interface GoogleComputeServiceAttachmentsListInput {
+  parent?: Scalar;
+}
+
 interface GoogleComputeSslCertificates {
   name?: Scalar;
   certificate?: Scalar;
@@ -7137,6 +7338,35 @@ interface GoogleContainerClustersNodePools {
 }
 
 interface GoogleContainerClustersNodePoolsListInput {
+  parent?: Scalar;
+}
+
+interface GoogleContaineranalysisOccurrences {
+  name?: Scalar;
+  parent?: Scalar;
+  advisoryPublishTime?: string | null;
+  aiSkillAnalysis?: ContaineranalysisV1AISkillAnalysisOccurrence | Open;
+  attestation?: ContaineranalysisV1AttestationOccurrence | Open;
+  build?: ContaineranalysisV1BuildOccurrence | Open;
+  compliance?: ContaineranalysisV1ComplianceOccurrence | Open;
+  deployment?: ContaineranalysisV1DeploymentOccurrence | Open;
+  discovery?: ContaineranalysisV1DiscoveryOccurrence | Open;
+  dsseAttestation?: ContaineranalysisV1DSSEAttestationOccurrence | Open;
+  envelope?: ContaineranalysisV1Envelope | Open;
+  image?: ContaineranalysisV1ImageOccurrence | Open;
+  /** Required. */
+  noteName?: Scalar;
+  package?: ContaineranalysisV1PackageOccurrence | Open;
+  remediation?: Scalar;
+  /** Required. */
+  resourceUri?: Scalar;
+  sbomReference?: ContaineranalysisV1SBOMReferenceOccurrence | Open;
+  secret?: ContaineranalysisV1SecretOccurrence | Open;
+  upgrade?: ContaineranalysisV1UpgradeOccurrence | Open;
+  vulnerability?: ContaineranalysisV1VulnerabilityOccurrence | Open;
+}
+
+interface GoogleContaineranalysisOccurrencesListInput {
   parent?: Scalar;
 }
 
@@ -7650,6 +7880,47 @@ interface GoogleMonitoringUptimeCheckConfigsListInput {
   parent?: Scalar;
 }
 
+interface GoogleNetworkconnectivityServiceConnectionPolicies {
+  name?: Scalar;
+  description?: Scalar;
+  etag?: Scalar;
+  labels?: Mapping<Scalar> | Open;
+  network?: Scalar;
+  pscConfig?: NetworkconnectivityV1PscConfig | Open;
+  serviceClass?: Scalar;
+  parent?: Scalar;
+}
+
+interface GoogleNetworkconnectivityServiceConnectionPoliciesListInput {
+  parent?: Scalar;
+}
+
+interface GoogleNetworkservicesGateways {
+  name?: Scalar;
+  addresses?: List<Scalar>;
+  allPorts?: Flag;
+  allowGlobalAccess?: Flag;
+  certificateUrls?: List<Scalar>;
+  description?: Scalar;
+  envoyHeaders?: 'NONE' | 'DEBUG_HEADERS' | Unspecified | Open;
+  gatewaySecurityPolicy?: Scalar;
+  ipVersion?: 'IPV4' | 'IPV6' | Unspecified | Open;
+  labels?: Mapping<Scalar> | Open;
+  network?: Scalar;
+  /** Required. */
+  ports?: List<Numeric>;
+  routingMode?: 'EXPLICIT_ROUTING_MODE' | 'NEXT_HOP_ROUTING_MODE' | Open;
+  scope?: Scalar;
+  serverTlsPolicy?: Scalar;
+  subnetwork?: Scalar;
+  type?: 'OPEN_MESH' | 'SECURE_WEB_GATEWAY' | Unspecified | Open;
+  parent?: Scalar;
+}
+
+interface GoogleNetworkservicesGatewaysListInput {
+  parent?: Scalar;
+}
+
 interface GoogleNotebooksInstances {
   name?: Scalar;
   disableProxyAccess?: Flag;
@@ -7721,6 +7992,28 @@ interface GoogleOrgpolicyPolicies {
 }
 
 interface GoogleOrgpolicyPoliciesListInput {
+  parent?: Scalar;
+}
+
+interface GooglePrivatecaCaPoolsCertificateAuthorities {
+  name?: Scalar;
+  /** Required. */
+  config?: PrivatecaV1CertificateConfig | Open;
+  gcsBucket?: Scalar;
+  /** Required. */
+  keySpec?: PrivatecaV1KeyVersionSpec | Open;
+  labels?: Mapping<Scalar> | Open;
+  /** Required. */
+  lifetime?: Seconds;
+  state?: 'ENABLED' | 'DISABLED' | Unspecified | Open;
+  subordinateConfig?: PrivatecaV1SubordinateConfig | Open;
+  /** Required. */
+  type?: 'SELF_SIGNED' | 'SUBORDINATE' | Unspecified | Open;
+  userDefinedAccessUrls?: PrivatecaV1UserDefinedAccessUrls | Open;
+  parent?: Scalar;
+}
+
+interface GooglePrivatecaCaPoolsCertificateAuthoritiesListInput {
   parent?: Scalar;
 }
 
@@ -9318,6 +9611,11 @@ interface AccesscontextmanagerV1ServicePerimeterConfig {
   vpcAccessibleServices?: AccesscontextmanagerV1VpcAccessibleServices | Open;
 }
 
+interface AiplatformV1EncryptionSpec {
+  /** Required. */
+  kmsKeyName?: Scalar;
+}
+
 interface AlloydbV1AutomatedBackupPolicy {
   backupWindow?: Seconds;
   enabled?: Flag;
@@ -9705,6 +10003,105 @@ interface BinaryauthorizationV1UserOwnedGrafeasNote {
   publicKeys?: List<BinaryauthorizationV1AttestorPublicKey>;
 }
 
+interface CloudbuildV1ApprovalConfig {
+  approvalRequired?: Flag;
+}
+
+interface CloudbuildV1BitbucketServerTriggerConfig {
+  /** Required. */
+  bitbucketServerConfigResource?: Scalar;
+  /** Required. */
+  projectKey?: Scalar;
+  pullRequest?: CloudbuildV1PullRequestFilter | Open;
+  push?: CloudbuildV1PushFilter | Open;
+  /** Required. */
+  repoSlug?: Scalar;
+}
+
+interface CloudbuildV1Build {
+  artifacts?: CloudbuildV1Artifacts | Open;
+  availableSecrets?: CloudbuildV1Secrets | Open;
+  dependencies?: List<CloudbuildV1Dependency>;
+  gitConfig?: CloudbuildV1GitConfig | Open;
+  images?: List<Scalar>;
+  logsBucket?: Scalar;
+  options?: CloudbuildV1BuildOptions | Open;
+  queueTtl?: Seconds;
+  secrets?: List<CloudbuildV1Secret>;
+  serviceAccount?: Scalar;
+  source?: CloudbuildV1Source | Open;
+  /** Required. */
+  steps?: List<CloudbuildV1BuildStep>;
+  substitutions?: Mapping<Scalar> | Open;
+  tags?: List<Scalar>;
+  timeout?: Seconds;
+}
+
+interface CloudbuildV1DeveloperConnectEventConfig {
+  /** Required. */
+  gitRepositoryLink?: Scalar;
+  pullRequest?: CloudbuildV1PullRequestFilter | Open;
+  push?: CloudbuildV1PushFilter | Open;
+}
+
+interface CloudbuildV1GitFileSource {
+  bitbucketServerConfig?: Scalar;
+  githubEnterpriseConfig?: Scalar;
+  path?: Scalar;
+  repoType?: 'UNKNOWN' | 'CLOUD_SOURCE_REPOSITORIES' | 'GITHUB' | 'BITBUCKET_SERVER' | 'GITLAB' | 'BITBUCKET_CLOUD' | Open;
+  repository?: Scalar;
+  revision?: Scalar;
+  uri?: Scalar;
+}
+
+interface CloudbuildV1GitHubEventsConfig {
+  enterpriseConfigResourceName?: Scalar;
+  installationId?: Numeric;
+  name?: Scalar;
+  owner?: Scalar;
+  pullRequest?: CloudbuildV1PullRequestFilter | Open;
+  push?: CloudbuildV1PushFilter | Open;
+}
+
+interface CloudbuildV1PubsubConfig {
+  serviceAccountEmail?: Scalar;
+  state?: 'OK' | 'SUBSCRIPTION_DELETED' | 'TOPIC_DELETED' | 'SUBSCRIPTION_MISCONFIGURED' | Unspecified | Open;
+  topic?: Scalar;
+}
+
+interface CloudbuildV1RepositoryEventConfig {
+  pullRequest?: CloudbuildV1PullRequestFilter | Open;
+  push?: CloudbuildV1PushFilter | Open;
+  repository?: Scalar;
+}
+
+interface CloudbuildV1GitRepoSource {
+  bitbucketServerConfig?: Scalar;
+  githubEnterpriseConfig?: Scalar;
+  ref?: Scalar;
+  repoType?: 'UNKNOWN' | 'CLOUD_SOURCE_REPOSITORIES' | 'GITHUB' | 'BITBUCKET_SERVER' | 'GITLAB' | 'BITBUCKET_CLOUD' | Open;
+  repository?: Scalar;
+  uri?: Scalar;
+}
+
+interface CloudbuildV1RepoSource {
+  branchName?: Scalar;
+  commitSha?: Scalar;
+  dir?: Scalar;
+  invertRegex?: Flag;
+  projectId?: Scalar;
+  /** Required. */
+  repoName?: Scalar;
+  substitutions?: Mapping<Scalar> | Open;
+  tagName?: Scalar;
+}
+
+interface CloudbuildV1WebhookConfig {
+  /** Required. */
+  secret?: Scalar;
+  state?: 'OK' | 'SECRET_DELETED' | Unspecified | Open;
+}
+
 interface CloudfunctionsV2BuildConfig {
   automaticUpdatePolicy?: CloudfunctionsV2AutomaticUpdatePolicy | Open;
   dockerRegistry?: 'CONTAINER_REGISTRY' | 'ARTIFACT_REGISTRY' | Unspecified | Open;
@@ -9866,6 +10263,37 @@ interface CloudschedulerV1RetryConfig {
   maxRetryDuration?: Seconds;
   minBackoffDuration?: Seconds;
   retryCount?: Numeric;
+}
+
+interface CloudtasksV2AppEngineRouting {
+  instance?: Scalar;
+  service?: Scalar;
+  version?: Scalar;
+}
+
+interface CloudtasksV2HttpTarget {
+  headerOverrides?: List<CloudtasksV2HeaderOverride>;
+  httpMethod?: 'POST' | 'GET' | 'HEAD' | 'PUT' | 'DELETE' | 'PATCH' | 'OPTIONS' | Unspecified | Open;
+  oauthToken?: CloudtasksV2OAuthToken | Open;
+  oidcToken?: CloudtasksV2OidcToken | Open;
+  uriOverride?: CloudtasksV2UriOverride | Open;
+}
+
+interface CloudtasksV2RateLimits {
+  maxConcurrentDispatches?: Numeric;
+  maxDispatchesPerSecond?: Numeric;
+}
+
+interface CloudtasksV2RetryConfig {
+  maxAttempts?: Numeric;
+  maxBackoff?: Seconds;
+  maxDoublings?: Numeric;
+  maxRetryDuration?: Seconds;
+  minBackoff?: Seconds;
+}
+
+interface CloudtasksV2StackdriverLoggingConfig {
+  samplingRatio?: Numeric;
 }
 
 interface ComposerV1EnvironmentConfig {
@@ -10758,6 +11186,13 @@ interface ComputeV1SecurityPolicyUserDefinedField {
   size?: Numeric;
 }
 
+interface ComputeV1ServiceAttachmentConsumerProjectLimit {
+  connectionLimit?: Numeric;
+  endpointUrl?: Scalar;
+  networkUrl?: Scalar;
+  projectIdOrNum?: Scalar;
+}
+
 interface ComputeV1SslCertificateManagedSslCertificate {
   domains?: List<Scalar>;
 }
@@ -11300,6 +11735,112 @@ interface ContainerV1UpgradeSettings {
   strategy?: 'BLUE_GREEN' | 'SURGE' | 'SHORT_LIVED' | Unspecified | Open;
 }
 
+interface ContaineranalysisV1AISkillAnalysisOccurrence {
+  findings?: List<ContaineranalysisV1Finding>;
+  maxSeverity?: 'CRITICAL' | 'HIGH' | Unspecified | Open;
+  perScannerVerdict?: ContaineranalysisV1PerScannerVerdict | Open;
+  skillName?: Scalar;
+}
+
+interface ContaineranalysisV1AttestationOccurrence {
+  jwts?: List<ContaineranalysisV1Jwt>;
+  /** Required. */
+  serializedPayload?: Scalar;
+  signatures?: List<ContaineranalysisV1Signature>;
+}
+
+interface ContaineranalysisV1BuildOccurrence {
+  inTotoSlsaProvenanceV1?: ContaineranalysisV1InTotoSlsaProvenanceV1 | Open;
+  intotoProvenance?: ContaineranalysisV1InTotoProvenance | Open;
+  intotoStatement?: ContaineranalysisV1InTotoStatement | Open;
+  provenance?: ContaineranalysisV1BuildProvenance | Open;
+  provenanceBytes?: Scalar;
+}
+
+interface ContaineranalysisV1ComplianceOccurrence {
+  nonComplianceReason?: Scalar;
+  nonCompliantFiles?: List<ContaineranalysisV1NonCompliantFile>;
+  version?: ContaineranalysisV1ComplianceVersion | Open;
+}
+
+interface ContaineranalysisV1DeploymentOccurrence {
+  address?: Scalar;
+  config?: Scalar;
+  /** Required. */
+  deployTime?: string | null;
+  platform?: 'GKE' | 'FLEX' | 'CUSTOM' | Unspecified | Open;
+  undeployTime?: string | null;
+  userEmail?: Scalar;
+}
+
+interface ContaineranalysisV1DiscoveryOccurrence {
+  analysisCompleted?: ContaineranalysisV1AnalysisCompleted | Open;
+  analysisError?: List<ContaineranalysisV1Status>;
+  analysisStatus?: 'PENDING' | 'SCANNING' | 'FINISHED_SUCCESS' | 'COMPLETE' | 'FINISHED_FAILED' | 'FINISHED_UNSUPPORTED' | Unspecified | Open;
+  analysisStatusError?: ContaineranalysisV1Status | Open;
+  continuousAnalysis?: 'ACTIVE' | 'INACTIVE' | Unspecified | Open;
+  cpe?: Scalar;
+  files?: List<ContaineranalysisV1File>;
+  lastScanTime?: string | null;
+  lastVulnerabilityUpdateTime?: string | null;
+  sbomStatus?: ContaineranalysisV1SBOMStatus | Open;
+}
+
+interface ContaineranalysisV1DSSEAttestationOccurrence {
+  envelope?: ContaineranalysisV1Envelope | Open;
+  statement?: ContaineranalysisV1InTotoStatement | Open;
+}
+
+interface ContaineranalysisV1Envelope {
+  payload?: Scalar;
+  payloadType?: Scalar;
+  signatures?: List<ContaineranalysisV1EnvelopeSignature>;
+}
+
+interface ContaineranalysisV1ImageOccurrence {
+  /** Required. */
+  fingerprint?: ContaineranalysisV1Fingerprint | Open;
+  layerInfo?: List<ContaineranalysisV1Layer>;
+}
+
+interface ContaineranalysisV1PackageOccurrence {
+  license?: ContaineranalysisV1License | Open;
+  location?: List<ContaineranalysisV1Location>;
+}
+
+interface ContaineranalysisV1SBOMReferenceOccurrence {
+  payload?: ContaineranalysisV1SbomReferenceIntotoPayload | Open;
+  payloadType?: Scalar;
+  signatures?: List<ContaineranalysisV1EnvelopeSignature>;
+}
+
+interface ContaineranalysisV1SecretOccurrence {
+  /** Required. */
+  kind?: 'SECRET_KIND_UNKNOWN' | 'SECRET_KIND_GCP_SERVICE_ACCOUNT_KEY' | 'SECRET_KIND_GCP_API_KEY' | 'SECRET_KIND_GCP_OAUTH2_CLIENT_CREDENTIALS' | 'SECRET_KIND_GCP_OAUTH2_ACCESS_TOKEN' | 'SECRET_KIND_ANTHROPIC_ADMIN_API_KEY' | 'SECRET_KIND_ANTHROPIC_API_KEY' | 'SECRET_KIND_AZURE_ACCESS_TOKEN' | 'SECRET_KIND_AZURE_IDENTITY_TOKEN' | 'SECRET_KIND_DOCKER_HUB_PERSONAL_ACCESS_TOKEN' | 'SECRET_KIND_GITHUB_APP_REFRESH_TOKEN' | 'SECRET_KIND_GITHUB_APP_SERVER_TO_SERVER_TOKEN' | 'SECRET_KIND_GITHUB_APP_USER_TO_SERVER_TOKEN' | 'SECRET_KIND_GITHUB_CLASSIC_PERSONAL_ACCESS_TOKEN' | 'SECRET_KIND_GITHUB_FINE_GRAINED_PERSONAL_ACCESS_TOKEN' | 'SECRET_KIND_GITHUB_OAUTH_TOKEN' | 'SECRET_KIND_HUGGINGFACE_API_KEY' | 'SECRET_KIND_OPENAI_API_KEY' | 'SECRET_KIND_PERPLEXITY_API_KEY' | 'SECRET_KIND_STRIPE_SECRET_KEY' | 'SECRET_KIND_STRIPE_RESTRICTED_KEY' | 'SECRET_KIND_STRIPE_WEBHOOK_SECRET' | Unspecified | Open;
+  locations?: List<ContaineranalysisV1SecretLocation>;
+  statuses?: List<ContaineranalysisV1SecretStatus>;
+}
+
+interface ContaineranalysisV1UpgradeOccurrence {
+  distribution?: ContaineranalysisV1UpgradeDistribution | Open;
+  package?: Scalar;
+  parsedVersion?: ContaineranalysisV1Version | Open;
+  windowsUpdate?: ContaineranalysisV1WindowsUpdate | Open;
+}
+
+interface ContaineranalysisV1VulnerabilityOccurrence {
+  cvssV2?: ContaineranalysisV1CVSS | Open;
+  cvssV4?: ContaineranalysisV1CVSS | Open;
+  cvssv3?: ContaineranalysisV1CVSS | Open;
+  effectiveSeverity?: 'MINIMAL' | 'LOW' | 'MEDIUM' | 'HIGH' | 'CRITICAL' | Unspecified | Open;
+  extraDetails?: Scalar;
+  /** Required. */
+  packageIssue?: List<ContaineranalysisV1PackageIssue>;
+  risk?: ContaineranalysisV1Risk | Open;
+  type?: Scalar;
+  vexAssessment?: ContaineranalysisV1VexAssessment | Open;
+}
+
 interface DatastreamV1BackfillAllStrategy {
   mongodbExcludedObjects?: DatastreamV1MongodbCluster | Open;
   mysqlExcludedObjects?: DatastreamV1MysqlRdbms | Open;
@@ -11804,6 +12345,13 @@ interface MonitoringV3TcpCheck {
   port?: Numeric;
 }
 
+interface NetworkconnectivityV1PscConfig {
+  allowedGoogleProducersResourceHierarchyLevel?: List<Scalar>;
+  limit?: Numeric;
+  producerInstanceLocation?: 'CUSTOM_RESOURCE_HIERARCHY_LEVELS' | Unspecified | Open;
+  subnetworks?: List<Scalar>;
+}
+
 interface NotebooksV2GceSetup {
   acceleratorConfigs?: List<NotebooksV2AcceleratorConfig>;
   bootDisk?: NotebooksV2BootDisk | Open;
@@ -11877,6 +12425,32 @@ interface OrgpolicyV2PolicySpec {
   inheritFromParent?: Flag;
   reset?: Flag;
   rules?: List<OrgpolicyV2PolicySpecPolicyRule>;
+}
+
+interface PrivatecaV1CertificateConfig {
+  publicKey?: PrivatecaV1PublicKey | Open;
+  /** Required. */
+  subjectConfig?: PrivatecaV1SubjectConfig | Open;
+  subjectKeyId?: PrivatecaV1CertificateConfigKeyId | Open;
+  /** Required. */
+  x509Config?: PrivatecaV1X509Parameters | Open;
+}
+
+interface PrivatecaV1KeyVersionSpec {
+  algorithm?: 'RSA_PSS_2048_SHA256' | 'RSA_PSS_3072_SHA256' | 'RSA_PSS_4096_SHA256' | 'RSA_PKCS1_2048_SHA256' | 'RSA_PKCS1_3072_SHA256' | 'RSA_PKCS1_4096_SHA256' | 'EC_P256_SHA256' | 'EC_P384_SHA384' | Unspecified | Open;
+  cloudKmsKeyVersion?: Scalar;
+}
+
+interface PrivatecaV1SubordinateConfig {
+  /** Required. */
+  certificateAuthority?: Scalar;
+  /** Required. */
+  pemIssuerChain?: PrivatecaV1SubordinateConfigChain | Open;
+}
+
+interface PrivatecaV1UserDefinedAccessUrls {
+  aiaIssuingCertificateUrls?: List<Scalar>;
+  crlAccessUrls?: List<Scalar>;
 }
 
 interface PrivilegedaccessmanagerV1EntitlementAdditionalNotificationTargets {
@@ -12894,6 +13468,99 @@ interface BinaryauthorizationV1AttestorPublicKey {
   pkixPublicKey?: BinaryauthorizationV1PkixPublicKey | Open;
 }
 
+interface CloudbuildV1PullRequestFilter {
+  branch?: Scalar;
+  commentControl?: 'COMMENTS_DISABLED' | 'COMMENTS_ENABLED' | 'COMMENTS_ENABLED_FOR_EXTERNAL_CONTRIBUTORS_ONLY' | Open;
+  invertRegex?: Flag;
+}
+
+interface CloudbuildV1PushFilter {
+  branch?: Scalar;
+  invertRegex?: Flag;
+  tag?: Scalar;
+}
+
+interface CloudbuildV1Artifacts {
+  genericArtifacts?: List<CloudbuildV1GenericArtifact>;
+  goModules?: List<CloudbuildV1GoModule>;
+  images?: List<Scalar>;
+  mavenArtifacts?: List<CloudbuildV1MavenArtifact>;
+  npmPackages?: List<CloudbuildV1NpmPackage>;
+  objects?: CloudbuildV1ArtifactObjects | Open;
+  oci?: List<CloudbuildV1Oci>;
+  pythonPackages?: List<CloudbuildV1PythonPackage>;
+}
+
+interface CloudbuildV1Secrets {
+  inline?: List<CloudbuildV1InlineSecret>;
+  secretManager?: List<CloudbuildV1SecretManagerSecret>;
+}
+
+interface CloudbuildV1Dependency {
+  empty?: Flag;
+  genericArtifact?: CloudbuildV1GenericArtifactDependency | Open;
+  gitSource?: CloudbuildV1GitSourceDependency | Open;
+}
+
+interface CloudbuildV1GitConfig {
+  http?: CloudbuildV1HttpConfig | Open;
+}
+
+interface CloudbuildV1BuildOptions {
+  automapSubstitutions?: Flag;
+  defaultLogsBucketBehavior?: 'REGIONAL_USER_OWNED_BUCKET' | 'LEGACY_BUCKET' | Unspecified | Open;
+  diskSizeGb?: Numeric;
+  dynamicSubstitutions?: Flag;
+  enableStructuredLogging?: Flag;
+  env?: List<Scalar>;
+  logStreamingOption?: 'STREAM_DEFAULT' | 'STREAM_ON' | 'STREAM_OFF' | Open;
+  logging?: 'LEGACY' | 'GCS_ONLY' | 'STACKDRIVER_ONLY' | 'CLOUD_LOGGING_ONLY' | 'NONE' | Unspecified | Open;
+  machineType?: 'UNSPECIFIED' | 'N1_HIGHCPU_8' | 'N1_HIGHCPU_32' | 'E2_HIGHCPU_8' | 'E2_HIGHCPU_32' | 'E2_MEDIUM' | 'E2_STANDARD_2' | Open;
+  pool?: CloudbuildV1PoolOption | Open;
+  pubsubTopic?: Scalar;
+  rankedMachineSeries?: List<'MACHINE_SERIES_E' | 'MACHINE_SERIES_N' | 'MACHINE_SERIES_C' | Unspecified>;
+  requestedVerifyOption?: 'NOT_VERIFIED' | 'VERIFIED' | 'BEST_EFFORT' | Open;
+  secretEnv?: List<Scalar>;
+  sourceProvenanceHash?: List<'NONE' | 'SHA256' | 'MD5' | 'GO_MODULE_H1' | 'SHA512' | 'DIRSUM_SHA256'>;
+  substitutionOption?: 'MUST_MATCH' | 'ALLOW_LOOSE' | Open;
+  volumes?: List<CloudbuildV1Volume>;
+  workerPool?: Scalar;
+  workerRelease?: Scalar;
+}
+
+interface CloudbuildV1Secret {
+  kmsKeyName?: Scalar;
+  secretEnv?: Mapping<Scalar> | Open;
+}
+
+interface CloudbuildV1Source {
+  connectedRepository?: CloudbuildV1ConnectedRepository | Open;
+  developerConnectConfig?: CloudbuildV1DeveloperConnectConfig | Open;
+  gitSource?: CloudbuildV1GitSource | Open;
+  repoSource?: CloudbuildV1RepoSource | Open;
+  storageSource?: CloudbuildV1StorageSource | Open;
+  storageSourceManifest?: CloudbuildV1StorageSourceManifest | Open;
+}
+
+interface CloudbuildV1BuildStep {
+  allowExitCodes?: List<Numeric>;
+  allowFailure?: Flag;
+  args?: List<Scalar>;
+  automapSubstitutions?: Flag;
+  dir?: Scalar;
+  entrypoint?: Scalar;
+  env?: List<Scalar>;
+  id?: Scalar;
+  /** Required. */
+  name?: Scalar;
+  results?: List<CloudbuildV1StepResult>;
+  script?: Scalar;
+  secretEnv?: List<Scalar>;
+  timeout?: Seconds;
+  volumes?: List<CloudbuildV1Volume>;
+  waitFor?: List<Scalar>;
+}
+
 interface CloudfunctionsV2AutomaticUpdatePolicy {
   [key: string]: never;
 }
@@ -12972,6 +13639,29 @@ interface CloudschedulerV1OAuthToken {
 interface CloudschedulerV1OidcToken {
   audience?: Scalar;
   serviceAccountEmail?: Scalar;
+}
+
+interface CloudtasksV2HeaderOverride {
+  header?: CloudtasksV2Header | Open;
+}
+
+interface CloudtasksV2OAuthToken {
+  scope?: Scalar;
+  serviceAccountEmail?: Scalar;
+}
+
+interface CloudtasksV2OidcToken {
+  audience?: Scalar;
+  serviceAccountEmail?: Scalar;
+}
+
+interface CloudtasksV2UriOverride {
+  host?: Scalar;
+  pathOverride?: CloudtasksV2PathOverride | Open;
+  port?: Numeric;
+  queryOverride?: CloudtasksV2QueryOverride | Open;
+  scheme?: 'HTTP' | 'HTTPS' | Unspecified | Open;
+  uriOverrideEnforceMode?: 'IF_NOT_EXISTS' | 'ALWAYS' | Unspecified | Open;
 }
 
 interface ComposerV1DataRetentionConfig {
@@ -13996,6 +14686,229 @@ interface ContainerV1BlueGreenSettings {
   standardRolloutPolicy?: ContainerV1StandardRolloutPolicy | Open;
 }
 
+interface ContaineranalysisV1Finding {
+  category?: Scalar;
+  details?: Scalar;
+  location?: ContaineranalysisV1FindingLocation | Open;
+  scanner?: 'STATIC' | 'LLM' | 'WS_POLICY' | 'GOOGLE_ANTIVIRUS' | Unspecified | Open;
+  severity?: 'CRITICAL' | 'HIGH' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1PerScannerVerdict {
+  maliciousContentLlmResult?: ContaineranalysisV1MaliciousContentLLMResult | Open;
+  maliciousContentStaticResult?: ContaineranalysisV1MaliciousContentStaticResult | Open;
+  malwareScan?: ContaineranalysisV1MalwareScanResult | Open;
+  workspacePolicy?: ContaineranalysisV1WorkspacePolicyResult | Open;
+}
+
+interface ContaineranalysisV1Jwt {
+  compactJwt?: Scalar;
+}
+
+interface ContaineranalysisV1Signature {
+  publicKeyId?: Scalar;
+  signature?: Scalar;
+}
+
+interface ContaineranalysisV1InTotoSlsaProvenanceV1 {
+  _type?: Scalar;
+  predicate?: ContaineranalysisV1SlsaProvenanceV1 | Open;
+  predicateType?: Scalar;
+  subject?: List<ContaineranalysisV1Subject>;
+}
+
+interface ContaineranalysisV1InTotoProvenance {
+  builderConfig?: ContaineranalysisV1BuilderConfig | Open;
+  materials?: List<Scalar>;
+  metadata?: ContaineranalysisV1Metadata | Open;
+  recipe?: ContaineranalysisV1Recipe | Open;
+}
+
+interface ContaineranalysisV1InTotoStatement {
+  _type?: Scalar;
+  predicateType?: Scalar;
+  provenance?: ContaineranalysisV1InTotoProvenance | Open;
+  slsaProvenance?: ContaineranalysisV1SlsaProvenance | Open;
+  slsaProvenanceZeroTwo?: ContaineranalysisV1SlsaProvenanceZeroTwo | Open;
+  subject?: List<ContaineranalysisV1Subject>;
+}
+
+interface ContaineranalysisV1BuildProvenance {
+  buildOptions?: Mapping<Scalar> | Open;
+  builderVersion?: Scalar;
+  builtArtifacts?: List<ContaineranalysisV1Artifact>;
+  commands?: List<ContaineranalysisV1Command>;
+  createTime?: string | null;
+  creator?: Scalar;
+  endTime?: string | null;
+  /** Required. */
+  id?: Scalar;
+  logsUri?: Scalar;
+  projectId?: Scalar;
+  sourceProvenance?: ContaineranalysisV1Source | Open;
+  startTime?: string | null;
+  triggerId?: Scalar;
+}
+
+interface ContaineranalysisV1NonCompliantFile {
+  displayCommand?: Scalar;
+  path?: Scalar;
+  reason?: Scalar;
+}
+
+interface ContaineranalysisV1ComplianceVersion {
+  benchmarkDocument?: Scalar;
+  cpeUri?: Scalar;
+  version?: Scalar;
+}
+
+interface ContaineranalysisV1AnalysisCompleted {
+  analysisType?: List<Scalar>;
+}
+
+interface ContaineranalysisV1Status {
+  code?: Numeric;
+  details?: List<Mapping<unknown>>;
+  message?: Scalar;
+}
+
+interface ContaineranalysisV1File {
+  digest?: Mapping<Scalar> | Open;
+  name?: Scalar;
+}
+
+interface ContaineranalysisV1SBOMStatus {
+  error?: Scalar;
+  sbomState?: 'PENDING' | 'COMPLETE' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1EnvelopeSignature {
+  keyid?: Scalar;
+  sig?: Scalar;
+}
+
+interface ContaineranalysisV1Fingerprint {
+  /** Required. */
+  v1Name?: Scalar;
+  /** Required. */
+  v2Blob?: List<Scalar>;
+}
+
+interface ContaineranalysisV1Layer {
+  arguments?: Scalar;
+  /** Required. */
+  directive?: Scalar;
+}
+
+interface ContaineranalysisV1License {
+  comments?: Scalar;
+  expression?: Scalar;
+}
+
+interface ContaineranalysisV1Location {
+  cpeUri?: Scalar;
+  path?: Scalar;
+  version?: ContaineranalysisV1Version | Open;
+}
+
+interface ContaineranalysisV1SbomReferenceIntotoPayload {
+  _type?: Scalar;
+  predicate?: ContaineranalysisV1SbomReferenceIntotoPredicate | Open;
+  predicateType?: Scalar;
+  subject?: List<ContaineranalysisV1Subject>;
+}
+
+interface ContaineranalysisV1SecretLocation {
+  fileLocation?: ContaineranalysisV1GrafeasV1FileLocation | Open;
+}
+
+interface ContaineranalysisV1SecretStatus {
+  message?: Scalar;
+  status?: 'UNKNOWN' | 'VALID' | 'INVALID' | Unspecified | Open;
+  updateTime?: string | null;
+}
+
+interface ContaineranalysisV1UpgradeDistribution {
+  classification?: Scalar;
+  cpeUri?: Scalar;
+  cve?: List<Scalar>;
+  severity?: Scalar;
+}
+
+interface ContaineranalysisV1Version {
+  epoch?: Numeric;
+  fullName?: Scalar;
+  inclusive?: Flag;
+  /** Required. */
+  kind?: 'NORMAL' | 'MINIMUM' | 'MAXIMUM' | Unspecified | Open;
+  name?: Scalar;
+  revision?: Scalar;
+}
+
+interface ContaineranalysisV1WindowsUpdate {
+  categories?: List<ContaineranalysisV1Category>;
+  description?: Scalar;
+  identity?: ContaineranalysisV1Identity | Open;
+  kbArticleIds?: List<Scalar>;
+  lastPublishedTimestamp?: string | null;
+  supportUrl?: Scalar;
+  title?: Scalar;
+}
+
+interface ContaineranalysisV1CVSS {
+  attackComplexity?: 'ATTACK_COMPLEXITY_LOW' | 'ATTACK_COMPLEXITY_HIGH' | 'ATTACK_COMPLEXITY_MEDIUM' | Unspecified | Open;
+  attackRequirements?: 'ATTACK_REQUIREMENTS_NONE' | 'ATTACK_REQUIREMENTS_PRESENT' | Unspecified | Open;
+  attackVector?: 'ATTACK_VECTOR_NETWORK' | 'ATTACK_VECTOR_ADJACENT' | 'ATTACK_VECTOR_LOCAL' | 'ATTACK_VECTOR_PHYSICAL' | Unspecified | Open;
+  authentication?: 'AUTHENTICATION_MULTIPLE' | 'AUTHENTICATION_SINGLE' | 'AUTHENTICATION_NONE' | Unspecified | Open;
+  availabilityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  baseScore?: Numeric;
+  confidentialityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  exploitMaturity?: 'EXPLOIT_MATURITY_NOT_DEFINED' | 'EXPLOIT_MATURITY_ATTACKED' | 'EXPLOIT_MATURITY_POC' | 'EXPLOIT_MATURITY_UNREPORTED' | Unspecified | Open;
+  exploitabilityScore?: Numeric;
+  impactScore?: Numeric;
+  integrityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  privilegesRequired?: 'PRIVILEGES_REQUIRED_NONE' | 'PRIVILEGES_REQUIRED_LOW' | 'PRIVILEGES_REQUIRED_HIGH' | Unspecified | Open;
+  scope?: 'SCOPE_UNCHANGED' | 'SCOPE_CHANGED' | Unspecified | Open;
+  subsequentSystemAvailabilityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  subsequentSystemConfidentialityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  subsequentSystemIntegrityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  userInteraction?: 'USER_INTERACTION_NONE' | 'USER_INTERACTION_REQUIRED' | 'USER_INTERACTION_PASSIVE' | 'USER_INTERACTION_ACTIVE' | Unspecified | Open;
+  vulnerableSystemAvailabilityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  vulnerableSystemConfidentialityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+  vulnerableSystemIntegrityImpact?: 'IMPACT_HIGH' | 'IMPACT_LOW' | 'IMPACT_NONE' | 'IMPACT_PARTIAL' | 'IMPACT_COMPLETE' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1PackageIssue {
+  /** Required. */
+  affectedCpeUri?: Scalar;
+  /** Required. */
+  affectedPackage?: Scalar;
+  /** Required. */
+  affectedVersion?: ContaineranalysisV1Version | Open;
+  fileLocation?: List<ContaineranalysisV1GrafeasV1FileLocation>;
+  fixedCpeUri?: Scalar;
+  fixedPackage?: Scalar;
+  /** Required. */
+  fixedVersion?: ContaineranalysisV1Version | Open;
+  packageType?: Scalar;
+}
+
+interface ContaineranalysisV1Risk {
+  cisaKev?: ContaineranalysisV1CISAKnownExploitedVulnerabilities | Open;
+  epss?: ContaineranalysisV1ExploitPredictionScoringSystem | Open;
+}
+
+interface ContaineranalysisV1VexAssessment {
+  cve?: Scalar;
+  impacts?: List<Scalar>;
+  justification?: ContaineranalysisV1Justification | Open;
+  noteName?: Scalar;
+  relatedUris?: List<ContaineranalysisV1RelatedUrl>;
+  remediations?: List<ContaineranalysisV1Remediation>;
+  state?: 'AFFECTED' | 'NOT_AFFECTED' | 'FIXED' | 'UNDER_INVESTIGATION' | Unspecified | Open;
+  vulnerabilityId?: Scalar;
+}
+
 interface DatastreamV1MongodbCluster {
   databases?: List<DatastreamV1MongodbDatabase>;
 }
@@ -14674,6 +15587,37 @@ interface OrgpolicyV2PolicySpecPolicyRule {
   enforce?: Flag;
   parameters?: Mapping<unknown> | Open;
   values?: OrgpolicyV2PolicySpecPolicyRuleStringValues | Open;
+}
+
+interface PrivatecaV1PublicKey {
+  /** Required. */
+  format?: 'PEM' | Unspecified | Open;
+  /** Required. */
+  key?: Scalar;
+}
+
+interface PrivatecaV1SubjectConfig {
+  subject?: PrivatecaV1Subject | Open;
+  subjectAltName?: PrivatecaV1SubjectAltNames | Open;
+}
+
+interface PrivatecaV1CertificateConfigKeyId {
+  /** Required. */
+  keyId?: Scalar;
+}
+
+interface PrivatecaV1X509Parameters {
+  additionalExtensions?: List<PrivatecaV1X509Extension>;
+  aiaOcspServers?: List<Scalar>;
+  caOptions?: PrivatecaV1CaOptions | Open;
+  keyUsage?: PrivatecaV1KeyUsage | Open;
+  nameConstraints?: PrivatecaV1NameConstraints | Open;
+  policyIds?: List<PrivatecaV1ObjectId>;
+}
+
+interface PrivatecaV1SubordinateConfigChain {
+  /** Required. */
+  pemCertificates?: List<Scalar>;
 }
 
 interface PrivilegedaccessmanagerV1ManualApprovals {
@@ -15508,6 +16452,142 @@ interface BinaryauthorizationV1PkixPublicKey {
   signatureAlgorithm?: 'RSA_PSS_2048_SHA256' | 'RSA_SIGN_PSS_2048_SHA256' | 'RSA_PSS_3072_SHA256' | 'RSA_SIGN_PSS_3072_SHA256' | 'RSA_PSS_4096_SHA256' | 'RSA_SIGN_PSS_4096_SHA256' | 'RSA_PSS_4096_SHA512' | 'RSA_SIGN_PSS_4096_SHA512' | 'RSA_SIGN_PKCS1_2048_SHA256' | 'RSA_SIGN_PKCS1_3072_SHA256' | 'RSA_SIGN_PKCS1_4096_SHA256' | 'RSA_SIGN_PKCS1_4096_SHA512' | 'ECDSA_P256_SHA256' | 'EC_SIGN_P256_SHA256' | 'ECDSA_P384_SHA384' | 'EC_SIGN_P384_SHA384' | 'ECDSA_P521_SHA512' | 'EC_SIGN_P521_SHA512' | 'ML_DSA_65' | Unspecified | Open;
 }
 
+interface CloudbuildV1GenericArtifact {
+  /** Required. */
+  folder?: Scalar;
+  /** Required. */
+  registryPath?: Scalar;
+}
+
+interface CloudbuildV1GoModule {
+  modulePath?: Scalar;
+  moduleVersion?: Scalar;
+  repositoryLocation?: Scalar;
+  repositoryName?: Scalar;
+  repositoryProjectId?: Scalar;
+  sourcePath?: Scalar;
+}
+
+interface CloudbuildV1MavenArtifact {
+  artifactId?: Scalar;
+  deployFolder?: Scalar;
+  groupId?: Scalar;
+  path?: Scalar;
+  repository?: Scalar;
+  version?: Scalar;
+}
+
+interface CloudbuildV1NpmPackage {
+  packagePath?: Scalar;
+  repository?: Scalar;
+}
+
+interface CloudbuildV1ArtifactObjects {
+  location?: Scalar;
+  paths?: List<Scalar>;
+}
+
+interface CloudbuildV1Oci {
+  /** Required. */
+  file?: Scalar;
+  /** Required. */
+  registryPath?: Scalar;
+  tags?: List<Scalar>;
+}
+
+interface CloudbuildV1PythonPackage {
+  paths?: List<Scalar>;
+  repository?: Scalar;
+}
+
+interface CloudbuildV1InlineSecret {
+  envMap?: Mapping<Scalar> | Open;
+  kmsKeyName?: Scalar;
+}
+
+interface CloudbuildV1SecretManagerSecret {
+  env?: Scalar;
+  versionName?: Scalar;
+}
+
+interface CloudbuildV1GenericArtifactDependency {
+  destPath?: Scalar;
+  /** Required. */
+  resource?: Scalar;
+}
+
+interface CloudbuildV1GitSourceDependency {
+  depth?: Numeric;
+  /** Required. */
+  destPath?: Scalar;
+  fetchTags?: Flag;
+  recurseSubmodules?: Flag;
+  /** Required. */
+  repository?: CloudbuildV1GitSourceRepository | Open;
+  /** Required. */
+  revision?: Scalar;
+}
+
+interface CloudbuildV1HttpConfig {
+  proxySecretVersionName?: Scalar;
+}
+
+interface CloudbuildV1PoolOption {
+  name?: Scalar;
+}
+
+interface CloudbuildV1Volume {
+  name?: Scalar;
+  path?: Scalar;
+}
+
+interface CloudbuildV1ConnectedRepository {
+  dir?: Scalar;
+  /** Required. */
+  repository?: Scalar;
+  /** Required. */
+  revision?: Scalar;
+}
+
+interface CloudbuildV1DeveloperConnectConfig {
+  /** Required. */
+  dir?: Scalar;
+  /** Required. */
+  gitRepositoryLink?: Scalar;
+  /** Required. */
+  revision?: Scalar;
+}
+
+interface CloudbuildV1GitSource {
+  dir?: Scalar;
+  revision?: Scalar;
+  /** Required. */
+  url?: Scalar;
+}
+
+interface CloudbuildV1StorageSource {
+  bucket?: Scalar;
+  generation?: Numeric;
+  /** Required. */
+  object?: Scalar;
+  sourceFetcher?: 'GSUTIL' | 'GCS_FETCHER' | Unspecified | Open;
+}
+
+interface CloudbuildV1StorageSourceManifest {
+  /** Required. */
+  bucket?: Scalar;
+  generation?: Numeric;
+  /** Required. */
+  object?: Scalar;
+}
+
+interface CloudbuildV1StepResult {
+  attestationContent?: Scalar;
+  attestationType?: Scalar;
+  /** Required. */
+  name?: Scalar;
+}
+
 interface CloudfunctionsV2RepoSource {
   branchName?: Scalar;
   commitSha?: Scalar;
@@ -15535,6 +16615,19 @@ interface CloudfunctionsV2SecretVersion {
 
 interface CloudidentityV1MembershipRoleRestrictionEvaluation {
   [key: string]: never;
+}
+
+interface CloudtasksV2Header {
+  key?: Scalar;
+  value?: Scalar;
+}
+
+interface CloudtasksV2PathOverride {
+  path?: Scalar;
+}
+
+interface CloudtasksV2QueryOverride {
+  queryParams?: Scalar;
 }
 
 interface ComposerV1AirflowMetadataRetentionPolicyConfig {
@@ -15922,6 +17015,150 @@ interface ContainerV1StandardRolloutPolicy {
   batchNodeCount?: Numeric;
   batchPercentage?: Numeric;
   batchSoakDuration?: Seconds;
+}
+
+interface ContaineranalysisV1FindingLocation {
+  filePath?: Scalar;
+  lineNumber?: Numeric;
+}
+
+interface ContaineranalysisV1MaliciousContentLLMResult {
+  maxSeverity?: 'CRITICAL' | 'HIGH' | Unspecified | Open;
+  modelId?: Scalar;
+  scanStatus?: 'PERFORMED' | 'NOT_PERFORMED' | Unspecified | Open;
+  tokenUsage?: ContaineranalysisV1TokenUsage | Open;
+}
+
+interface ContaineranalysisV1MaliciousContentStaticResult {
+  maxSeverity?: 'CRITICAL' | 'HIGH' | Unspecified | Open;
+  scanStatus?: 'PERFORMED' | 'NOT_PERFORMED' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1MalwareScanResult {
+  scanStatus?: 'PERFORMED' | 'NOT_PERFORMED' | Unspecified | Open;
+  verdict?: 'PASSED' | 'FAILED' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1WorkspacePolicyResult {
+  scanStatus?: 'PERFORMED' | 'NOT_PERFORMED' | Unspecified | Open;
+  verdict?: 'PASSED' | 'FAILED' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1SlsaProvenanceV1 {
+  buildDefinition?: ContaineranalysisV1BuildDefinition | Open;
+  runDetails?: ContaineranalysisV1RunDetails | Open;
+}
+
+interface ContaineranalysisV1Subject {
+  digest?: Mapping<Scalar> | Open;
+  name?: Scalar;
+}
+
+interface ContaineranalysisV1BuilderConfig {
+  id?: Scalar;
+}
+
+interface ContaineranalysisV1Metadata {
+  buildFinishedOn?: string | null;
+  buildInvocationId?: Scalar;
+  buildStartedOn?: string | null;
+  completeness?: ContaineranalysisV1Completeness | Open;
+  reproducible?: Flag;
+}
+
+interface ContaineranalysisV1Recipe {
+  arguments?: List<Mapping<unknown>>;
+  definedInMaterial?: Numeric;
+  entryPoint?: Scalar;
+  environment?: List<Mapping<unknown>>;
+  type?: Scalar;
+}
+
+interface ContaineranalysisV1SlsaProvenance {
+  builder?: ContaineranalysisV1SlsaBuilder | Open;
+  materials?: List<ContaineranalysisV1Material>;
+  metadata?: ContaineranalysisV1SlsaMetadata | Open;
+  recipe?: ContaineranalysisV1SlsaRecipe | Open;
+}
+
+interface ContaineranalysisV1SlsaProvenanceZeroTwo {
+  buildConfig?: Mapping<unknown> | Open;
+  buildType?: Scalar;
+  builder?: ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaBuilder | Open;
+  invocation?: ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaInvocation | Open;
+  materials?: List<ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaMaterial>;
+  metadata?: ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaMetadata | Open;
+}
+
+interface ContaineranalysisV1Artifact {
+  checksum?: Scalar;
+  id?: Scalar;
+  names?: List<Scalar>;
+}
+
+interface ContaineranalysisV1Command {
+  args?: List<Scalar>;
+  dir?: Scalar;
+  env?: List<Scalar>;
+  id?: Scalar;
+  /** Required. */
+  name?: Scalar;
+  waitFor?: List<Scalar>;
+}
+
+interface ContaineranalysisV1Source {
+  additionalContexts?: List<ContaineranalysisV1SourceContext>;
+  artifactStorageSourceUri?: Scalar;
+  context?: ContaineranalysisV1SourceContext | Open;
+  fileHashes?: Mapping<ContaineranalysisV1FileHashes | Open> | Open;
+}
+
+interface ContaineranalysisV1SbomReferenceIntotoPredicate {
+  digest?: Mapping<Scalar> | Open;
+  location?: Scalar;
+  mimeType?: Scalar;
+  referrerId?: Scalar;
+}
+
+interface ContaineranalysisV1GrafeasV1FileLocation {
+  filePath?: Scalar;
+  layerDetails?: ContaineranalysisV1LayerDetails | Open;
+  lineNumber?: Numeric;
+}
+
+interface ContaineranalysisV1Category {
+  categoryId?: Scalar;
+  name?: Scalar;
+}
+
+interface ContaineranalysisV1Identity {
+  revision?: Numeric;
+  updateId?: Scalar;
+}
+
+interface ContaineranalysisV1CISAKnownExploitedVulnerabilities {
+  knownRansomwareCampaignUse?: Scalar;
+}
+
+interface ContaineranalysisV1ExploitPredictionScoringSystem {
+  percentile?: Numeric;
+  score?: Numeric;
+}
+
+interface ContaineranalysisV1Justification {
+  details?: Scalar;
+  justificationType?: 'COMPONENT_NOT_PRESENT' | 'VULNERABLE_CODE_NOT_PRESENT' | 'VULNERABLE_CODE_NOT_IN_EXECUTE_PATH' | 'VULNERABLE_CODE_CANNOT_BE_CONTROLLED_BY_ADVERSARY' | 'INLINE_MITIGATIONS_ALREADY_EXIST' | Unspecified | Open;
+}
+
+interface ContaineranalysisV1RelatedUrl {
+  label?: Scalar;
+  url?: Scalar;
+}
+
+interface ContaineranalysisV1Remediation {
+  details?: Scalar;
+  remediationType?: 'MITIGATION' | 'NO_FIX_PLANNED' | 'NONE_AVAILABLE' | 'VENDOR_FIX' | 'WORKAROUND' | Unspecified | Open;
+  remediationUri?: ContaineranalysisV1RelatedUrl | Open;
 }
 
 interface DatastreamV1MongodbDatabase {
@@ -16347,6 +17584,62 @@ interface OrgpolicyV2PolicySpecPolicyRuleStringValues {
   deniedValues?: List<Scalar>;
 }
 
+interface PrivatecaV1Subject {
+  commonName?: Scalar;
+  countryCode?: Scalar;
+  locality?: Scalar;
+  organization?: Scalar;
+  organizationalUnit?: Scalar;
+  postalCode?: Scalar;
+  province?: Scalar;
+  rdnSequence?: List<PrivatecaV1RelativeDistinguishedName>;
+  streetAddress?: Scalar;
+}
+
+interface PrivatecaV1SubjectAltNames {
+  customSans?: List<PrivatecaV1X509Extension>;
+  dnsNames?: List<Scalar>;
+  emailAddresses?: List<Scalar>;
+  ipAddresses?: List<Scalar>;
+  uris?: List<Scalar>;
+}
+
+interface PrivatecaV1X509Extension {
+  critical?: Flag;
+  /** Required. */
+  objectId?: PrivatecaV1ObjectId | Open;
+  /** Required. */
+  value?: Scalar;
+}
+
+interface PrivatecaV1CaOptions {
+  isCa?: Flag;
+  maxIssuerPathLength?: Numeric;
+}
+
+interface PrivatecaV1KeyUsage {
+  baseKeyUsage?: PrivatecaV1KeyUsageOptions | Open;
+  extendedKeyUsage?: PrivatecaV1ExtendedKeyUsageOptions | Open;
+  unknownExtendedKeyUsages?: List<PrivatecaV1ObjectId>;
+}
+
+interface PrivatecaV1NameConstraints {
+  critical?: Flag;
+  excludedDnsNames?: List<Scalar>;
+  excludedEmailAddresses?: List<Scalar>;
+  excludedIpRanges?: List<Scalar>;
+  excludedUris?: List<Scalar>;
+  permittedDnsNames?: List<Scalar>;
+  permittedEmailAddresses?: List<Scalar>;
+  permittedIpRanges?: List<Scalar>;
+  permittedUris?: List<Scalar>;
+}
+
+interface PrivatecaV1ObjectId {
+  /** Required. */
+  objectIdPath?: List<Numeric>;
+}
+
 interface PrivilegedaccessmanagerV1ManualApprovalsStep {
   /** Required. */
   approvalsNeeded?: Numeric;
@@ -16686,6 +17979,11 @@ interface BigtableadminV2TypeTimestampEncoding {
   unixMicrosInt64?: BigtableadminV2TypeInt64Encoding | Open;
 }
 
+interface CloudbuildV1GitSourceRepository {
+  developerConnect?: Scalar;
+  url?: Scalar;
+}
+
 interface ComposerV1AirflowRbacBinding {
   /** Required. */
   members?: List<Scalar>;
@@ -16793,6 +18091,101 @@ interface ContainerV1EncryptionConfig {
 interface ContainerV1EphemeralLocalSsdProfile {
   swapSizeGib?: Numeric;
   swapSizePercent?: Numeric;
+}
+
+interface ContaineranalysisV1TokenUsage {
+  cacheCount?: Numeric;
+  candidateCount?: Numeric;
+  promptCount?: Numeric;
+  thinkingCount?: Numeric;
+  toolUsePromptCount?: Numeric;
+}
+
+interface ContaineranalysisV1BuildDefinition {
+  buildType?: Scalar;
+  externalParameters?: Mapping<unknown> | Open;
+  internalParameters?: Mapping<unknown> | Open;
+  resolvedDependencies?: List<ContaineranalysisV1ResourceDescriptor>;
+}
+
+interface ContaineranalysisV1RunDetails {
+  builder?: ContaineranalysisV1ProvenanceBuilder | Open;
+  byproducts?: List<ContaineranalysisV1ResourceDescriptor>;
+  metadata?: ContaineranalysisV1BuildMetadata | Open;
+}
+
+interface ContaineranalysisV1Completeness {
+  arguments?: Flag;
+  environment?: Flag;
+  materials?: Flag;
+}
+
+interface ContaineranalysisV1SlsaBuilder {
+  id?: Scalar;
+}
+
+interface ContaineranalysisV1Material {
+  digest?: Mapping<Scalar> | Open;
+  uri?: Scalar;
+}
+
+interface ContaineranalysisV1SlsaMetadata {
+  buildFinishedOn?: string | null;
+  buildInvocationId?: Scalar;
+  buildStartedOn?: string | null;
+  completeness?: ContaineranalysisV1SlsaCompleteness | Open;
+  reproducible?: Flag;
+}
+
+interface ContaineranalysisV1SlsaRecipe {
+  arguments?: Mapping<unknown> | Open;
+  definedInMaterial?: Numeric;
+  entryPoint?: Scalar;
+  environment?: Mapping<unknown> | Open;
+  type?: Scalar;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaBuilder {
+  id?: Scalar;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaInvocation {
+  configSource?: ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaConfigSource | Open;
+  environment?: Mapping<unknown> | Open;
+  parameters?: Mapping<unknown> | Open;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaMaterial {
+  digest?: Mapping<Scalar> | Open;
+  uri?: Scalar;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaMetadata {
+  buildFinishedOn?: string | null;
+  buildInvocationId?: Scalar;
+  buildStartedOn?: string | null;
+  completeness?: ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaCompleteness | Open;
+  reproducible?: Flag;
+}
+
+interface ContaineranalysisV1SourceContext {
+  cloudRepo?: ContaineranalysisV1CloudRepoSourceContext | Open;
+  gerrit?: ContaineranalysisV1GerritSourceContext | Open;
+  git?: ContaineranalysisV1GitSourceContext | Open;
+  labels?: Mapping<Scalar> | Open;
+}
+
+interface ContaineranalysisV1FileHashes {
+  /** Required. */
+  fileHash?: List<ContaineranalysisV1Hash>;
+}
+
+interface ContaineranalysisV1LayerDetails {
+  baseImages?: List<ContaineranalysisV1BaseImage>;
+  chainId?: Scalar;
+  command?: Scalar;
+  diffId?: Scalar;
+  index?: Numeric;
 }
 
 interface DatastreamV1MongodbCollection {
@@ -17134,6 +18527,31 @@ interface MonitoringV1Axis {
   scale?: 'LINEAR' | 'LOG10' | Unspecified | Open;
 }
 
+interface PrivatecaV1RelativeDistinguishedName {
+  attributes?: List<PrivatecaV1AttributeTypeAndValue>;
+}
+
+interface PrivatecaV1KeyUsageOptions {
+  certSign?: Flag;
+  contentCommitment?: Flag;
+  crlSign?: Flag;
+  dataEncipherment?: Flag;
+  decipherOnly?: Flag;
+  digitalSignature?: Flag;
+  encipherOnly?: Flag;
+  keyAgreement?: Flag;
+  keyEncipherment?: Flag;
+}
+
+interface PrivatecaV1ExtendedKeyUsageOptions {
+  clientAuth?: Flag;
+  codeSigning?: Flag;
+  emailProtection?: Flag;
+  ocspSigning?: Flag;
+  serverAuth?: Flag;
+  timeStamping?: Flag;
+}
+
 interface RunV2BuildConfigurationBuildpacksBuild {
   buildBaseImageUri?: Scalar;
   cacheImageUri?: Scalar;
@@ -17300,6 +18718,78 @@ interface ContainerV1RegistryHeader {
   value?: List<Scalar>;
 }
 
+interface ContaineranalysisV1ResourceDescriptor {
+  annotations?: Mapping<unknown> | Open;
+  content?: Scalar;
+  digest?: Mapping<Scalar> | Open;
+  downloadLocation?: Scalar;
+  mediaType?: Scalar;
+  name?: Scalar;
+  uri?: Scalar;
+}
+
+interface ContaineranalysisV1ProvenanceBuilder {
+  builderDependencies?: List<ContaineranalysisV1ResourceDescriptor>;
+  id?: Scalar;
+  version?: Mapping<Scalar> | Open;
+}
+
+interface ContaineranalysisV1BuildMetadata {
+  finishedOn?: string | null;
+  invocationId?: Scalar;
+  startedOn?: string | null;
+}
+
+interface ContaineranalysisV1SlsaCompleteness {
+  arguments?: Flag;
+  environment?: Flag;
+  materials?: Flag;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaConfigSource {
+  digest?: Mapping<Scalar> | Open;
+  entryPoint?: Scalar;
+  uri?: Scalar;
+}
+
+interface ContaineranalysisV1GrafeasV1SlsaProvenanceZeroTwoSlsaCompleteness {
+  environment?: Flag;
+  materials?: Flag;
+  parameters?: Flag;
+}
+
+interface ContaineranalysisV1CloudRepoSourceContext {
+  aliasContext?: ContaineranalysisV1AliasContext | Open;
+  repoId?: ContaineranalysisV1RepoId | Open;
+  revisionId?: Scalar;
+}
+
+interface ContaineranalysisV1GerritSourceContext {
+  aliasContext?: ContaineranalysisV1AliasContext | Open;
+  gerritProject?: Scalar;
+  hostUri?: Scalar;
+  revisionId?: Scalar;
+}
+
+interface ContaineranalysisV1GitSourceContext {
+  revisionId?: Scalar;
+  url?: Scalar;
+}
+
+interface ContaineranalysisV1Hash {
+  /** Required. */
+  type?: Scalar;
+  /** Required. */
+  value?: Scalar;
+}
+
+interface ContaineranalysisV1BaseImage {
+  layerCount?: Numeric;
+  name?: Scalar;
+  registry?: Scalar;
+  repository?: Scalar;
+}
+
 interface DatastreamV1MongodbField {
   field?: Scalar;
 }
@@ -17389,6 +18879,12 @@ interface MonitoringV1TableDisplayOptions {
 interface MonitoringV1ColumnSortingOptions {
   column?: Scalar;
   direction?: 'SORT_ORDER_NONE' | 'SORT_ORDER_ASCENDING' | 'SORT_ORDER_DESCENDING' | Unspecified | Open;
+}
+
+interface PrivatecaV1AttributeTypeAndValue {
+  objectId?: PrivatecaV1ObjectId | Open;
+  type?: 'COMMON_NAME' | 'COUNTRY_CODE' | 'ORGANIZATION' | 'ORGANIZATIONAL_UNIT' | 'LOCALITY' | 'PROVINCE' | 'STREET_ADDRESS' | 'POSTAL_CODE' | Unspecified | Open;
+  value?: Scalar;
 }
 
 interface RunV2CloudBuildWorkerConfiguration {
@@ -17507,6 +19003,16 @@ interface RunV1SecretVolumeSource {
   secretName?: Scalar;
 }
 
+interface ContaineranalysisV1AliasContext {
+  kind?: 'FIXED' | 'MOVABLE' | 'OTHER' | Unspecified | Open;
+  name?: Scalar;
+}
+
+interface ContaineranalysisV1RepoId {
+  projectRepoId?: ContaineranalysisV1ProjectRepoId | Open;
+  uid?: Scalar;
+}
+
 interface MonitoringV1Parameter {
   doubleValue?: Numeric;
   intValue?: Numeric;
@@ -17555,6 +19061,11 @@ interface RunV1KeyToPath {
   key?: Scalar;
   mode?: Numeric;
   path?: Scalar;
+}
+
+interface ContaineranalysisV1ProjectRepoId {
+  projectId?: Scalar;
+  repoName?: Scalar;
 }
 
 interface RunV1ConfigMapKeySelector {

@@ -9,6 +9,18 @@ import { LOOPS } from './kinds/kind.ts';
 import { EXCEPTIONS } from './referee/exceptions.ts';
 
 const LEFT_OUT = [
+  // Each has one rule, about the form of its updates.
+  'google.aiplatform.indexes.ensure',
+  'google.cloudbuild.triggers.ensure',
+  'google.cloudtasks.queues.ensure',
+  'google.compute.serviceAttachments.ensure',
+  'google.containeranalysis.occurrences.ensure',
+  'google.networkconnectivity.serviceConnectionPolicies.ensure',
+  'google.networkservices.gateways.ensure',
+  'google.privateca.caPools.certificateAuthorities.ensure',
+  // A revision makes another version, and needs another common name. A life can draw neither.
+  'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.ensure',
+  'google.sqladmin.instances.sslCerts.ensure',
   // It has one rule, about its states.
   'google.compute.images.ensure',
   // A DNS change is an event, and a Firestore field always exists. No step can make and delete either.
@@ -20,7 +32,9 @@ test('lives draw on each kind that is known in depth, each Yandex kind and each 
   const { stdout } = await infraInside(['schema', 'playbook']);
   const known = new Set(stdout.match(/(?<=")(google|yandex)\.[\w.]+\.(ensure|link|enable|ensure_binding)(?=")/g));
   expect(known.size).toBeGreaterThan(120);
-  expect([...known].filter((action) => !KINDS.some((kind) => kind.action === action)).sort()).toEqual(LEFT_OUT);
+  expect([...known].filter((action) => !KINDS.some((kind) => kind.action === action)).sort()).toEqual(
+    LEFT_OUT.toSorted(),
+  );
   expect(new Set(KINDS.map(({ loop }) => loop))).toEqual(new Set(LOOPS));
   expect(new Set(KINDS.map(({ id }) => id)).size).toBe(KINDS.length);
 });

@@ -160,6 +160,19 @@ it('pauses a new queue', async () => {
   expect(writes.map(({ path }) => path.replace(/.*\//, ''))).toEqual(['queues', 'a:pause']);
 });
 
+it('enables a new certificate authority, and disables it before its delete', async () => {
+  const cloud = await openProject();
+  const [kind, name] = ['privateca.caPools.certificateAuthorities', `${LOCATION}/caPools/p/certificateAuthorities/a`];
+  await applySteps(cloud, ensure(kind, name, { type: 'SELF_SIGNED', state: 'ENABLED' }, { protect: false }));
+  expectExit(await destroyAll(cloud), 0);
+  expect(cloud.writes.map((write) => write.replace(/ .*\//, ' '))).toEqual([
+    'POST certificateAuthorities',
+    'POST a:enable',
+    'POST a:disable',
+    'DELETE a',
+  ]);
+});
+
 it('reads and deletes a BigQuery job in its location', async () => {
   const cloud = await openProject();
   const job = { configuration: { query: { query: 'SELECT 1' } }, jobReference: { location: 'europe-west1' } };

@@ -81,6 +81,18 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     }),
     { needs: ['router'], dials: [dial('minPortsPerVm', 128, 256), dial('udpIdleTimeoutSec', 40, 50)] },
   ),
+  google(
+    'routerlink',
+    'compute.routers.interfaces',
+    (names) => ({ name: `${REGIONAL}/routers/${names.of('router')}/interfaces/${names.name}` }),
+    { needs: ['router'], dials: [dial('ipRange', '169.254.7.1/30', '169.254.8.1/30')] },
+  ),
+  google(
+    'bgppeer',
+    'compute.routers.bgpPeers',
+    (names) => ({ name: `${REGIONAL}/routers/${names.of('router')}/bgpPeers/${names.name}`, peerAsn: 64601 }),
+    { needs: ['router'], dials: [dial('advertisedRoutePriority', 50, 200)] },
+  ),
   compute('far', GLOBAL, 'networks', () => ({ autoCreateSubnetworks: false }), {}),
   google(
     'peering',

@@ -82,6 +82,14 @@ const IAM: Host = {
   },
 };
 
+const AUTHORITIES: Habits = {
+  defaults: ({ type }) => ({ state: type === 'SUBORDINATE' ? 'AWAITING_USER_ACTIVATION' : 'STAGED' }),
+  setters: { enable: () => ({ state: 'ENABLED' }), disable: () => ({ state: 'DISABLED' }) },
+  beforeDelete: ({ state }) => {
+    if (state === 'ENABLED') throw precondition([], 'An enabled certificate authority cannot be deleted.');
+  },
+};
+
 /** The agents whose domain is not made from the name of their API. */
 const AGENT_DOMAINS: Readonly<Record<string, string>> = {
   'redis.googleapis.com': 'cloud-redis',
@@ -206,6 +214,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       },
     },
   },
+  privateca: { ...LONG, collections: { certificateAuthorities: AUTHORITIES } },
   cloudscheduler: {
     rewrites: ({ state = 'ENABLED' }) => ({ state }),
     setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
@@ -217,7 +226,7 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   ...all(
     `apphub backupdr certificatemanager clouddeploy cloudfunctions config datamigration
      datastream eventarc file gkebackup hypercomputecluster ids metastore migrationcenter networkconnectivity
-     networksecurity networkservices notebooks privateca rapidmigrationassessment securesourcemanager
+     networksecurity networkservices notebooks rapidmigrationassessment securesourcemanager
      vmwareengine vpcaccess workflows workloadmanager workstations`,
     LONG,
   ),

@@ -96,6 +96,23 @@ const peer = refine('compute.routers.bgpPeers', {
     peerIpAddress: '169.254.7.2',
   },
   ...partOfRouter('bgpPeers', 'RouterBgpPeer', withoutItsKey),
+  changes: {
+    changeable: [
+      'advertiseMode',
+      'advertisedGroups',
+      'advertisedIpRanges',
+      'advertisedRoutePriority',
+      'bfd',
+      'customLearnedIpRanges',
+      'customLearnedRoutePriority',
+      'enable',
+      'enableIpv4',
+      'enableIpv6',
+      'exportPolicies',
+      'importPolicies',
+      'peerAsn',
+    ],
+  },
   order: { references: (desired) => sibling(desired, 'interfaces', 'interfaceName') },
   create: {
     refusal: ({ md5AuthenticationKeyName }) =>
