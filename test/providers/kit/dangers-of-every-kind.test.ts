@@ -26,7 +26,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
     yandex.authorized_key`,
   'It directs traffic, and firewalls, proxies and backends decide who gets in.': `compute.forwardingRules
     compute.urlMaps compute.targetHttpProxies compute.targetTcpProxies compute.networks compute.networks.peerings
-    compute.routers dns.managedZones.rrsets servicenetworking.services.connections
+    compute.routers compute.routers.interfaces dns.managedZones.rrsets servicenetworking.services.connections
     yandex.subnet yandex.route_table yandex.target_group yandex.dns_record_set`,
   'Its fields say how large it is.': 'compute.autoscalers vpcaccess.connectors yandex.disk',
   'It sends messages, and guards nothing.': 'billingbudgets.budgets essentialcontacts.contacts',

@@ -18,7 +18,7 @@ import {
   storeKey,
 } from '../request.ts';
 import { remove, saveNew, update } from '../resources.ts';
-import { CLIENT_CERTIFICATES, serverCaCert } from './sqladmin-certificates.ts';
+import { CLIENT_CERTIFICATES, INSTANCE_READS } from './sqladmin-certificates.ts';
 
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
 
@@ -77,7 +77,6 @@ const INSTANCES: Habits = {
     project: idOf(request, 'projects'),
     state: 'RUNNABLE',
     backendType: 'SECOND_GEN',
-    serverCaCert: serverCaCert(request),
     connectionName: `${idOf(request, 'projects')}:${region}:${request.id}`,
     serviceAccountEmailAddress: `p${ownerNumber(request.world, request.name)}-sql@gcp-sa-cloud-sql.iam.gserviceaccount.com`,
     selfLink: linkTo(request, request.name),
@@ -124,6 +123,7 @@ const INSTANCES: Habits = {
     if (network !== undefined) startLag(world, LAG.held(network), world.knobs.connectionHoldSeconds);
     if (stored(firstBackup(request)) !== undefined) world.remove('resources', storeKey(firstBackup(request)));
   },
+  methods: INSTANCE_READS,
   setters: { restart: () => ({}) },
 };
 

@@ -33,6 +33,7 @@ const router = refine('compute.routers', {
   extend: withOwnLists,
 });
 
+const WITH_ROUTER = { per: 'routers', with: 'routers' };
 const CHANGE = ['compute.routers.update'];
 
 /** The rules of an element of one of the router's lists. */
@@ -43,7 +44,6 @@ function partOfRouter(list: string, type: string, afterDelete?: typeof withoutIt
       part: { of: router.kind, list, key: 'name', type, ...(afterDelete && { afterDelete }) },
     },
     permissions: { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.routers.get'] },
-    lock: { per: 'routers', with: 'routers' },
     extend: ({ traits }) => ({ traits: { ...traits, isElement: true } }),
   };
 }
@@ -78,6 +78,7 @@ const routerInterface = refine('compute.routers.interfaces', {
   noun: 'router interface',
   example: { project: 'acme-net', region: 'europe-west1', router: 'egress', name: 'office', ipRange: '169.254.7.1/30' },
   ...partOfRouter('interfaces', 'RouterInterface'),
+  lock: WITH_ROUTER,
   order: {
     references: (desired) => sibling(desired, 'interfaces', 'redundantInterface'),
   },
@@ -96,6 +97,7 @@ const peer = refine('compute.routers.bgpPeers', {
     peerIpAddress: '169.254.7.2',
   },
   ...partOfRouter('bgpPeers', 'RouterBgpPeer', withoutItsKey),
+  lock: WITH_ROUTER,
   changes: {
     changeable: [
       'advertiseMode',

@@ -62,7 +62,7 @@ it('finds every path of every refinement in its API table', () => {
       ...Object.entries(rules.lists.keyed ?? {}).map(([list, key]) => `${list}.${key}`),
     ];
     return paths
-      .filter((path) => !path.startsWith('@options.') && fieldOf(rules.kind, path) === undefined)
+      .filter((path) => !/^@(options\.|revision$)/.test(path) && fieldOf(rules.kind, path) === undefined)
       .map((path) => `${rules.kind} ${path}`);
   });
   expect(missing).toEqual([]);
