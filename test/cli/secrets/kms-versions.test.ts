@@ -124,6 +124,15 @@ describe("a version's step", () => {
     expect(stepAt((await cloud.plan()).plan, 'v5').change).toBe('blocked');
   });
 
+  it('keeps the version that it has found by its fields, when the key gets another', async () => {
+    const cloud = await openProject();
+    const found = version({}, { parent: KEY, state: 'ENABLED' });
+    await calls(cloud, [key()]);
+    await calls(cloud, [key(), found]);
+    await calls(cloud, [key({ revision: 1 }), found]);
+    expect(stepAt((await cloud.plan()).plan, 'version').resource_id).toBe(`${KEY}/cryptoKeyVersions/1`);
+  });
+
   it('asks for a revision', async () => {
     const cloud = await openProject();
     declare(cloud, [version({})]);

@@ -17,6 +17,7 @@ import { answeringOnce, IAM_KEYS } from './services/keys.ts';
 import { LOGGING } from './services/logging.ts';
 import { VALKEY } from './services/memorystore.ts';
 import { MONITORING } from './services/monitoring.ts';
+import { AUTHORITIES } from './services/privateca.ts';
 import { REDIS } from './services/redis.ts';
 import { CLOUD_RUN } from './services/run.ts';
 import { SECRET_MANAGER } from './services/secretmanager.ts';
@@ -79,14 +80,6 @@ const IAM: Host = {
     policyBindings: { ...GUARDED_POLICY, fixed: ['policy', 'policyKind', 'target'] },
     principalAccessBoundaryPolicies: GUARDED_POLICY,
     providers: { ...FEDERATION, items: 'workloadIdentityPoolProviders' },
-  },
-};
-
-const AUTHORITIES: Habits = {
-  defaults: ({ type }) => ({ state: type === 'SUBORDINATE' ? 'AWAITING_USER_ACTIVATION' : 'STAGED' }),
-  setters: { enable: () => ({ state: 'ENABLED' }), disable: () => ({ state: 'DISABLED' }) },
-  beforeDelete: ({ state }) => {
-    if (state === 'ENABLED') throw precondition([], 'An enabled certificate authority cannot be deleted.');
   },
 };
 

@@ -16,7 +16,7 @@ import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
 import { ApiKind } from '../model/collections.ts';
 import { NO_RULES } from '../model/refine.ts';
 import { getRequest, type Live, listMember, listRequest, ownWrite } from '../model/requests.ts';
-import { Resource } from '../model/resource.ts';
+import { isMadeByRevision, Resource } from '../model/resource.ts';
 import { DeclaredSecrets, sentSources } from '../secrets/declared-secrets.ts';
 import { noteRestart } from '../write/restart.ts';
 import { compareCopies, readSourcesEarly } from './copies.ts';
@@ -167,6 +167,9 @@ export async function observe(resource: Resource, target: Target, reads: Reads):
 /** A fact is about the resource with its id, even if another one has taken the title. Null: the id finds nothing. */
 async function byLoggedId(resource: Resource, target: Target, reads: Reads): Promise<Lookup | null> {
   const { resourceId, history, recorded } = target;
+  // Versions agree in all their fields.
+  if (resource.name === '' && resourceId !== null && isMadeByRevision(resource.rules))
+    return lookUp(resource, reads, resourceId);
   const isOfFact = history !== undefined && recorded === undefined && resourceId !== null;
   if (!isOfFact || resource.name !== '' || resource.isFoundByFact) return null;
   const listed = await listResources(resource, reads);
