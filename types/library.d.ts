@@ -164,6 +164,8 @@ export interface PlanOptions extends CallOptions {
   readonly noPrune?: boolean | undefined;
   /** `--replace <address>`: delete this step's resource and create it again (repeatable) */
   readonly replace?: string | readonly string[] | undefined;
+  /** `--revert`: also put changed fields that no step declares back to their baseline */
+  readonly revert?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
   /** The opposite of `--no-save`: don't keep the plan in .infra/plans */
@@ -253,6 +255,8 @@ export interface ApplyOptions extends CallOptions {
   readonly noPrune?: boolean | undefined;
   /** `--replace <address>`: delete this step's resource and create it again (repeatable) */
   readonly replace?: string | readonly string[] | undefined;
+  /** `--revert`: also put changed fields that no step declares back to their baseline */
+  readonly revert?: boolean | undefined;
   /** `--preflight`: ask the cloud first whether it would take each write; a "no" exits with 4 */
   readonly preflight?: boolean | undefined;
   /** `--max-age <duration>`: refuse a plan older than this */
@@ -818,6 +822,7 @@ export interface PlannedStep {
     path: string | null;
     text: string;
   }>;
+  reverted?: Array<string>;
 }
 
 export interface ApplyReport {
@@ -1004,6 +1009,7 @@ export interface AppliedStep {
     path: string | null;
     text: string;
   }>;
+  reverted?: Array<string>;
   outcome: 'changed' | 'noop' | 'deleted' | 'absent' | 'adopted' | 'read' | 'held' | 'blocked' | 'failed' | 'uncertain' | 'pending' | 'refused' | 'rolled_back' | 'skipped';
   resource: unknown;
   provider_fact: Fact | null;

@@ -33,7 +33,9 @@ export function checkConfirmation(request: ApplyRequest, now: PlanRun, begun: Re
   const lacksPrune = now.plan.undeclared.length > 0 && !runs.some(({ item }) => item.isPruned && !isByAuthority(item));
   const lacksReplace =
     !options.replaces?.length && differences.some(({ field, then }) => field === 'change' && then === 'replace');
-  const lacking = [...(lacksPrune ? ['--prune'] : []), ...(lacksReplace ? ['--replace'] : [])];
+  const lacksRevert = !options.revert && differences.some(({ field }) => field.startsWith('reverts.'));
+  const lacks = { '--prune': lacksPrune, '--replace': lacksReplace, '--revert': lacksRevert };
+  const lacking = Object.entries(lacks).flatMap(([flag, isLacking]) => (isLacking ? flag : []));
   const reminders = lacking.map((flag) => ` If you planned with ${flag}, ${request.verb} needs it too.`).join('');
   const hint = `Plan again, review what differs, and confirm the new digest.${reminders}`;
   return refusal([diagnostic('DIGEST_STALE', detail, { hint }), ...logMismatch(differences)], differences);

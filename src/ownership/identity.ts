@@ -271,7 +271,11 @@ export class Ownership {
    * disposable: created by an ephemeral stack, and claimed by no other stack.
    */
   isProtected(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
-    if (this.guardOf(resource, live) !== null) return true;
+    return this.guardOf(resource, live) !== null || this.isProtectedInLog(resource, live);
+  }
+
+  /** Like `isProtected`, without the cloud's own deletion protection. */
+  isProtectedInLog(resource: Typed & Pick<Owned, 'urn'>, live?: Json): boolean {
     const stated = this.model.protection.get(resource.urn);
     if (stated !== undefined || this.isDisposable(resource.urn)) return stated === true;
     return this.hasTrait(resource, 'protectedByDefault') || this.holdsData(resource, live);

@@ -8,6 +8,7 @@ import type { GuardSpec, Playbook, Reconcile } from '../core/steps/step.ts';
 import type { Actor, EventLog, LogState } from '../eventlog/event-log.ts';
 import type { Sessions } from '../ownership/readers.ts';
 import type { Selection } from '../ownership/selection.ts';
+import type { DriftIgnore } from '../playbook/config/project.ts';
 import type { ProviderPool } from '../providers/lifecycle-provider.ts';
 
 export interface Clock {
@@ -52,6 +53,8 @@ export interface EnginePorts {
   readonly policies?: Policies | undefined;
   /** `exclusive` of infra.yaml: no step writes or claims another stack's resource without `--take-over`. */
   readonly isExclusive?: boolean;
+  /** `ignore` of infra.yaml. A plan neither reverts such a field nor warns of it. */
+  readonly ignores?: readonly DriftIgnore[];
   /**
    * Checks that this machine has what a step needs: the files that the step uploads, or an emulator that serves its
    * kind.
@@ -94,6 +97,8 @@ export interface VerbOptions extends Selection {
   readonly prune?: boolean | undefined;
   /** The step addresses, names or URNs given to `--replace`. Older stored plans lack this key. */
   readonly replaces?: readonly string[] | undefined;
+  /** True under `--revert`: changed undeclared fields go back to their baseline. */
+  readonly revert?: boolean | undefined;
   /**
    * Whether a failed apply deletes the resources that it has created, where the provider can. False under
    * `--no-rollback`.

@@ -5,7 +5,7 @@ import { groupBy } from '../core/graph.ts';
 import { claimsOn, isMade, type Owned, ownedBy, stackName, withoutClaim } from '../core/log/fold.ts';
 import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { Step } from '../core/steps/step.ts';
-import { display, jsonEquals } from '../core/values/value.ts';
+import { jsonEquals } from '../core/values/value.ts';
 import { asSeenBy, underEachUrn } from '../ownership/claims.ts';
 import { Ownership, type ResourceKey } from '../ownership/identity.ts';
 import { StepResources } from '../ownership/step-resources.ts';
@@ -32,7 +32,7 @@ export function seenByStack(ownership: Ownership, stack: string): Ownership {
 export function mayShare(run: StepRun, other: StepRun, isExclusive: boolean): boolean {
   if (run.item.step.selectedStack === other.item.step.selectedStack || run.kind !== other.kind) return false;
   if (run.kind !== 'ensure' || isShareable(run)) return run.kind === 'ensure';
-  return !isExclusive && jsonEquals(display(run.desired), display(other.desired));
+  return !isExclusive && jsonEquals(run.declared, other.declared);
 }
 
 /** Makes `run` start after `earlier`, whose write it then finds done. */

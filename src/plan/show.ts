@@ -1,6 +1,6 @@
 import { driftVerdict } from '../core/changes/diff.ts';
 import { diagnostic } from '../core/diagnostics.ts';
-import type { PlanStep } from '../core/documents/plan.ts';
+import { hasPendingWrite, type PlanStep } from '../core/documents/plan.ts';
 import { redact } from '../core/secrets/redaction.ts';
 import { namesNobody } from '../core/steps/authority.ts';
 import type { Catalogues } from '../core/steps/catalogue.ts';
@@ -10,7 +10,7 @@ import { display, displayObject, isKnown, type JsonObject, objectOf, referencesI
 import { hasOtherId } from '../ownership/identity.ts';
 import { type DangerContext, stepDangers } from './dangers/step-dangers.ts';
 import { ownDigest } from './digest/entries.ts';
-import { ownEntry } from './facts/log-entries.ts';
+import { newestEntry, ownEntry } from './facts/log-entries.ts';
 import type { PlannedStep } from './step-run.ts';
 import { reachedStacks } from './wall.ts';
 
@@ -66,6 +66,7 @@ export function showStep(run: PlannedStep): PlanStep {
     hasOtherId: hasOtherId(run.owned, live),
     namesNobody: namesNobody(item.declaration),
   };
+  if (item.revert !== undefined) shown.reverted = Object.keys(item.revert.fields);
   shown.dangers = stepDangers(shown, dangerContextOf(run));
   return shown;
 }
@@ -84,6 +85,7 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
     gainsNothing: observation?.kind === 'absent' && observation.gainsNothing === true,
     otherStacks: reachedStacks(run),
     group: groupOf(run),
+    liftsProtection: liftsProtection(run),
   };
 }
 
@@ -99,6 +101,14 @@ function groupOf({ item: { catalogue, spec }, desired, dependencies, ownership }
       .map((one) => catalogue.groupAsMember?.(one.resourceType, objectOf(one.lastDesired))),
   ];
   return names.find((name) => name != null) ?? String(display(group));
+}
+
+/** The cloud's own deletion protection is a field, and has its own danger. */
+function liftsProtection(run: PlannedStep): boolean {
+  const { item, ownership, live } = run;
+  if (item.step.protect !== false || run.kind !== 'ensure' || live === null) return false;
+  const entry = run.record !== null || hasPendingWrite(run) ? newestEntry(run) : null;
+  return entry !== null && ownership.isProtectedInLog(entry, live.resource);
 }
 
 export function showSkipped(step: Step, why: Skip, catalogues: Catalogues): PlanStep {

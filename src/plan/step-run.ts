@@ -1,4 +1,5 @@
 import type { Diff, UnmanagedField } from '../core/changes/change.ts';
+import { withoutReverted } from '../core/changes/reverts.ts';
 import { type Diagnostic, DiagnosticError } from '../core/diagnostics.ts';
 import {
   CHANGE_TRAITS,
@@ -15,7 +16,7 @@ import type { Hold } from '../core/steps/hold.ts';
 import type { Readiness } from '../core/steps/readiness.ts';
 import type { ComparedObservation, ComparedResource, PlannedRequest, WriteChange } from '../core/steps/resource.ts';
 import type { StepKind } from '../core/steps/step.ts';
-import { display, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
+import { display, displayObject, isKnown, type Json, type JsonObject, type ValueObject } from '../core/values/value.ts';
 import type { OpenIntent } from '../eventlog/event-log.ts';
 import type { Ownership } from '../ownership/identity.ts';
 import type { Dependency, IssuedKey, LifecycleProvider, Target } from '../providers/lifecycle-provider.ts';
@@ -104,7 +105,7 @@ type Filled<Key extends keyof StepRun> = Readonly<Pick<StepRun, Key>>;
 
 /** A step after `prepare`, once the steps that it depends on are planned. Its resource has not been read yet. */
 export type DeclaredStep = Filled<
-  'item' | 'address' | 'kind' | 'stack' | 'desired' | 'urn' | 'dependencies' | 'isNamedByLateRead'
+  'item' | 'address' | 'kind' | 'stack' | 'desired' | 'declared' | 'urn' | 'dependencies' | 'isNamedByLateRead'
 >;
 
 /** A step whose log entries and live resource have been read. Its change is not decided yet. */
@@ -256,6 +257,12 @@ export class StepRun {
 
   get kind(): StepKind {
     return this.item.spec.kind;
+  }
+
+  /** The step's desired values without those that `--revert` has added. The log records these. */
+  get declared(): JsonObject {
+    const [shown, { revert }] = [displayObject(this.desired), this.item];
+    return revert === undefined ? shown : withoutReverted(shown, revert);
   }
 
   /** The kind of write that the step's change needs. Throws TypeError if the change writes nothing. */

@@ -28,7 +28,7 @@ it('the full demo plans, applies and finds nothing left to do, and leaves nothin
       expect.stringMatching(/^\$ infra apply --emulator --confirm [0-9a-f]{64}$/),
       `$ infra plan ${playbook} --emulator --detailed-exitcode`,
     ]),
-    ...['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt', 'plan'].map((verb) =>
+    ...['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt', 'plan', 'apply', 'plan'].map((verb) =>
       expect.stringContaining(`infra ${verb} `),
     ),
   ]);
@@ -44,8 +44,9 @@ it('the demo tells its story in order, and prints no progress', async () => {
   const { code, stdout, stderr } = await infra(['demo']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const verbs = stdout.match(/(?<=^\$ infra )\w+/gm);
-  expect(verbs).toEqual(['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt']);
+  expect(verbs).toEqual(['plan', 'apply', 'drift', 'orphans', 'adopt', 'adopt', 'plan', 'apply']);
   expect(stdout).toMatch(/Result: 3 changed.*In the console.*0\.0\.0\.0\/0.*by ann@.*quick-test.*Edited ops\.yaml/s);
+  expect(stdout).toMatch(/--revert.*sourceRanges: \["0\.0\.0\.0\/0"\] → \(removed\).*Result: 1 changed/s);
   expect(rowsOf(stdout, 80) + LINES_OF_NPM).toBeLessThanOrEqual(150);
 });
 

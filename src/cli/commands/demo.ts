@@ -60,7 +60,7 @@ async function demo(invocation: Invocation): Promise<ExitCode> {
     } finally {
       stopListening();
     }
-    session.say('Done. drift reports the open firewall until somebody closes or adopts it.');
+    session.say('Done. The firewall is closed again.');
     if (!flags.full) session.say('Next: infra init starts your own playbook; infra demo --full shows more.');
     return EXIT.done;
   });
@@ -82,6 +82,11 @@ async function showTours(session: Session, folder: string): Promise<void> {
   session.say('Planned, applied exactly that, and nothing is left to do.');
 }
 
+/** A plan without the command that confirms it, which the demo types next. */
+const REVIEW = /^[\s\S]*Digest: .*\n/;
+/** The end of a confirmed run, whose start repeats its plan. */
+const RESULT = /^.*Result: [\s\S]*/m;
+
 /** The README's pictures show this story. `node scripts/demo-pictures.mjs` draws them again. */
 async function tellStory(session: Session, folder: string): Promise<void> {
   await addOpsPlaybook(folder);
@@ -99,7 +104,11 @@ async function tellStory(session: Session, folder: string): Promise<void> {
 
   session.say("6. Ann's label is right. Accept it, and let infra edit the playbook.");
   const adopt = 'adopt ops.yaml --emulator --target logs --write';
-  await session.run(`${adopt} --confirm ${await session.run(adopt)}`);
+  await session.abridge(`${adopt} --confirm ${await session.abridge(adopt, REVIEW)}`, RESULT);
+
+  session.say('7. The open firewall is wrong. Close it.');
+  const revert = await session.abridge('plan ops.yaml --emulator --revert', REVIEW);
+  await session.abridge(`apply --emulator --confirm ${revert}`, RESULT);
 }
 
 /** Ends the demo after the command that a signal has interrupted. */
@@ -133,8 +142,8 @@ class Session {
   }
 
   /** Returns the digest of the plan that the command stored, or ''. */
-  async run(line: string, expected: ExitCode = EXIT.done): Promise<string> {
-    const { host, flags, runOther } = this.#invocation;
+  async run(line: string, expected: ExitCode = EXIT.done, host = this.#invocation.host): Promise<string> {
+    const { flags, runOther } = this.#invocation;
     const [argv, before, style] = [line.split(' '), await storedDigests(host.cwd), this.#style()];
     const typed = commandLines(`$ ${shellCommand(['infra', ...argv])}`, style);
     this.#print(typed.map((part) => paint(style, 'bold', part)));
@@ -143,6 +152,22 @@ class Session {
     if (code !== expected) throw failure('BUG', `The demo's ${argv[0]} ended with exit code ${code}, not ${expected}.`);
     this.#gap = [''];
     return (await storedDigests(host.cwd)).find((digest) => !before.includes(digest)) ?? '';
+  }
+
+  /** Like `run`, but the short demo shows only this `part` of the output. */
+  async abridge(line: string, part: RegExp): Promise<string> {
+    const { host, flags } = this.#invocation;
+    if (flags.full || flags.verbose) return this.run(line);
+    let output = '';
+    const write = (text: string) => {
+      output += text;
+    };
+    const { isTTY, columns } = host.stdout;
+    try {
+      return await this.run(line, EXIT.done, hostWith(host, { stdout: { isTTY, columns, write } }));
+    } finally {
+      host.stdout.write(part.exec(output)?.[0] ?? output);
+    }
   }
 
   async expectCleanPlan(selection: string): Promise<void> {

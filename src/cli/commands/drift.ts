@@ -4,7 +4,7 @@ import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { driftDocument } from '../../views/json/reports.ts';
 import { withOwned } from '../../views/model/resources.ts';
-import { driftView } from '../../views/model/verbs/drift.ts';
+import { driftView, withWaysOut } from '../../views/model/verbs/drift.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { asPlaybooks, calling, type MethodRun } from '../run-method.ts';
@@ -22,9 +22,10 @@ export const command: CommandSpec = {
   run: calling('drift', asPlaybooks, show),
 };
 
-async function show({ report, owned }: ResultOf<'drift'>, { output, host }: MethodRun): Promise<ExitCode> {
+async function show({ report, owned, next }: ResultOf<'drift'>, { output, host }: MethodRun): Promise<ExitCode> {
   await output.result(report, {
-    view: (detail) => withOwned(driftView(report, detail, host.now()), owned.model, owned.dependencies),
+    view: (detail) =>
+      withOwned(withWaysOut(driftView(report, detail, host.now()), next), owned.model, owned.dependencies),
     json: () => driftDocument(report),
   });
   return strongest([exitOfDiagnostics(report.diagnostics), hasDrift(report) ? EXIT.pending : EXIT.done]);

@@ -15,6 +15,7 @@ export const command: CommandSpec = {
     'infra plan --stack prod',
     'infra plan --all',
     'infra plan org.yaml --preflight',
+    'infra plan org.yaml --revert',
     'infra plan org.yaml --emulator --out json=plan.json',
     'infra plan org.yaml --offline --detailed-exitcode',
   ],

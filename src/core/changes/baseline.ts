@@ -5,6 +5,7 @@ import { canonicalJson, type Json, type JsonObject, listOf, omit, sha256Hex } fr
 import type { UnmanagedField } from './change.ts';
 import { type Danger, type DangerCatalogue, type DangerKind, dangersBetween, described, ranked } from './dangers.ts';
 import type { Omission } from './omissions.ts';
+import type { FormerValue, Undo } from './reverts.ts';
 
 // Baselines let `drift` notice changes in fields that no step declares. For each such settable field, a fact remembers
 // a mark: the value, with its free texts replaced by fingerprints. docs/guides/drift.md has the rules.
@@ -29,9 +30,11 @@ export interface Setting {
    * They are removed from the baseline before the comparison, because it may date from before they belonged to others.
    */
   readonly ofOthers?: readonly Json[];
+  /** For an entry of a list that guards something: how it weakens that list if it is new. */
+  readonly weakens?: string | null | undefined;
 }
 
-export interface UndeclaredFields {
+export interface FoundFields {
   /** All live fields of the resource, with secrets redacted. */
   readonly live: JsonObject;
   readonly settings: readonly Setting[];
@@ -49,6 +52,11 @@ export interface UndeclaredFields {
   readonly omitted: readonly Omission[];
   /** The paths that were not read. They are assumed to be unchanged since the baseline. */
   readonly presumed?: readonly string[];
+}
+
+export interface UndeclaredFields extends FoundFields {
+  /** For `--revert`. */
+  readonly undo: Undo;
 }
 
 /** Finds the live fields that `desired` does not declare. `desired` comes from a step or from a fact. */
@@ -160,6 +168,36 @@ export function isAtOrBelow(path: string, outer: string): boolean {
   return path === outer || path.startsWith(`${outer}.`) || path.startsWith(`${outer}[`);
 }
 
+/** Whether one of the two paths is the other, or lies inside it. */
+export function isRelated(one: string, other: string): boolean {
+  return isAtOrBelow(one, other) || isAtOrBelow(other, one);
+}
+
+/**
+ * The baseline's value of a changed field. `remembered` says how much of it the baseline has. For a `matched
+ * fingerprint`, `value` is made of the live strings that have the baseline's fingerprints.
+ */
+export function formerValue(
+  baseline: Baseline,
+  now: UndeclaredFields,
+  path: string,
+): FormerValue & { readonly remembered: 'value' | 'name' | 'fingerprint' | 'matched fingerprint' } {
+  const setting = now.settings.find((one) => one.path === path);
+  const mark = withoutMarks(markAt(baseline, path), setting?.ofOthers);
+  const former = {
+    path,
+    keys: setting?.keys ?? watchedKeys(now, path) ?? [],
+    value: restored(mark, setting?.value ?? null),
+  };
+  if (textsIn(mark).includes(PRESENT)) return { ...former, remembered: 'name' };
+  if (!hasFingerprint(mark)) return { ...former, remembered: 'value' };
+  return { ...former, remembered: hasFingerprint(former.value) ? 'fingerprint' : 'matched fingerprint' };
+}
+
+function hasFingerprint(mark: Json): boolean {
+  return textsIn(mark).some((text) => FINGERPRINT.test(text));
+}
+
 function markAt(baseline: Baseline, path: string): Json {
   return Object.hasOwn(baseline, path) ? (baseline[path] ?? null) : null;
 }
@@ -180,7 +218,8 @@ function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Key
   const [element = ''] = [...elements.keys()]
     .filter((one) => isAtOrBelow(path, one))
     .sort((a, b) => b.length - a.length);
-  if ([...skipped].some((one) => one.length > element.length && isAtOrBelow(path, one))) return null;
+  if (skipped.has(path) || [...skipped].some((one) => one.length > element.length && isAtOrBelow(path, one)))
+    return null;
   return [...(elements.get(element) ?? []), ...path.slice(element.length).split('.').filter(Boolean)];
 }
 
@@ -190,8 +229,12 @@ function watchedKeys({ skipped, elements }: UndeclaredFields, path: string): Key
  */
 const ZEROS: readonly Json[] = [null, false, 0, '0', '0s', ''];
 
+export function isEmptyMark(mark: Json): boolean {
+  return ZEROS.includes(mark);
+}
+
 function isSame(remembered: Json, mark: Json): boolean {
-  if (ZEROS.includes(remembered) || ZEROS.includes(mark)) return ZEROS.includes(remembered) && ZEROS.includes(mark);
+  if (isEmptyMark(remembered) || isEmptyMark(mark)) return isEmptyMark(remembered) && isEmptyMark(mark);
   // `PRESENT` matches any value, because a copy of a declared secret is redacted only in runs that know the secret.
   return remembered === PRESENT || mark === PRESENT || canonicalJson(remembered) === canonicalJson(mark);
 }
@@ -221,11 +264,12 @@ function changeOf(
   const { path, keys, value } = setting;
   const undone = withValue(live, keys, restored(remembered, value));
   const dangers = dangersBetween(judge.catalogue, judge.resourceType, [undone, live]);
-  const [gravest] = ranked(dangers.filter(judge.counts));
-  const isHashed = textsIn(remembered).some((text) => FINGERPRINT.test(text));
+  const text = remembered === null ? setting.weakens : null;
+  const ofEntry: readonly Danger[] = text ? [{ kind: 'protection-off', path, text, isRelative: true }] : [];
+  const [gravest] = ranked([...dangers, ...ofEntry].filter(judge.counts));
   return {
     path,
-    before: isHashed ? null : restored(remembered, null),
+    before: hasFingerprint(remembered) ? null : restored(remembered, null),
     actual: value,
     danger: gravest?.kind ?? null,
     wasSet: remembered !== null,

@@ -93,6 +93,8 @@ export interface FieldDetails {
   readonly leaves?: readonly Leaf[] | undefined;
   readonly dropped?: readonly DroppedField[] | undefined;
   readonly spellings?: readonly Spelling[] | undefined;
+  /** The paths of the undeclared fields that `--revert` puts back. */
+  readonly reverted?: readonly string[] | undefined;
   readonly emptyValues?: FieldMemory['empty_values'];
   /**
    * The undeclared fields that changed since the baseline. Only in a drift report, or an adoption that accepts them.

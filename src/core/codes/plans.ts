@@ -84,5 +84,13 @@ export const PLANS = {
     'An undeclared field has a dangerous value',
     "A field that no step declares has a dangerous live value, such as an open source range. The log has no baseline of the resource's undeclared fields, so `drift` can't tell whether the value is new.",
   ),
+  DANGEROUS_DRIFT: warn(
+    'An undeclared field has changed dangerously',
+    'Somebody has changed a field that no step declares, and the change opens access, turns off a protection or deletes data. An apply leaves the field as it is. `drift` reports the same change.',
+  ),
+  NOT_REVERTED: warn(
+    'A changed field is not reverted',
+    "`--revert` leaves this undeclared field as it is. The baseline may have only a fingerprint of its value, no update may be able to change it, or its step may be held. The plan's other fields are still reverted.",
+  ),
   BUG: entry('bug', 'A bug in infra', 'infra hit an internal error. Please report the bug.'),
 } as const satisfies Record<string, CodeEntry>;

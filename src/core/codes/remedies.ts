@@ -239,6 +239,8 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
 
   // Plans
   CONTENTS_GO: 'Back up the data that you still need before you confirm, or set `protect: true` on the step.',
+  DANGEROUS_DRIFT: 'Undo the change with `infra plan --revert`, accept it with `infra adopt`, or name the field under `ignore` in infra.yaml.',
+  NOT_REVERTED: "Declare the field with its former value and apply, or change it with the cloud's own tools.",
   DANGEROUS_VALUE: 'Declare the field with a safe value and apply, or accept the live value with `infra adopt --baseline`.',
   UNBINDS: 'If a network that stays still needs the policy, keep its step, or set `protect: true` on it.',
   GRANTS_LOST: 'Declare each grant that the new resource needs.',

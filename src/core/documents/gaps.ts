@@ -18,6 +18,7 @@ export const GAP_REASONS = [
   'unread_log',
   'skipped_checks',
   'not_imported',
+  // No run reports this any more. Programs may still name it.
   'added_rules',
   'undeclared_values',
   'unrecorded_keys',

@@ -114,7 +114,17 @@ export interface FoundGrants {
   /** The unowned grants that are deliberately not reported, such as the grants of the cloud's service agents. */
   readonly leftOut?: readonly LeftOut[];
   readonly grants: readonly UncoveredGrant[];
+  readonly exemptions?: readonly UnownedExemptions[];
   readonly diagnostics: readonly Diagnostic[];
+}
+
+/** A live audit configuration that no stack owns, and that exempts members. */
+export interface UnownedExemptions {
+  readonly urn: string;
+  readonly stack: string;
+  readonly actual: JsonObject;
+  /** A sentence for each exemption. */
+  readonly texts: readonly string[];
 }
 
 export interface OrphansReport {

@@ -417,6 +417,8 @@ export interface ResourceTraits {
   readonly isGrant?: boolean;
   /** The resource is one element of another resource's list. An update of that resource leaves it alone. */
   readonly isElement?: boolean;
+  /** The resource is one entry of a list that guards something. `drift` reports the entries that have no step. */
+  readonly isGuardEntry?: boolean;
   /**
    * A project has one such resource, and everything that runs in the project needs it. An example is an enabled API.
    */

@@ -244,6 +244,7 @@ export function applyCommandFor(planned: PlanVerb, { flags, loaded, host }: Appl
     'replaces',
     ...OVERRIDE_FLAGS,
     'prune',
+    'revert',
     'rollback',
     'write',
     'baseline',

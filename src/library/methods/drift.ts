@@ -1,17 +1,20 @@
+import type { Advice } from '../../core/advice.ts';
 import { type DriftEntry, type DriftReport, driftGaps } from '../../core/documents/reports.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { overtakenClaims } from '../../ownership/claims.ts';
 import { readSessions, type Sessions } from '../../ownership/readers.ts';
 import { DEFAULT_OPTIONS } from '../../plan/ports.ts';
 import { withUnallowedGrants } from '../../verbs/drift/authority.ts';
+import { nextCommands } from '../../verbs/drift/next-commands.ts';
+import type { DriftRequest } from '../../verbs/drift/request.ts';
 import { withGrantViolations } from '../../verbs/drift/violations.ts';
-import { type DriftRequest, findDrift } from '../../verbs/drift.ts';
+import { findDrift } from '../../verbs/drift.ts';
 import { withDriftAuthors } from '../../verbs/watching/authors.ts';
 import { joinDrift } from '../../verbs/watching/join-reports.ts';
 import { refuseUnknown } from '../../verbs/watching/owned.ts';
 import { withGrants, withoutGrants } from '../../verbs/watching/unmanaged.ts';
 import { hasSeveralStacks } from '../flags.ts';
-import { completeHints } from '../hints/next-command.ts';
+import { completeCommands, completeHints } from '../hints/next-command.ts';
 import { openPlaybook } from '../playbooks/open.ts';
 import { openEachStack } from '../playbooks/several-stacks.ts';
 import { inStack } from '../playbooks/stacks.ts';
@@ -29,6 +32,8 @@ import { openWorkspace } from '../workspace/workspace.ts';
 interface DriftResult {
   readonly report: DriftReport;
   readonly owned: OwnedResources;
+  /** The commands that undo and accept the changes, if there are any. */
+  readonly next: { readonly undo: string; readonly accept: string } | null;
 }
 
 export async function drift(given: Call): Promise<DriftResult> {
@@ -88,7 +93,10 @@ export async function drift(given: Call): Promise<DriftResult> {
   for (const violation of report.violations ?? []) listener.stream({ type: 'violation', violation });
   const summary = { ...report.summary, undeclared: report.undeclared.length };
   listener.stream({ type: 'summary', summary, gaps: driftGaps(report), leftOut: report.leftOut });
-  return { report, owned: ownedResources(catalogues, state.model) };
+  const commands = nextCommands(report, flags.targets);
+  const typed = (command: Advice) => completeCommands({ ...call, loaded }, command);
+  const next = commands && { undo: typed(commands.undo), accept: typed(commands.accept) };
+  return { report, owned: ownedResources(catalogues, state.model), next };
 }
 
 async function openOne(call: Call) {

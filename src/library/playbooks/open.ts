@@ -190,6 +190,7 @@ export function optionsOf(flags: Flags, config: Configuration): VerbOptions {
     includeFound: flags.includeFound,
     prune: flags.prune,
     replaces: flags.replaces,
+    ...(flags.revert && { revert: true }),
     rollback: flags.rollback,
     ...(flags.baseline && { baseline: true }),
   };

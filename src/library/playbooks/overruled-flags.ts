@@ -21,7 +21,7 @@ export function overruledByPlaybook(call: Call, loaded: Loaded): readonly Diagno
 }
 
 export function overruledByStoredPlan(flags: Flags, planned: VerbOptions): readonly Diagnostic[] {
-  const names = (['allowSelfLockout', 'takeOver', 'includeFound'] as const).filter(
+  const names = (['allowSelfLockout', 'takeOver', 'includeFound', 'revert'] as const).filter(
     (name) => flags[name] !== planned[name],
   );
   const hint = 'plan again with that flag, and confirm the new digest';

@@ -82,7 +82,8 @@ export async function withPlaybookRun<T>(
         listener.emit(listener.isStreaming ? completeEvent(run, event) : event);
       };
       const others = otherPlaybooksPort(call, loaded);
-      return await body({ ...run, sharedPlans, ports: { ...ports, emit, policies, isExclusive, ...others } });
+      const rules = { policies, isExclusive, ignores: opened.config.ignore };
+      return await body({ ...run, sharedPlans, ports: { ...ports, ...rules, ...others, emit } });
     } catch (error) {
       if (error instanceof MethodFailure) throw error;
       const run = { ...call, loaded };

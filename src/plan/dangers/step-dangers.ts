@@ -33,6 +33,8 @@ export interface DangerContext {
   readonly gainsNothing?: boolean;
   /** For a membership: its group, by its address if the playbook or the log has that. */
   readonly group?: string | undefined;
+  /** The step records `protect: false` for a resource that is protected until then. */
+  readonly liftsProtection?: boolean;
   /** The other stacks that claim the resource, and those that claim contents which its delete takes along. */
   readonly otherStacks?: { readonly own: readonly string[]; readonly contents: readonly string[] } | undefined;
 }
@@ -48,19 +50,24 @@ const BY_CODE: ReadonlyMap<string, DangerKind> = new Map<Code, DangerKind>([
   ['GRANTS_LOST', 'role-lost'],
 ]);
 
+const LIFTED: Danger = { kind: 'protection-off', path: 'protect', text: 'protect: false lets infra delete it' };
+
 /**
  * The dangers of applying one planned step, such as data loss or public access, the gravest first. A step that changes
- * nothing in the cloud, because it is held, blocked, unchanged or an adoption, has only two sorts: dangerous undeclared
- * values that its adoption accepts, and fields that have left the playbook.
+ * nothing in the cloud, because it is held, blocked, unchanged or an adoption, has only three sorts: dangerous undeclared
+ * values that its adoption accepts, a lifted `protect`, and fields that have left the playbook.
  */
 export function stepDangers(step: Step, context: DangerContext): readonly Danger[] {
-  if (!mayChange(step)) return [...ranked(unmanagedDangers(step.unmanaged_fields)), ...droppedFields(step)];
+  const lifted = context.liftsProtection ? [LIFTED] : [];
+  if (!mayChange(step))
+    return [...ranked([...unmanagedDangers(step.unmanaged_fields), ...lifted]), ...droppedFields(step)];
   const isRemade = step.change === 'create' && context.followsReplacement;
   const isUnfinished = context.catalogue.leftByRuns?.some((field) => field in step.diff) === true;
   return ranked([
     ...removalDangers(step, context),
     ...otherStackDangers(context),
     ...warningDangers(step),
+    ...lifted,
     ...valueDangers(step, context).map((danger) => inGroup(danger, context)),
     ...(step.change === 'move' ? [moveDanger(step)] : []),
     ...restorationDangers(step, context),

@@ -154,7 +154,7 @@ function targetOf(context: PlanContext, run: StepRun): Target {
     recorded: owned?.lastDesired,
     history: owned ? historyOf(context, run, owned) : undefined,
     emptyValues: emptyValuesOf(context, run, owned ?? null),
-    checksUndeclared: run.makesBaseline,
+    checksUndeclared: run.makesBaseline || prepared.options.revert === true,
     wasRestarting: intent?.restarts,
     pendingCreate: intent?.operation === 'create' ? operationName : null,
     interrupted: intent?.operation === 'delete' ? undefined : intent?.provider_fact,

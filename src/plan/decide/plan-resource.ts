@@ -8,10 +8,12 @@ import { decideReplacement } from './decide.ts';
 import { noteLateWarnings } from './late-results.ts';
 import { planStep } from './plan-step.ts';
 import { checkReplacement, wantsReplacement } from './replacement.ts';
+import { planRevert, wantsRevert } from './revert.ts';
+import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
 
 /**
  * Plans one step of a whole plan. Beyond `planStep`, it plans the step again if the first read disproves an assumption,
- * and decides whether the resource is replaced.
+ * and decides whether the resource is replaced or its undeclared fields are reverted.
  */
 export async function planResource(context: PlanContext, item: PreparedStep): Promise<StepRun> {
   const unguarded = withoutCloudGuard(item, context.ownership);
@@ -19,6 +21,9 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
   if (wantsReplacement(context, run))
     decideReplacement(run, await checkReplacement(context, run), context.prepared.options);
+  const drift = undeclaredDriftOf(context, run);
+  if (drift !== null && wantsRevert(context, run)) run = await planRevert(context, run, drift);
+  if (drift !== null) for (const warning of dangerousDrift(context, run, drift)) run.note(warning);
   noteLateWarnings(run);
   return run;
 }

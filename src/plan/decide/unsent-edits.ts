@@ -48,7 +48,7 @@ export function unsentEdits(run: PlannedStep): readonly Diagnostic[] {
   const claims = claimsOn(entry === null ? undefined : withOwnProtection(entry, run.ownership.model));
   const claim = claims.find(({ stack }) => stack === run.stack);
   if (claim !== undefined) {
-    const isEdited = !jsonEquals(claim.lastDesired, displayObject(run.desired));
+    const isEdited = !jsonEquals(claim.lastDesired, run.declared);
     const ofInput = isEdited ? [...unsentInputs(run, claim), ...keptLabels(run)] : [];
     return [...ofInput, ...unchangedProtection(run, claim.protect, entry)];
   }
@@ -64,10 +64,12 @@ function unsentInputs(run: PlannedStep, claim: Owned): readonly Diagnostic[] {
   if (live === null || claim.step === null || item.reconcile === 'adopt' || !COMPARING.includes(run.change)) return [];
   if (live.asRecorded !== undefined) return [];
   const declared = displayObject(desired);
-  const unsent = editsBetween(hideLike(claim.lastDesired, [declared]), desired).flatMap((edit) => {
-    const why = live.whyUnsent === undefined ? byFieldRules(run, live, claim, edit) : live.whyUnsent(edit);
-    return why === null ? [] : [{ edit, why }];
-  });
+  const unsent = editsBetween(hideLike(claim.lastDesired, [declared]), item.revert ? run.declared : desired).flatMap(
+    (edit) => {
+      const why = live.whyUnsent === undefined ? byFieldRules(run, live, claim, edit) : live.whyUnsent(edit);
+      return why === null ? [] : [{ edit, why }];
+    },
+  );
   return [...groupBy(unsent, ({ why }) => why.reason).values()].flatMap((same) => {
     const [first] = same;
     if (first === undefined) return [];

@@ -101,6 +101,7 @@ export function digestEntry(run: PlannedStep, options: VerbOptions): DigestEntry
     ...digestedResource(run),
     ...digestedExpressions(run),
     ...digestedAcceptance(run),
+    ...(item.revert && { reverts: redactForDigest(item.revert.fields) }),
     ...(run.deletion === null ? {} : { replaces: digestedDeletion(run.deletion) }),
   };
 }
@@ -120,7 +121,8 @@ function digestedDeletion({ ownership, urn, live, requests, diagnostics }: Plann
   };
 }
 
-function digestedResource({ item, kind, urn, change, present, desired, live, requests }: PlannedStep): JsonObject {
+function digestedResource(run: PlannedStep): JsonObject {
+  const { item, kind, urn, change, present, desired, live, requests } = run;
   const logical = requests.map((request) => request.logical);
   if (kind === 'read') return { requests: logical };
   const actual =
@@ -135,7 +137,7 @@ function digestedResource({ item, kind, urn, change, present, desired, live, req
     id: live?.id ?? null,
     present,
     state: live?.state ?? null,
-    desired: redactForDigest(displayObject(change === 'blocked' ? withoutExpressions(desired) : desired)),
+    desired: redactForDigest(change === 'blocked' ? displayObject(withoutExpressions(desired)) : run.declared),
     actual,
     requests: redactForDigest(logical),
     ...(kind === 'delete' || change === 'adopt' ? { etag: live?.etag ?? null } : {}),

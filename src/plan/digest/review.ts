@@ -209,9 +209,18 @@ function isHalfDone(then: JsonObject, now: JsonObject): boolean {
   if (!GRADUAL.has(then['change']) || !GRADUAL.has(now['change']) || !isJsonObject(now['actual'])) return false;
   const isExpected = ([field, value]: [string, Json]) =>
     isBetween(value, objectOf(then['actual'])[field], objectOf(then['desired'])[field]);
-  const progress = ['change', 'record', 'actual', 'requests', ...(then['change'] === 'undelete' ? ['state'] : [])];
+  const isReviewed = ([path, sides]: [string, Json]) => jsonEquals(objectOf(then['reverts'])[path], sides);
+  const progress = [
+    'change',
+    'record',
+    'actual',
+    'requests',
+    'reverts',
+    ...(then['change'] === 'undelete' ? ['state'] : []),
+  ];
   return (
     Object.entries(now['actual']).every(isExpected) &&
+    Object.entries(objectOf(now['reverts'])).every(isReviewed) &&
     listAt(now, 'requests').every((request) => listAt(then, 'requests').some((known) => jsonEquals(known, request))) &&
     jsonEquals(omit(then, progress), omit(now, progress))
   );
@@ -272,7 +281,7 @@ function fieldDifferences(address: string, then: JsonObject, now: JsonObject): r
   return named.map((field) => ({ address, field, then: shortText(then[field]), now: shortText(now[field]) }));
 }
 
-const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces']);
+const NESTED: ReadonlySet<string> = new Set(['actual', 'desired', 'fields', 'guard', 'flags', 'replaces', 'reverts']);
 
 /**
  * Lifts the members of a digest entry's `NESTED` keys by one level: `{actual: {parent: 1}}` becomes

@@ -76,7 +76,7 @@ export function withCarriedBaseline(
 export function withoutClearedFields(run: DecidedStep, fact: ProviderFact, earlier: Owned | null): ProviderFact {
   const [live, baseline] = [run.live, fact.memory?.baseline];
   if (live?.undeclared === undefined || earlier === null || baseline === undefined) return fact;
-  const neverDeclared = baselineOf(live.undeclared(earlier.lastDesired));
+  const neverDeclared = { ...baselineOf(live.undeclared(earlier.lastDesired)), ...run.item.revert?.fields };
   const changed = differencesOf({ diff: run.diff, leaves: live.change.leaves });
   const isCleared = (path: string) =>
     !Object.hasOwn(neverDeclared, path) && changed.some((difference) => isAtOrBelow(path, difference.path));
@@ -155,6 +155,6 @@ function withBaseline(fact: ProviderFact, baseline: Baseline): ProviderFact {
   return { ...fact, memory: { ...fact.memory, baseline } };
 }
 
-function judgeOf({ item }: ObservedStep): Judge {
+export function judgeOf({ item }: ObservedStep): Judge {
   return { catalogue: item.catalogue, resourceType: item.spec.resourceType };
 }

@@ -1,5 +1,6 @@
 import type { FindUndeclared } from '../../core/changes/baseline.ts';
 import { managedFields, withDroppedKeys } from '../../core/changes/diff.ts';
+import { withoutReverted } from '../../core/changes/reverts.ts';
 import { CHANGE_TRAITS, type RecordKind } from '../../core/documents/plan.ts';
 import type { FactOutcome, Origin, ProviderFact } from '../../core/log/facts.ts';
 import { altersFold, claimsOn, type Owned, originOf, recordedProtection, stackName } from '../../core/log/fold.ts';
@@ -35,7 +36,7 @@ interface FactOverrides extends Partial<Pick<ProviderFact, 'verb' | 'urn' | 'des
 /** The basic fact for a step with the given outcome. Optional keys that have no value are left out. */
 export function stepFact(run: DecidedStep, outcome: FactOutcome, overrides: FactOverrides = {}): ProviderFact {
   const { step, spec, playbook } = run.item;
-  const { desired = displayObject(run.desired), resourceId = run.liveId, origin = null } = overrides;
+  const { desired = run.declared, resourceId = run.liveId, origin = null } = overrides;
   const dependsOn = recordedDependencies(run);
   return {
     urn: overrides.urn ?? run.urn ?? '',
@@ -134,7 +135,19 @@ function originAfterWrite(run: DecidedStep): Origin | null {
 function withKeptBaseline(run: DecidedStep, fact: ProviderFact, written?: FindUndeclared): ProviderFact {
   if (run.kind === 'delete') return fact;
   if (run.change === 'create' || run.change === 'replace') return withFreshBaseline(fact, written);
-  return withCarriedBaseline(run, fact, newestEntry(run), written);
+  return withCarriedBaseline(run, withoutRevert(run, fact), newestEntry(run), written);
+}
+
+/** A reverted field stays undeclared, although the provider has seen it as declared. */
+function withoutRevert({ item: { revert } }: DecidedStep, fact: ProviderFact): ProviderFact {
+  if (revert === undefined) return fact;
+  const values = withoutReverted(fact.desired, revert);
+  const byPath = new Map([...revert.dropped, ...(fact.memory?.dropped ?? [])].map((field) => [field.path, field]));
+  return {
+    ...fact,
+    desired: values,
+    ...(byPath.size > 0 && { memory: { ...fact.memory, dropped: [...byPath.values()] } }),
+  };
 }
 
 export function factsOfWrite(run: DecidedStep, result: WriteResult): readonly ProviderFact[] {
@@ -194,7 +207,7 @@ export function factsWithoutWrite(run: DecidedStep): readonly ProviderFact[] {
   if (item.verdict?.kind === 'shared') return item.verdict.claims.map((claim) => releaseFact(run, claim));
   if (run.kind === 'delete') return tombstoneFacts(run);
   if (item.reconcile === 'adopt') return newProtection(run);
-  const desired = run.live?.asRecorded ?? displayObject(run.desired);
+  const desired = run.live?.asRecorded ?? run.declared;
   const fact = stepFact(run, 'noop', {
     desired,
     origin: takenOrigin(run) ?? (ownEntry(run) === null ? firstOrigin(run) : null),
@@ -285,7 +298,7 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
  */
 function takeOverFacts(run: DecidedStep): readonly ProviderFact[] {
   return run.takenClaims.map((claim) => {
-    const desired = claim.urn === run.urn ? displayObject(run.desired) : claim.lastDesired;
+    const desired = claim.urn === run.urn ? run.declared : claim.lastDesired;
     const hasRivals = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
     return endOfClaim(run, { ...claim, lastDesired: desired }, hasRivals);
   });

@@ -2,7 +2,7 @@ import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
 import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
-import { displayObject, jsonEquals } from '../../core/values/value.ts';
+import { jsonEquals } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import type { StepRun } from '../step-run.ts';
 import { mayStillLand } from './unanswered-creates.ts';
@@ -58,7 +58,7 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
   // restart.
   if (operation === null) return [];
   const isSameWay = (intent.operation === 'delete') === (change === 'delete');
-  if (isSameWay && jsonEquals(intent.provider_fact.desired, displayObject(run.desired))) return [];
+  if (isSameWay && jsonEquals(intent.provider_fact.desired, run.declared)) return [];
   const hint = settlement.open.isRunning
     ? WAIT_FOR_RUN
     : advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;

@@ -1,7 +1,7 @@
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import type { ComparedObservation, ComparedResource } from '../../core/steps/resource.ts';
-import { displayObject, jsonEquals, objectOf, omit } from '../../core/values/value.ts';
+import { jsonEquals, objectOf, omit } from '../../core/values/value.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { namesakeOf, type Ownership } from '../../ownership/identity.ts';
 import type { PlanContext } from '../context.ts';
@@ -178,10 +178,10 @@ export function settledOwnership(logged: Ownership): PlanContext['ownershipAfter
  * write for a write without effect. This function reads again, and compares with the values that were sent.
  */
 export async function doneBeforeEdit(run: StepRun, settlement: Settlement, ownership: Ownership) {
-  const { item, provider, desired } = run;
+  const { item, provider, declared } = run;
   const { open, verdict } = settlement;
   const { operation, provider_fact: fact } = open.intent;
-  if (operation === 'delete' || jsonEquals(fact.desired, displayObject(desired))) return null;
+  if (operation === 'delete' || jsonEquals(fact.desired, declared)) return null;
   if (verdict === 'done') return settlement;
   if (verdict !== 'not_applied' || provider === null) return null;
   const read = await readAsSent(open, provider, { item, ownership });

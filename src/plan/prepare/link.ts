@@ -1,3 +1,4 @@
+import type { Revert } from '../../core/changes/reverts.ts';
 import { type Diagnostic, DiagnosticError } from '../../core/diagnostics.ts';
 import type { PlanVerb } from '../../core/documents/plan.ts';
 import { type Edges, junctionsIn, topologicalOrder } from '../../core/graph.ts';
@@ -58,6 +59,8 @@ export interface PreparedStep extends LinkedStep {
    * resource.
    */
   readonly isPruned?: true;
+  /** Set if `--revert` has added values to the declaration. */
+  readonly revert?: Revert;
 }
 
 /** The decision that `destroy` or `--prune` has made on a delete step, before the planner sees the step. */

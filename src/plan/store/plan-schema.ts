@@ -33,6 +33,7 @@ const options = z.object({
   includeFound: z.boolean(),
   prune: z.optional(z.boolean()),
   replaces: z.optional(texts),
+  revert: z.optional(z.boolean()),
   rollback: z.boolean(),
   baseline: z.optional(z.boolean()),
 });

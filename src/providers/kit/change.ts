@@ -2,6 +2,7 @@ import { asSet, type FindUndeclared, markOfText, type Setting } from '../../core
 import type { Change, Diff, FieldDiff } from '../../core/changes/change.ts';
 import { type DangerCatalogue, dangersBetween } from '../../core/changes/dangers.ts';
 import { comparableSides, diffFields, withDiff } from '../../core/changes/diff.ts';
+import { labelRemoval, type Undo } from '../../core/changes/reverts.ts';
 import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import type {
@@ -96,9 +97,12 @@ export function undeclaredAmong(
       if (isJsonObject(value)) return Object.entries(value).flatMap(([key, item]) => settingsAt(item, [...keys, key]));
       return [{ path, keys, value, mark: markOf(value, path) }];
     };
-    return { live, settings: settingsAt(live, []), skipped, elements: new Map(), omitted: [] };
+    return { live, settings: settingsAt(live, []), skipped, elements: new Map(), omitted: [], undo };
   };
 }
+
+const undo: Undo = (fields) =>
+  fields.map((field) => labelRemoval(field) ?? { paths: [field.path], sets: { keys: field.keys, value: field.value } });
 
 function kindOfChange(diff: Diff, fields: Declaration['fields']): Change['kind'] {
   const differing = Object.keys(diff);

@@ -28,6 +28,7 @@ import type { Live } from './live.ts';
 import type { Field } from './model.ts';
 import { managedLabels, NONCE_LABEL, SPEC_LABEL } from './ownership.ts';
 import { specDigest, specOf } from './spec.ts';
+import { undoOf } from './undo.ts';
 
 /** The number of loop positions to try for a digest that was made before the elements had keys. */
 const POSITIONS = 100;
@@ -147,7 +148,8 @@ export function undeclaredOf(
       ...(metadata && { metadata }),
       ...watched?.(objectOf(desired)),
     };
-    const found = undeclaredAmong({ ...Object.fromEntries(values), ...others }, choices, keyed)(desired);
+    const watchedFields = { ...Object.fromEntries(values), ...others };
+    const found = { ...undeclaredAmong(watchedFields, choices, keyed)(desired), undo: undoOf(all, watchedFields) };
     if (live.isMetadataPresumed) return { ...found, presumed: ['metadata'] };
     // The outline has only the number of the keys, so an exchanged one is not seen.
     return metadata?.['ssh-keys']

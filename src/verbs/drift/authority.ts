@@ -16,8 +16,8 @@ import type { PreparedStep } from '../../plan/prepare/link.ts';
 import { isNamed } from '../../plan/prepare/selection.ts';
 import { invalidPlaybook } from '../../plan/stack-declarations.ts';
 import { uncheckedGrants, uncoveredGrant } from '../../providers/watcher.ts';
-import type { DriftRequest } from '../drift.ts';
 import { withFoundGrants } from '../watching/unmanaged.ts';
+import type { DriftRequest } from './request.ts';
 
 /** `sessions` are those of the comparison, so that each policy is read once. */
 export async function withUnallowedGrants(request: DriftRequest, report: DriftReport, sessions: Sessions) {

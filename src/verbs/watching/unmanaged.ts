@@ -9,6 +9,7 @@ import { forStack, type Owned, type OwnershipModel } from '../../core/log/fold.t
 import type { JsonObject } from '../../core/values/value.ts';
 import { Ownership } from '../../ownership/identity.ts';
 import { type CloudAccess, type OpenedReader, providerRequest } from '../../ownership/readers.ts';
+import { type Ignores, ignoredOf } from '../../plan/ignores.ts';
 import {
   failedSearch,
   type GrantsQuery,
@@ -16,12 +17,12 @@ import {
   leftOutGrants,
   type SearchPlace,
 } from '../../providers/watcher.ts';
-import { type DriftRequest, ignoredOf } from '../drift.ts';
+import { withExemptions } from '../drift/exemptions.ts';
+import type { DriftRequest } from '../drift/request.ts';
 import type { Inquiry } from './authors.ts';
 import type { ReportRequest } from './owned.ts';
 
 type CloudRequest = CloudAccess & Pick<ReportRequest, 'state'>;
-type Ignores = Pick<DriftRequest, 'ignores' | 'now'>;
 
 export interface UnmanagedRequest extends ReportRequest, Ignores {
   readonly stack: string;
@@ -122,6 +123,7 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
   const ofUnknownKinds = query.mine.length - groups.flatMap(({ owned }) => owned).length;
   return {
     grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
+    exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),
@@ -148,7 +150,7 @@ export function withoutGrants({ state }: CloudRequest, report: DriftReport): Dri
 
 /** `drift --grants`. A policy that can't be read is a warning: the identity that checks drift may lack that permission. */
 export async function withGrants(
-  request: CloudRequest & Ignores,
+  request: DriftRequest,
   report: DriftReport,
   leaveOut: GrantsQuery['leaveOut'],
 ): Promise<DriftReport> {
@@ -163,7 +165,11 @@ export async function withGrants(
     isError(why) ? diagnostic('GRANTS_UNCHECKED', why.detail, { hint: hintOf(why) }) : why;
   return withFoundGrants(
     request,
-    report,
+    withExemptions(
+      request,
+      report,
+      found.flatMap(({ exemptions = [] }) => exemptions),
+    ),
     found.map((one) => ({ ...one, diagnostics: one.diagnostics.map(asWarning) })),
   );
 }

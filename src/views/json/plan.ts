@@ -54,6 +54,7 @@ export function stepDocument(step: PlanStep): object {
       path: 'path' in danger ? danger.path : null,
       text: dangerWording(step, danger).text,
     })),
+    ...(step.reverted && { reverted: step.reverted }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { diffArrays } from 'diff/lib/diff/array.js';
+import { isRelated } from '../../core/changes/baseline.ts';
 import type { FieldDetails } from '../../core/changes/change.ts';
 import { type Differing, differencesOf } from '../../core/changes/differences.ts';
 import type { Spelling } from '../../core/log/facts.ts';
@@ -11,16 +12,20 @@ import { fieldName, isNested, sourcesByPlace, valueLines, valueText } from './va
 export type DiffStyle = 'change' | 'drift' | 'compare';
 
 /** One line for each difference. A text of several lines gets one for each changed line. */
-export function diffTexts(differing: Differing, style: DiffStyle): readonly string[] {
+export function diffTexts(differing: Differing & Pick<FieldDetails, 'reverted'>, style: DiffStyle): readonly string[] {
   return differencesOf(differing).flatMap(({ path, desired, actual, changeable }) => {
-    const doubt = style === 'change' && changeable === 'unknown' ? '  (Google may refuse this change)' : '';
+    const remarks = [
+      ...(differing.reverted?.some((one) => isRelated(one, path)) ? ['back to its baseline'] : []),
+      ...(style === 'change' && changeable === 'unknown' ? ['Google may refuse this change'] : []),
+    ];
+    const remark = remarks.length === 0 ? '' : `  (${remarks.join('; ')})`;
     const [from, to] = style === 'change' ? [actual, desired] : [desired, actual];
     if (path === SOURCES) return changedSources(from, to);
     const lines = style === 'compare' ? [] : changedLines(from, to);
-    if (lines.length > 0) return [`${fieldName(path)}:${doubt}`, ...lines];
+    if (lines.length > 0) return [`${fieldName(path)}:${remark}`, ...lines];
     if (style !== 'compare' && [from, to].some(hasFields))
-      return [`${fieldName(path)}:${doubt}`, ...signedLines('-', from), ...signedLines('+', to)];
-    return [`${fieldName(path)}: ${sidesText(from, to, style)}${doubt}`];
+      return [`${fieldName(path)}:${remark}`, ...signedLines('-', from), ...signedLines('+', to)];
+    return [`${fieldName(path)}: ${sidesText(from, to, style)}${remark}`];
   });
 }
 

@@ -82,12 +82,6 @@ test('drift without --grants says that it read no grants', async () => {
   await expectGap(await given(topic('orders')), ['drift', 'playbook.yaml'], 'grants', '--grants');
 });
 
-test('drift says that it did not look for rules that were added to a firewall policy', async () => {
-  const name = `${PROJECT}/global/firewallPolicies/baseline`;
-  const cloud = await given(google('policy', 'compute.firewallPolicies.ensure', { name }));
-  await expectGap(cloud, ['drift', 'playbook.yaml', '--grants'], 'added_rules', 'rules that others added');
-});
-
 test("NDJSON's summary has the gaps of an apply, and what a search covered", async () => {
   const cloud = await given(topic('orders'));
   cloud.write({ steps: [topic('orders'), topic('refunds')], defaults: { stack: 'prod' } });

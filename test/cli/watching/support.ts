@@ -105,3 +105,18 @@ export async function report(cloud: Cloud, line: string) {
 export function sent(cloud: Cloud, ending: string): number {
   return cloud.emulator.requests.filter(({ path }) => path.endsWith(ending)).length;
 }
+
+/** Plans and applies with `--revert`, and returns the plan. */
+export async function revert(cloud: Cloud, flags = '') {
+  const planned = await report(cloud, `plan playbook.yaml --revert ${flags}`.trim());
+  const applied = await report(cloud, `apply playbook.yaml --revert --confirm ${planned.digest} ${flags}`.trim());
+  expect(applied.code, JSON.stringify(applied)).toBe(0);
+  return planned;
+}
+
+/** The paths of the undeclared fields that `drift` reports, sorted. */
+export async function unmanagedPaths(cloud: Cloud): Promise<readonly string[]> {
+  const { resources } = await report(cloud, 'drift playbook.yaml');
+  const fields = resources.flatMap((one: { unmanaged_fields: object[] }) => one.unmanaged_fields);
+  return fields.map(({ path }: { path: string }) => path).toSorted();
+}

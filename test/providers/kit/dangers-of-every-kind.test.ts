@@ -66,7 +66,11 @@ const OWN_CHANGES: Readonly<Record<string, readonly Sides[]>> = {
   ingressPolicies: [[null, [RULE]]],
   egressPolicies: [[null, [{ egressFrom: RULE.ingressFrom }]]],
   expireTime: [['2031-01-01T00:00:00Z', '2030-01-01T00:00:00Z']],
-  cleanupPolicies: [[null, { old: { id: 'old', action: 'DELETE' } }]],
+  cleanupPolicies: [
+    [null, { old: { id: 'old', action: 'DELETE' } }],
+    [{ old: { action: 'DELETE' }, new: { action: 'KEEP' } }, { old: { action: 'DELETE' } }],
+  ],
+  exemptedMembers: [[null, { 'allServices.DATA_READ[user:eve@acme.example]': true }]],
   'lifecycle.rule': [[null, [{ action: { type: 'Delete' }, condition: { age: 1 } }]]],
   publicAccessPrevention: [['enforced', 'inherited']],
   'dnssecConfig.state': [['on', 'off']],

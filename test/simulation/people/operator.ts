@@ -1,9 +1,11 @@
 // The team runs infra for one of its stacks.
+
 import type { DriftReport, Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { addressOf, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
 import { judgeAcceptedValues } from '../referee/adoptions.ts';
-import { type Command, type Confirmed, type Scope, stepsOf } from '../referee/seen.ts';
+import { judgeReverted, judgeRevertPlan } from '../referee/reverts.ts';
+import { type Command, type Confirmed, type Scope, stepsOf, wasAlone } from '../referee/seen.ts';
 import { CALM, type Weather } from '../world/scheduler.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -107,6 +109,18 @@ async function drift(operating: Operating): Promise<void> {
   terminal.referee.judgeDrift(await terminal.type<DriftReport>(stack, words));
 }
 
+/** The report of `drift` is the referee's witness of the fields that a revert may touch. */
+async function revert(operating: Operating): Promise<void> {
+  const { terminal, stack, files, dice } = operating;
+  const report = await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack);
+  const target = dice.chance(0.2) ? (aimed('--target', operating) ?? []) : [];
+  const shown = await terminal.plan(operating, '--revert', ...target, ...sometimes(operating, 0.2, '--prune'));
+  judgeRevertPlan(shown, report);
+  const run = await carryOut(operating, shown);
+  if (run?.exitCode === 0 && wasAlone(run))
+    judgeReverted(run, await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack));
+}
+
 async function applyLater(operating: Operating): Promise<void> {
   const { dice, reviewed } = operating;
   const [shown] = reviewed.splice(dice.below(reviewed.length), 1);
@@ -143,6 +157,7 @@ export const COMMANDS = {
   prune: applying((operating) => ['--prune', ...found(operating)]),
   target: applying((operating) => aimed('--target', operating)),
   replace: applying((operating) => aimed('--replace', operating)?.concat(found(operating))),
+  revert,
   async review({ terminal, stack, files, reviewed, dice }) {
     const plan = await terminal.plan({ stack, files }, ...(dice.chance(0.4) ? ['--prune'] : []));
     if (stepsOf(plan.document).some(({ change }) => change !== 'none')) reviewed.push(plan);

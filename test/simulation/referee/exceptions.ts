@@ -27,6 +27,7 @@ export type Subject =
   | 'deletes'
   | 'creates'
   | 'changed fields'
+  | 'reverted fields'
   | 'reported steps'
   | 'planned steps'
   | 'owned resources'

@@ -1,10 +1,12 @@
 // Rules 1, 7 and 9, judged at each request that changes the world.
+
 import type { PlannedStep } from '../../../types/library.d.ts';
 import { type Dial, liveForm, livePath } from '../kinds/kind.ts';
 import { type Declared, FORBIDDEN, POLICED, PREVIEW } from '../playbooks.ts';
 import { isSame, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Ledger } from './ledger.ts';
+import { UNSHOWN_REVERT } from './reverts.ts';
 import {
   Breach,
   type Change,
@@ -141,6 +143,7 @@ export function judgeUpdate(write: Write, before: Thing, after: Thing): void {
     const [was, is] = [before, after].map(({ fields }) => valueAt(fields, livePath(dial)));
     if (isSame(was, is)) continue;
     ledger.tally.count('changed fields');
+    if (namesField(stepFor(write, before, 'update')?.reverted ?? [], dial.input)) ledger.tally.count('reverted fields');
     const complaint = complaintAbout(write, before, dial, is);
     const isCompleting = cameDuringCreate && stepFor(write, before, 'create', 'replace') !== undefined;
     if (complaint !== null && isCompleting) ledger.tally.excuse('changed fields', 'an edit during a create');
@@ -169,7 +172,8 @@ function complaintAbout(write: Write, thing: Thing, dial: Dial, written: unknown
     return write.ledger.biographyOf(thing).maker === 'console' && step.change === 'create'
       ? "a create changed somebody else's resource"
       : null;
-  if (!namesField(shownFields(step), dial.input)) return 'a field was changed that the plan did not show';
+  if (!namesField(shownFields(step), dial.input))
+    return step.reverted === undefined ? 'a field was changed that the plan did not show' : UNSHOWN_REVERT;
   const [inPlan, now] = [planned, thing].map(({ fields }) => valueAt(fields, livePath(dial)));
   return isSame(inPlan, now) || sparesElements(inPlan, now, written) || lastEditor(write, thing, dial) === 'infra'
     ? null

@@ -143,6 +143,7 @@ const STEP_KEYS = {
   kind: maybeText,
   dangers: z.array(z.enum(DANGER_KINDS)),
   danger_details: listOf({ name: z.enum(DANGER_KINDS), path: maybeText, text }),
+  reverted: z.optional(z.array(text)),
 } satisfies Partial<Shape<keyof PlanStep | 'import' | 'danger_details'>>;
 const OUTCOME_KEYS = {
   outcome: z.enum(OUTCOMES),

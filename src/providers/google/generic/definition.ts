@@ -93,6 +93,7 @@ function define(api: ApiKind, book: RuleBook): GenericDefinition {
       hasListedUsers: rules.deletion.refused?.users !== undefined,
       yieldsToContainer: rules.deletion.yieldsToContainer === true,
       takesContents: false,
+      isGuardEntry: rules.naming.part?.isGuardEntry === true,
       isKey: rules.secrets.issued !== undefined,
       mayBeBuiltInPart: rules.naming.builtInWhere !== undefined,
       keepsFirstUrn: rules.naming.uniqueBy !== undefined,

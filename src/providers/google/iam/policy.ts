@@ -1,3 +1,4 @@
+import type { FindUndeclared } from '../../../core/changes/baseline.ts';
 import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation } from '../../../core/steps/resource.ts';
 import { isJsonObject, type Json, type JsonObject, objectOf, textAt } from '../../../core/values/value.ts';
@@ -143,4 +144,6 @@ export interface PolicyEdit {
   readonly grant?: Grant;
   /** The id of the step's grant if Google stores it for this other member. */
   readonly idAs?: (member: string) => string | null;
+  /** For the baseline of an entry that other entries of the policy can weaken. */
+  readonly undeclaredIn?: (policy: JsonObject) => FindUndeclared;
 }

@@ -93,9 +93,11 @@ function unsafeToWrite(policy: JsonObject, resource: string): Diagnostic | null 
 }
 
 function closeSatisfied(progress: Progress, policy: JsonObject): void {
-  for (const { operation, removes, result } of openEntries(progress).filter((entry) => entry.isDone(policy))) {
-    const resource = removes ? null : result;
-    progress.results.set(operation, progress.sent ? done({ resource }) : noop({ resource }));
+  for (const { operation, removes, result, undeclaredIn } of openEntries(progress).filter((entry) =>
+    entry.isDone(policy),
+  )) {
+    const written = removes ? {} : { resource: result, undeclared: undeclaredIn?.(policy) };
+    progress.results.set(operation, progress.sent ? done(written) : noop(written));
   }
 }
 

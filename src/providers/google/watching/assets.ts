@@ -88,7 +88,7 @@ async function listedAssets(scope: string, survey: Survey, why: Diagnostic): Pro
   };
 }
 
-function plainAsset(service: string, name: string, home: string, body: JsonObject): Asset {
+export function plainAsset(service: string, name: string, home: string, body: JsonObject): Asset {
   const description = textAt(body, 'description');
   return { service, name, type: '', title: '', description, labels: objectOf(body['labels']), attributes: body, home };
 }

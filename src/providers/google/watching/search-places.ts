@@ -1,13 +1,16 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
-import { failedSearch, joinSearches, type SearchPlace, type UnmanagedSearch } from '../../watcher.ts';
+import { failedSearch, IGNORED, joinSearches, type SearchPlace, type UnmanagedSearch } from '../../watcher.ts';
 import { mapSome } from '../definition/listing.ts';
 import { parseScope, surveyOf } from '../inventory/survey.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
+import { addedEntries } from './added-entries.ts';
 import { subjectOfFact } from './subjects.ts';
-import { searchScope } from './unmanaged.ts';
+import { searchScope, type Unmanaged } from './unmanaged.ts';
+
+type Around = Extract<SearchPlace, { around: unknown }>['around'];
 
 /** Searches one scope, or each project that holds one of the resources. Throws DiagnosticError for a malformed scope. */
 export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
@@ -16,23 +19,37 @@ export async function findUnmanaged(place: SearchPlace, query: UnmanagedQuery, r
     const search = await discovery(async () => searchScope(scope, await surveyOf(scope, reads, null), query));
     if (search.kind === 'failed') return failedSearch(scope, search.why);
     const { warnings, ...found } = search.found;
-    const resources = found.resources.map(({ urn, name, kind, asset }) => {
-      const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home } as const;
-      return { urn, name, kind, finding };
-    });
-    return { ...found, resources, diagnostics: warnings };
+    return { ...found, resources: found.resources.map(entryOf), diagnostics: warnings };
   });
-  const joined = joinSearches(searches);
+  const above = 'around' in place ? [await searchAboveProjects(place.around, query, reads)] : [];
+  const joined = joinSearches([...searches, ...above]);
   return scopes.length > 0
     ? joined
     : { ...joined, notSearched: ['Google, where the stack owns nothing in a project (--from names a scope)'] };
 }
 
+function entryOf({ urn, name, kind, asset }: Unmanaged) {
+  const finding = { about: 'unmanaged', type: asset.service, id: asset.name, scope: asset.home } as const;
+  return { urn, name, kind, finding };
+}
+
+/** The stack's folders and organisations are not searched, but the lists of its resources there are. */
+async function searchAboveProjects(owned: Around, query: UnmanagedQuery, reads: Reads): Promise<UnmanagedSearch> {
+  const holders = owned.filter((one) => subjectOfFact(one)?.home.startsWith('projects/') === false);
+  const search = await discovery(() => addedEntries(holders, query, reads));
+  if (search.kind === 'failed') return failedSearch('the rules of hierarchical firewall policies', search.why);
+  const ignored = search.found.filter(({ urn, name }) => query.isIgnored(urn ?? name));
+  return {
+    resources: search.found.filter((one) => !ignored.includes(one)).map(entryOf),
+    managed: 0,
+    leftOut: ignored.length === 0 ? [] : [{ why: IGNORED, what: ignored.map(({ name }) => name) }],
+    notSearched: [],
+    diagnostics: [],
+  };
+}
+
 /** By id, and without those pending deletion. */
-async function projectsAround(
-  owned: Extract<SearchPlace, { around: unknown }>['around'],
-  reads: Reads,
-): Promise<readonly string[]> {
+async function projectsAround(owned: Around, reads: Reads): Promise<readonly string[]> {
   const homes = new Set(
     owned.map((one) => subjectOfFact(one)?.home ?? '').filter((home) => home.startsWith('projects/')),
   );

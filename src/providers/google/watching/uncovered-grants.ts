@@ -12,10 +12,11 @@ import { memberMatcher } from '../iam/members.ts';
 import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
-import type { Reads } from '../reads/reads.ts';
+import { type Reads, valueOr } from '../reads/reads.ts';
 import { GROUP } from '../services/cloudidentity/group.ts';
 import { MEMBERSHIP, membershipOf } from '../services/cloudidentity/membership.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
+import { exemptionFinder } from './exemptions.ts';
 import { liveGrantsIn } from './live-grants.ts';
 import { liveMembers } from './live-members.ts';
 import { isContents } from './services.ts';
@@ -54,8 +55,9 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const memberships = owned.filter(({ resourceType }) => resourceType === MEMBERSHIP);
   const urnsOf = (id: string) => urns.get(id) ?? [];
   const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };
+  const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads));
   const results = [
-    ...(await mapSome(sorted, (policy) => liveGrants(policy, query, reads))),
+    ...ofPolicies,
     ...(await mapSome(groupsOf(request.mine), (group) => membersOf(group, query, reads))),
   ];
   const isRecorded = (grant: LiveGrant) =>
@@ -67,6 +69,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     if (kept !== null && !isFinding && (kept !== KEPT.agents || request.leaveOut === null)) return kept;
     return isNamed(textAt(desired, 'member')) ? LEFT_OUT_MEMBERS : null;
   };
+  const exemptionsIn = exemptionFinder(owned, withProjectId);
   const reasons = new Map(
     results.flatMap(({ policy: { stack, holder }, grants }) =>
       grants
@@ -76,6 +79,9 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   );
   return {
     ...leftOutGrants([...reasons.keys()], (grant) => reasons.get(grant) ?? null),
+    exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
+      exemptionsIn(resource, live).map((one) => ({ ...one, stack })),
+    ),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -129,6 +135,6 @@ async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads) {
   if (answer.kind === 'failed' && answer.status === 404 && !isRequired) return { policy, grants: [], diagnostics: [] };
   const read =
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
-  if (read.kind !== 'failed') return { policy, grants: read.found, diagnostics: [] };
+  if (read.kind !== 'failed') return { policy, live: valueOr(answer, {}), grants: read.found, diagnostics: [] };
   return { policy, grants: [], diagnostics: uncheckedGrants(resource, read.why, isRequired).diagnostics };
 }

@@ -23,6 +23,7 @@ import { importedFields, withoutName } from '../inventory/generic-steps.ts';
 import { idOf, projectUrn } from '../names.ts';
 import type { Answer } from '../reads/reads.ts';
 import { projectOf } from '../tables/names.ts';
+import { addedEntries } from './added-entries.ts';
 import { assetsOf, projectIds, resourceNamed, type SeenAsset } from './assets.ts';
 import { SPELLINGS, serviceOfContainer, spellingsOf } from './services.ts';
 import { subjectOfFact } from './subjects.ts';
@@ -65,7 +66,12 @@ export async function searchScope(
     .filter(([key]) => !known.has(key))
     .sort(([a], [b]) => compareText(a, b))
     .map(([, asset]) => asset);
-  const verdicts = await mapSome(sorted, (asset) => judge.verdictOn(asset));
+  const holders = query.owned.filter((one) => survey.containers.includes(withId(subjectOfFact(one)?.home ?? '')));
+  const entries = await addedEntries(holders, query, survey.reads);
+  const verdicts = [
+    ...(await mapSome(sorted, (asset) => judge.verdictOn(asset))),
+    ...entries.filter(({ asset, name }) => !known.has(keyOf(asset.service, name))),
+  ];
   const resources: Unmanaged[] = [];
   const leftOut = new Map<string, string[]>();
   for (const [at, verdict] of verdicts.entries()) {

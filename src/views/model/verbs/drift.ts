@@ -14,7 +14,7 @@ import { stackLine, stacksOf } from '../stacks.ts';
 import { violationLines } from '../stopped-steps.ts';
 import { undeclaredSection } from '../undeclared.ts';
 import { leftOutSections } from '../unmanaged.ts';
-import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view } from '../view.ts';
+import { type Detail, type Entry, entry, type Ink, list, type Status, type View, view, withClosing } from '../view.ts';
 import { exemptSection, violationsSection } from '../violations.ts';
 import { targetWords } from '../words.ts';
 
@@ -64,6 +64,16 @@ export function driftView(report: DriftReport, detail: Detail, now = 0): View {
       ...violationLines(report.violations ?? [], report.resources.length, detail),
     ],
   });
+}
+
+/** Ends the report with the commands that undo and accept its changes. */
+export function withWaysOut(shown: View, next: { readonly undo: string; readonly accept: string } | null): View {
+  if (next === null) return shown;
+  return withClosing(shown, [
+    'To undo the changes, or to accept them:',
+    { command: next.undo },
+    { command: next.accept },
+  ]);
 }
 
 function ofStack(report: DriftReport, name: string): DriftReport {

@@ -232,6 +232,8 @@ function idleVerdict(plan: Plan): Verdict | string {
 /** The diagnostics that name a difference which no apply removes, each with its words for one and for several. */
 const LEFT_ALONE: Readonly<Partial<Record<Code, readonly [string, string]>>> = {
   FIELD_DROPPED: ['field that is no longer declared', 'fields that are no longer declared'],
+  DANGEROUS_DRIFT: ['dangerous change of an undeclared field', 'dangerous changes of undeclared fields'],
+  NOT_REVERTED: ['change that is not reverted', 'changes that are not reverted'],
   FIELD_MOVED: ['field that the cloud sets', 'fields that the cloud sets'],
   EMPTY_NOT_SENT: ['empty value that no update can set', 'empty values that no update can set'],
   OLDER_SOURCE: ['source that is not deployed', 'sources that are not deployed'],

@@ -54,6 +54,8 @@ export interface MergeHistory {
   readonly recorded?: Json | undefined;
   readonly history?: FieldHistory | undefined;
   readonly droppedLabels?: readonly string[];
+  readonly droppedElements?: readonly string[];
+  readonly hasOwnStep?: MergeInput['hasOwnStep'];
   /** The lists that hold other steps' grants. */
   readonly shared?: Rules['lists']['shared'];
   readonly learned?: readonly Spelling[];
@@ -201,11 +203,13 @@ function inputOf(resource: Resource, live: JsonObject, mergeHistory: MergeHistor
     createOnly,
     history: history?.isOurs ? history : null,
     droppedLabels,
+    droppedElements: mergeHistory.droppedElements ?? [],
     isWritten,
     leftOut: mergeHistory.createdWith && rules.create.setsLater?.(fields),
     letGo: ['name', 'parent', ...identity, ...listOf(applied?.['@create_only']).map(String), ...defaulted],
     spellings: [...(history?.memory?.spellings ?? []), ...learned],
     emptyValues: emptyValuesOf(resource, mergeHistory),
+    hasOwnStep: mergeHistory.hasOwnStep ?? (() => false),
     canClear: (node, withObject) => canClear(resource, node, withObject),
     conceal: concealer(live, schema, {
       models: [fields, hideLike(recorded ?? null, [fields])],

@@ -21,6 +21,8 @@ export interface MergeInput {
   readonly letGo: readonly string[];
   /** Keys of `labels` that left the playbook. They are removed without `--prune`. */
   readonly droppedLabels: readonly string[];
+  /** The paths of other people's elements in shared lists that `--revert` removes. */
+  readonly droppedElements: readonly string[];
   readonly spellings: readonly Spelling[];
   /** The declared values have just been sent, so they count as applied where Google does not answer them. */
   readonly isWritten: boolean;
@@ -28,6 +30,8 @@ export interface MergeInput {
   readonly leftOut?: readonly string[] | undefined;
   /** Null where an empty value is judged by the last applied one alone, as under `exec`. */
   readonly emptyValues: EmptyValues | null;
+  /** Whether a step of its own declares this element of a guarding list. */
+  hasOwnStep(list: string, key: string): boolean;
   numberOf(projectId: string): string | undefined;
   /** Whether a declared reference stands for the live value, as a named address does for its number. */
   resolvesTo(declared: string, live: string, field: Field): boolean;

@@ -51,9 +51,10 @@ export function splitShared({ input, fits }: Merger, node: FieldNode, declared: 
   const applied = handsOver ? [] : listOf(node.applied);
   const claimed = [declared, applied].flatMap((list) => [...pairSurely(field, list, live, fits).values()]);
   const remembered = handsOver ? [] : (input.history?.memory?.dropped?.map(({ path }) => path) ?? []);
+  const taken = [...remembered, ...input.droppedElements];
   const isForeign = (element: Json, index: number) =>
     !claimed.includes(index) &&
-    !remembered.includes(sharedPath(node, element)) &&
+    !taken.includes(sharedPath(node, element)) &&
     (mayBeTheirs === true || mayBeTheirs(element, input.declared, input.numberOf));
   const foreign = live.filter(isForeign).flatMap((element) => copiesOf(element, node));
   return { ours: live.filter((element, index) => !isForeign(element, index)), foreign };

@@ -1,5 +1,5 @@
 // The metadata items that let people into a machine. No key, user or comment leaves this file.
-import { asSet, fingerprint, isAtOrBelow, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import { asSet, type FoundFields, fingerprint, isAtOrBelow } from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { valueAt } from '../../../../core/paths.ts';
 import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
@@ -17,7 +17,7 @@ export const LOGIN_ITEMS: readonly string[] = [...SSH_ITEMS, WINDOWS_ITEM];
 const EXPIRING = /^\S+\s+\S+\s+google-ssh\s+(\{.*\})$/;
 
 /** Adds a machine's lasting SSH keys, and names the keys of logins as left out. */
-export function withLoginKeys(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
+export function withLoginKeys(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
   const list = schema.rules.lists.loginKeys;
   if (list === undefined) return fields;
   const items = listOf(valueAt(live, list)).map(objectOf);

@@ -1,4 +1,11 @@
-import { asSet, markOfText, PRESENT, type Setting, type UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import {
+  asSet,
+  isAtOrBelow,
+  markOfText,
+  PRESENT,
+  type Setting,
+  type UndeclaredFields,
+} from '../../../../core/changes/baseline.ts';
 import type { Omission } from '../../../../core/changes/omissions.ts';
 import { type Keys, mapLeaves, memberAt } from '../../../../core/paths.ts';
 import {
@@ -14,6 +21,7 @@ import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, listOf, mapMembers, memberOf, objectOf } from '../../../../core/values/value.ts';
 import { hasChoices } from '../../../kit/dangers.ts';
 import type { Field } from '../model/field.ts';
+import type { GuardingList } from '../model/guarding-lists.ts';
 import { isReported } from '../model/reported.ts';
 import { isSentBack, type MergeInput, withoutPayloads } from './field-node.ts';
 import { LOGIN_ITEMS, withLoginKeys } from './login-keys.ts';
@@ -21,6 +29,7 @@ import { fitsIn } from './merge.ts';
 import { idOf, keyOf, pairRest, pairSurely } from './pairing.ts';
 import { isAbsent, isGuard } from './scalars.ts';
 import { withSwitches } from './switches.ts';
+import { undoOf } from './undo.ts';
 
 /** They say which resource it is, and an etag-like `kind` says of which type. */
 const IDENTITY = /^(name|parent|id|selfLink(WithId)?)$|(^|\.)kind$/;
@@ -37,19 +46,11 @@ interface Node {
 export function undeclaredFields(input: MergeInput, desired: Json): UndeclaredFields {
   const walk = new SettingsWalk(input, listOf(memberOf(desired, '@create_only')).map(String));
   walk.visit({ field: input.schema, path: '', keys: [] }, objectOf(desired));
-  const { live, settings, skipped, elements } = walk;
+  const { live, settings, skipped, elements, declaredKeys, omitted } = walk;
   // The mark stays, so drift says that a payload has changed, but not to what.
   const shown = settings.map((one) => ({ ...one, value: withoutPayloads(one.value, one.keys.join('.')) }));
-  const omitted = [...walk.omitted, ...sharedRules(input.schema)];
-  return withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
-}
-
-/** Others may add rules that open access, and those are not watched. A resource counts once. */
-function sharedRules({ rules: { lists, dangers = {} } }: Field): readonly Omission[] {
-  return Object.entries(lists.shared ?? {})
-    .filter(([list, isTheirs]) => isTheirs === true && Object.keys(dangers).some((path) => path.startsWith(`${list}.`)))
-    .slice(0, 1)
-    .map(([path]) => ({ reason: 'added_rules', path }));
+  const found = withLoginKeys(withSwitches({ live, settings: shown, skipped, elements, omitted }, input), input);
+  return { ...found, undo: undoOf(input, desired, { ...found, declaredKeys }) };
 }
 
 /** The live resource with only the names of its variables and options: `--port=***redacted***`. */
@@ -70,6 +71,7 @@ class SettingsWalk {
   readonly settings: Setting[] = [];
   readonly skipped = new Set<string>();
   readonly elements = new Map<string, Keys>();
+  readonly declaredKeys = new Map<string, Keys>();
   readonly omitted: Omission[] = [];
   readonly #input: MergeInput;
   readonly #createOnly: readonly string[];
@@ -87,6 +89,7 @@ class SettingsWalk {
     else if (isJsonObject(declared) || (declared === undefined && isJsonObject(live)))
       this.#members(node, objectOf(declared), objectOf(live));
     else if (declared !== undefined) this.skipped.add(node.path);
+    else if (this.#guarding(node) !== undefined) this.#entries(node, [...listOf(live).keys()]);
     else if (Array.isArray(live) && this.#holdsNames(node)) this.#names(node, [...live.keys()]);
     else if (live != null) this.#value(node, live);
   }
@@ -137,10 +140,13 @@ class SettingsWalk {
     if (!isSharedHolder) this.skipped.add(path);
     if (!isSharedHolder && field.rules.lists.shared?.[field.path] !== undefined) {
       const ours = [...pairSurely(field, declared, live, fitsIn(this.#input)).values()];
-      this.#ownElements(
-        node,
-        live.filter((_, their) => !ours.includes(their)),
-      );
+      const others = [...live.keys()].filter((their) => !ours.includes(their));
+      if (this.#guarding(node) !== undefined) this.#entries(node, others);
+      else
+        this.#ownElements(
+          node,
+          others.map((their) => live[their] ?? null),
+        );
     }
     if (!isSharedHolder && (this.#holdsNames(node) || !declared.some(isJsonObject))) return;
     const fits = fitsIn(this.#input);
@@ -155,10 +161,42 @@ class SettingsWalk {
       );
       return;
     }
+    const ourKeys = this.#keysInDeclaration(node);
     for (const [our, their] of pairs) {
       const element = { field: field.item, path: pathOf(our), keys: [...keys, String(their)] };
+      if (this.#guarding(node) !== undefined) this.skipped.add(element.path);
       this.elements.set(element.path, element.keys);
+      this.declaredKeys.set(element.path, [...ourKeys, String(our)]);
       this.visit(element, declared[our]);
+    }
+  }
+
+  /** The declaration may have the elements around the node in another order than the live resource. */
+  #keysInDeclaration({ path, keys }: Node): Keys {
+    const outer = [...this.declaredKeys].findLast(([element]) => isAtOrBelow(path, element))?.[1] ?? [];
+    return [...outer, ...keys.slice(outer.length)];
+  }
+
+  #guarding({ field }: Node): GuardingList | undefined {
+    return field.rules.lists.guarding?.[field.path];
+  }
+
+  /** Remembers each element of a guarding list that has no step. One that is gone may have gone with a later step. */
+  #entries(node: Node, positions: readonly number[]): void {
+    const { field, path, keys } = node;
+    const { key = '', isBuiltIn, weakens } = this.#guarding(node) ?? {};
+    const all = listOf(memberAt(this.live, keys)).map(objectOf);
+    this.skipped.add(path);
+    for (const position of positions) {
+      const element = all[position] ?? {};
+      const name = String(element[key] ?? 0);
+      if (this.#input.hasOwnStep(path, name)) continue;
+      if (isBuiltIn?.(element)) this.omitted.push({ reason: 'shared_elements', path });
+      else {
+        const value = this.#watchedPart(element, { field: field.item, path });
+        const place = { path: `${path}[${name}]`, keys: [...keys, String(position)] };
+        this.settings.push({ ...place, value, mark: markOf(value, field.item), weakens: weakens?.(element, all) });
+      }
     }
   }
 

@@ -1,4 +1,4 @@
-import type { Setting, UndeclaredFields } from '../../../../core/changes/baseline.ts';
+import type { FoundFields, Setting } from '../../../../core/changes/baseline.ts';
 import { memberAt, withValue } from '../../../../core/paths.ts';
 import { type Json, listOf, once } from '../../../../core/values/value.ts';
 import type { DangerRules } from '../../../kit/dangers.ts';
@@ -12,7 +12,7 @@ const switchesOf = once((dangers: DangerRules | undefined) =>
 );
 
 /** A metadata item is remembered by its name alone, unless a danger depends on whether it is on. */
-export function withSwitches(fields: UndeclaredFields, { schema, live }: MergeInput): UndeclaredFields {
+export function withSwitches(fields: FoundFields, { schema, live }: MergeInput): FoundFields {
   return switchesOf(schema.rules.dangers).reduce(
     (known, { list, name }) => withSwitch(known, live, list, name),
     fields,
@@ -20,7 +20,7 @@ export function withSwitches(fields: UndeclaredFields, { schema, live }: MergeIn
 }
 
 /** The item is added once more with its state, also if it is not set, so that its removal can be judged. */
-function withSwitch(fields: UndeclaredFields, live: Json, list: string, name: string): UndeclaredFields {
+function withSwitch(fields: FoundFields, live: Json, list: string, name: string): FoundFields {
   const [path, listKeys] = [`${list}[${name}]`, list.split('.')];
   if (fields.skipped.has(path) || fields.skipped.has(list)) return fields;
   const itemsIn = (resource: Json) => listOf(memberAt(resource, listKeys));

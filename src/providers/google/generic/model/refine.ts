@@ -12,6 +12,7 @@ import type { Answer } from '../../reads/reads.ts';
 import type { Method } from '../../tables/tables.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import type { CallsFor } from './calls.ts';
+import type { GuardingList } from './guarding-lists.ts';
 import type { IssuedSecret } from './issued-secret.ts';
 import type { RefusedDelete } from './refused-delete.ts';
 import type { ServiceRules } from './service-rules.ts';
@@ -90,6 +91,8 @@ interface NamingRules {
     readonly type: string;
     /** The holder's other fields, as the patch that deletes the element has to leave them. */
     readonly afterDelete?: (element: JsonObject, holder: JsonObject) => JsonObject;
+    /** Its list is among the holder's `guarding` ones. */
+    readonly isGuardEntry?: true;
     readonly calls?: Readonly<Record<'create' | 'update' | 'delete', (element: JsonObject, id: string) => PartCall>>;
   };
 }
@@ -169,6 +172,8 @@ interface ListRules {
   readonly knownBy?: ByPath<Paths>;
   /** Lists that others add to. An element that no step declared stays: any, or one that the function accepts. */
   readonly shared?: SharedLists;
+  /** The shared lists whose other elements a baseline remembers one by one. */
+  readonly guarding?: ByPath<GuardingList>;
   /** A machine's metadata items, whose SSH keys a baseline remembers one by one. */
   readonly loginKeys?: string;
   /** The lists that steps of their own add to, as `shared` has them. `entries` are those of all resources. */

@@ -2,7 +2,7 @@ import { advice, infra, SOME_URN } from '../../../../core/advice.ts';
 import { droppedKeys } from '../../../../core/changes/diff.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import type { Observation } from '../../../../core/steps/resource.ts';
-import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type JsonObject, lazily, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
 import { about } from '../../../kit/linking.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
 import { ABSENT, invisible, isInsidePending, placeUnknown, unreadable } from '../../reads/observing.ts';
@@ -14,6 +14,7 @@ import { unbindingWarnings } from '../deletion/unbinding.ts';
 import { compareLive, hasDeclaredKey, type MergeHistory, mergeBehind } from '../merge/comparison.ts';
 import { spellingsOfUnanswered } from '../merge/spelling-learner.ts';
 import { ApiKind } from '../model/collections.ts';
+import { isEntryOfStep } from '../model/guarding-lists.ts';
 import { NO_RULES } from '../model/refine.ts';
 import { getRequest, type Live, listMember, listRequest, ownWrite } from '../model/requests.ts';
 import { isMadeByRevision, Resource } from '../model/resource.ts';
@@ -215,11 +216,14 @@ export async function observeLive(resource: Resource, live: Live, target: Target
 
 async function compareWithLog(resource: Resource, live: Live, target: Target, reads: Reads) {
   const { recorded, history, declaration, interrupted } = target;
+  const entries = lazily(() => target.entries?.() ?? []);
   const mergeHistory: MergeHistory = {
     recorded,
     history,
-    shared: resource.rules.lists.sharedWithEntries?.(resource.name, target.entries?.() ?? [], live.body),
+    shared: resource.rules.lists.sharedWithEntries?.(resource.name, entries(), live.body),
     droppedLabels: droppedKeys(declaration.fields, 'labels'),
+    hasOwnStep: (list, key) => isEntryOfStep(`${live.name}/${list}/${key}`, entries()),
+    droppedElements: Object.keys(declaration.fields).filter((path) => path.endsWith(']')),
     secrets: new DeclaredSecrets(resource, target),
     sources: sentSources(resource, target),
     unanswered: unansweredWrite(target),

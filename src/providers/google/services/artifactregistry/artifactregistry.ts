@@ -1,7 +1,7 @@
-import { objectOf } from '../../../../core/values/value.ts';
-import { deletesData, protects } from '../../../kit/dangers.ts';
+import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { describeService, PAGE_SIZE } from '../../generic/model/service-rules.ts';
+import { CLEANUP_DANGERS } from './cleanup.ts';
 
 export const service = describeService('artifactregistry', {
   product: 'Artifact Registry',
@@ -32,9 +32,7 @@ export const refinement = [
     lists: { sets: ['virtualRepositoryConfig.upstreamPolicies'] },
     deletion: { alsoDeletes: 'all its packages and images', holdsData: true },
     dangers: {
-      cleanupPolicies: deletesData((policies) =>
-        Object.values(objectOf(policies)).filter((policy) => objectOf(policy)['action'] === 'DELETE'),
-      ),
+      cleanupPolicies: CLEANUP_DANGERS,
       cleanupPolicyDryRun: protects(),
       'dockerConfig.immutableTags': protects(),
       'platformLogsConfig.loggingState': protects('ENABLED'),

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../../core/graph.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
 import {
   display,
@@ -23,6 +24,16 @@ import type { PolicyEdit } from '../../iam/policy.ts';
 import { policyWrite, readPolicy } from '../../iam/requests.ts';
 import { ABSENT, found } from '../../reads/observing.ts';
 import type { ApiRequest } from '../../transport/client.ts';
+import {
+  EXEMPTIONS,
+  EXEMPTS_ELSEWHERE,
+  exemptionsIn,
+  exemptionText,
+  remainingExemptions,
+  undeclaredExemptions,
+  weakens,
+  withoutExemptions,
+} from './audit-exemptions.ts';
 
 const URN = 'google:iam:auditConfigs:';
 
@@ -53,7 +64,9 @@ export const kind: ResourceDefinition = {
   dangers: {
     'auditLogConfigs.logType': ['ADMIN_READ', 'DATA_READ', 'DATA_WRITE'].map((type) => protects(type)),
     'auditLogConfigs.exemptedMembers': exempts,
+    [EXEMPTIONS]: EXEMPTS_ELSEWHERE,
   },
+  traits: { isGuardEntry: true },
   ...policyEntry('resourcemanager.<collection>', observe),
   type: 'auditConfigs',
   noun: 'audit configuration',
@@ -68,7 +81,7 @@ export const kind: ResourceDefinition = {
       { logType: 'DATA_READ', exemptedMembers: ['group:backup@acme.example'] },
     ],
   },
-  fields: { resource: 'identity', service: 'identity', auditLogConfigs: 'mutable' },
+  fields: { resource: 'identity', service: 'identity', auditLogConfigs: 'mutable', [EXEMPTIONS]: 'mutable' },
   result: resultShape(['resource', 'service'], ['auditLogConfigs']),
   actions: [
     {
@@ -129,32 +142,59 @@ function logsOf(policy: JsonObject, service: string): readonly JsonObject[] {
   return canonical(configs.flatMap((config) => listAt(config, 'auditLogConfigs')));
 }
 
-function observe(policy: JsonObject, { desired }: Pick<Target, 'desired'>): Observation {
-  const service = textAt(desired, 'service');
-  const actual = { resource: textAt(desired, 'resource'), service, auditLogConfigs: logsOf(policy, service) };
-  return actual.auditLogConfigs.length === 0 ? ABSENT : found(actual, { actual });
+function observe(policy: JsonObject, { desired, entries }: Pick<Target, 'desired' | 'entries'>): Observation {
+  const [resource, service] = [textAt(desired, 'resource'), textAt(desired, 'service')];
+  const own = { resource, service, auditLogConfigs: logsOf(policy, service) };
+  if (own.auditLogConfigs.length === 0) return ABSENT;
+  const actual =
+    EXEMPTIONS in desired ? { ...own, [EXEMPTIONS]: remainingExemptions(policy, displayObject(desired)) } : own;
+  const undeclared = undeclaredExemptions(policy, service, auditedServices(entries?.() ?? [], resource));
+  return { ...found(own, { actual }), undeclared };
+}
+
+/** The services whose audit configuration on `resource` is among these desired values. */
+export function auditedServices(entries: readonly JsonObject[], resource: string): readonly string[] {
+  const own = entries.filter((entry) => 'auditLogConfigs' in entry && entry['resource'] === resource);
+  return own.map((entry) => textAt(entry, 'service'));
+}
+
+/** The configurations with exemptions that no step owns, and that no owned one's baseline watches. */
+export function unownedExemptions(policy: JsonObject, resource: string, owned: readonly string[]) {
+  const isWatched = (service: string) => owned.some((one) => one === service || weakens(service, one));
+  const unwatched = exemptionsIn(policy).filter(({ service }) => !isWatched(service));
+  return [...groupBy(unwatched, ({ service }) => service)].map(([service, own]) => ({
+    urn: `${URN}${resource}/auditConfigs/${service}`,
+    actual: { resource, service, auditLogConfigs: logsOf(policy, service) },
+    texts: own.map(exemptionText),
+  }));
 }
 
 /** The plan shows only our entry. The writer sends the whole policy. */
 function requests({ change, desired }: ChangeContext): readonly ApiRequest[] {
-  const { resource, ...config } = displayObject(desired);
-  const auditConfigs = change === 'delete' ? `(as read, without ${config['service']})` : [config];
+  const { resource, [EXEMPTIONS]: removed, ...config } = displayObject(desired);
+  const others = Object.keys(objectOf(removed)).map((key) => `(as read, without the exemption ${key})`);
+  const auditConfigs = change === 'delete' ? `(as read, without ${config['service']})` : [config, ...others];
   return [policyWrite(String(resource), { auditConfigs }, ['auditConfigs'])];
 }
 
 function policyEdit({ change, desired }: ChangeContext): PolicyEdit {
   const service = textAt(desired, 'service');
   const auditLogConfigs = change === 'delete' ? [] : canonical(listAt(desired, 'auditLogConfigs'));
+  const shown = displayObject(desired);
   const ours = change === 'delete' ? [] : [{ service, auditLogConfigs }];
+  const othersIn = (policy: JsonObject) => configsIn(policy).filter((config) => config['service'] !== service);
   return {
     field: 'auditConfigs',
     apply: (policy) => ({
       ...policy,
-      auditConfigs: [...configsIn(policy).filter((config) => config['service'] !== service), ...ours],
+      auditConfigs: [...othersIn(policy).map((config) => withoutExemptions(config, shown)), ...ours],
     }),
-    isDone: (policy) => jsonEquals(logsOf(policy, service), auditLogConfigs),
+    isDone: (policy) =>
+      jsonEquals(logsOf(policy, service), auditLogConfigs) &&
+      !Object.values(remainingExemptions(policy, shown)).some(Boolean),
     observe: (policy) => observe(policy, { desired }),
-    result: displayObject(desired),
+    result: omit(shown, [EXEMPTIONS]),
+    undeclaredIn: (policy) => undeclaredExemptions(policy, service),
   };
 }
 

@@ -2,12 +2,16 @@ import { type JsonObject, objectOf, textAt } from '../../../../core/values/value
 import { protects } from '../../../kit/dangers.ts';
 import { refine } from '../../generic/model/refine.ts';
 import { sameProtocol } from './firewall-rule.ts';
-import { DENIES, DENIES_BY_PRIORITY, OPEN_SOURCES } from './traffic-rules.ts';
+import { DENIES, DENIES_BY_PRIORITY, OPEN_SOURCES, overridesDeny } from './traffic-rules.ts';
 import { COMPUTE_LINKS } from './users.ts';
 
 const POLICY = 'projects/acme-net/global/firewallPolicies/baseline';
 const CHANGE = ['compute.firewallPolicies.update'];
 const permissions = { create: CHANGE, update: CHANGE, delete: CHANGE, read: ['compute.firewallPolicies.get'] };
+
+/** Google's default rules have the lowest priorities. */
+const isBuiltIn = ({ priority }: JsonObject) => Number(priority) > 2_147_483_540;
+const RULES = { key: 'priority', isBuiltIn, weakens: overridesDeny };
 
 const policy = refine('compute.firewallPolicies', {
   example: { project: 'acme-net', name: 'baseline', description: 'Rules for every network' },
@@ -22,6 +26,7 @@ const policy = refine('compute.firewallPolicies', {
     // The two kinds below add elements, and Google adds default rules.
     shared: { rules: true, packetMirroringRules: true, associations: true },
     keyed: { rules: 'priority' },
+    guarding: { rules: RULES, packetMirroringRules: { ...RULES, weakens: () => null } },
   },
   import: { listedIn: ['organizations/*', 'folders/*'] },
   dangers: {
@@ -57,6 +62,7 @@ const rule = refine('compute.firewallPolicies.rules', {
       list: 'rules',
       key: 'priority',
       type: 'FirewallPolicyRule',
+      isGuardEntry: true,
       calls: {
         create: (body) => ({ suffix: '/addRule', body }),
         update: (body, priority) => ({ suffix: '/patchRule', query: { priority }, body }),
@@ -65,10 +71,7 @@ const rule = refine('compute.firewallPolicies.rules', {
     },
   },
   compare: { exact: ['match.layer4Configs'], same: { 'match.layer4Configs.ipProtocol': sameProtocol } },
-  import: {
-    // Google's default rules have the lowest priorities.
-    isBuiltIn: ({ priority }) => Number(priority) > 2_147_483_540,
-  },
+  import: { isBuiltIn },
   dangers: { 'match.srcIpRanges': OPEN_SOURCES, action: DENIES, enableLogging: protects() },
   permissions,
 });

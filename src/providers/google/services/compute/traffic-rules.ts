@@ -48,6 +48,17 @@ export const OPEN_SOURCES = opensToInternet({ ports: ['allowed', 'layer4Configs'
 
 const isInForce = (rule: JsonObject) => isDeny(rule) && rule['disabled'] !== true && rule['preview'] !== true;
 
+/** The first rule of a policy that matches decides, so a new one that comes earlier may let denied traffic pass. */
+export function overridesDeny(rule: JsonObject, all: readonly JsonObject[]): string | null {
+  if (isDeny(rule) || rule['disabled'] === true) return null;
+  const directionOf = ({ direction = 'INGRESS' }: JsonObject) => direction;
+  const rankOf = ({ priority = 0 }: JsonObject) => Number(priority);
+  const later = all.find(
+    (one) => isInForce(one) && directionOf(one) === directionOf(rule) && rankOf(one) > rankOf(rule),
+  );
+  return later === undefined ? null : `the new rule ${rankOf(rule)} comes before rule ${rankOf(later)}, which denies`;
+}
+
 const SOURCE_SETS = ['srcSecureTags', 'srcAddressGroups', 'srcFqdns', 'srcRegionCodes', 'srcThreatIntelligences'];
 const inMatch = (key: string) => `match.${key}`;
 

@@ -1,5 +1,7 @@
+import { inlineValue } from '../../../../core/text/inline-value.ts';
 import { type Json, objectOf, textAt } from '../../../../core/values/value.ts';
-import { exemptsBeyond, turnsOff } from '../../../kit/dangers.ts';
+import { exemptsBeyond, protects, turnsOff } from '../../../kit/dangers.ts';
+import { widening } from '../../../kit/widening.ts';
 import { refine, trimmed } from '../../generic/model/refine.ts';
 
 /** Google refuses a sink of an organisation or folder that has no writer of its own. */
@@ -12,6 +14,24 @@ const EXCLUDES = exemptsBeyond(
   (known, exclusion) => `${filterOf(exclusion)} AND `.startsWith(`${filterOf(known)} AND `),
   (exclusion) => objectOf(exclusion)['disabled'] !== true,
 );
+
+/** Whether `wide` surely matches each entry that `narrow` does: it lacks some last ANDs, or has further ORs. */
+function matchesAsMuch(wide: string, narrow: string): boolean {
+  if (wide === '' || `${narrow} AND `.startsWith(`${wide} AND `)) return true;
+  const start = [narrow, `(${narrow})`].find((one) => narrow !== '' && wide.startsWith(`${one} OR `));
+  if (start === undefined) return false;
+  // Outside quotes and comparisons, a blank is an AND too.
+  const terms = wide
+    .slice(start.length)
+    .replace(/"(?:[^"\\]|\\.)*"/g, '""')
+    .replace(/ *([=!<>:~]+) */g, '$1');
+  return /^( OR \S+)+$/.test(terms);
+}
+
+const FILTERS = widening((path, [had = ''], [has = '']) => {
+  const [before = '', after = ''] = [had, has].map((filter) => String(filter).trim().replace(/\s+/g, ' '));
+  return matchesAsMuch(after, before) ? [] : [`${path} becomes ${inlineValue(has)}, which may export fewer logs`];
+}, 'protection-off');
 
 export const refinement = refine('logging.sinks', {
   noun: 'log sink',
@@ -29,5 +49,5 @@ export const refinement = refine('logging.sinks', {
   changes: { knownInDepth: true },
   compare: { same: { filter: trimmed, 'exclusions.filter': trimmed } },
   requests: { options: { create: OWN_WRITER, update: OWN_WRITER } },
-  dangers: { disabled: turnsOff, exclusions: EXCLUDES },
+  dangers: { disabled: turnsOff, exclusions: EXCLUDES, filter: FILTERS, includeChildren: protects() },
 });

@@ -1,0 +1,68 @@
+// A plan's view of the undeclared fields that have changed since the baseline. It needs no read beyond the step's own.
+
+import { advice, infra, PLAYBOOK } from '../../core/advice.ts';
+import { changesSince, isRelated, type UndeclaredFields } from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
+import { differencesOf } from '../../core/changes/differences.ts';
+import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Baseline } from '../../core/log/facts.ts';
+import { displayObject } from '../../core/values/value.ts';
+import { namesakeOf } from '../../ownership/identity.ts';
+import type { PlanContext } from '../context.ts';
+import { judgeOf } from '../facts/baselines.ts';
+import { newestEntry, otherClaims } from '../facts/log-entries.ts';
+import { isIgnoredField } from '../ignores.ts';
+import { isConverging } from '../prepare/prepare.ts';
+import type { DecidedStep } from '../step-run.ts';
+
+export interface UndeclaredDrift {
+  readonly baseline: Baseline;
+  /** The live fields that the step does not declare. */
+  readonly now: UndeclaredFields;
+  /** The changes that `drift` reports, and that no step or `ignore` accounts for. Never empty. */
+  readonly open: readonly UnmanagedField[];
+  /** The paths of the other changes. */
+  readonly others: readonly string[];
+}
+
+/** Null if the step's resource has no such change, or if the run is neither a plan nor an apply. */
+export function undeclaredDriftOf({ prepared, ports }: PlanContext, run: DecidedStep): UndeclaredDrift | null {
+  const { live, item } = run;
+  const isKept = run.kind === 'ensure' && item.reconcile !== 'adopt' && run.change !== 'replace';
+  if (!isConverging(prepared) || !isKept || live?.undeclared === undefined || live.softDeleted) return null;
+  const entry = newestEntry(run);
+  const baseline = entry?.memory?.baseline;
+  if (entry === null || baseline === undefined || namesakeOf(entry, live) !== null) return null;
+  const { undeclared } = live;
+  const changesIn = (fields: UndeclaredFields, since = baseline) => changesSince(since, fields, judgeOf(run));
+  const reported = changesIn(undeclared(entry.lastDesired));
+  if (reported.length === 0) return null;
+
+  const now = undeclared(displayObject(run.desired));
+  // Another stack that claims the resource may declare the field, or may have accepted its value.
+  const ofOthers = otherClaims(run).map(({ memory, lastDesired }) =>
+    changesIn(undeclared(lastDesired), memory?.baseline),
+  );
+  const byDeclaration = [changesIn(now), ...ofOthers];
+  const written = differencesOf({ diff: run.diff, leaves: live.change.leaves });
+  const ignores = { ignores: ports.ignores ?? [], now: ports.clock.now() };
+  const isOpen = ({ path }: UnmanagedField) =>
+    byDeclaration.every((changes) => changes.some((change) => change.path === path)) &&
+    !written.some((difference) => isRelated(difference.path, path)) &&
+    ![entry.urn, run.urn ?? ''].some((urn) => isIgnoredField(ignores, urn, path));
+  const open = reported.filter(isOpen);
+  const others = reported.filter((field) => !open.includes(field)).map(({ path }) => path);
+  return open.length === 0 ? null : { baseline, now, open, others };
+}
+
+/** One warning for each dangerous change that the step leaves in place. */
+export function dangerousDrift({ prepared }: PlanContext, run: DecidedStep, drift: UndeclaredDrift) {
+  const reverted = run.item.revert?.fields ?? {};
+  const accept = advice`To accept it: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
+  const undo = advice`To undo it: ${infra('plan', PLAYBOOK, '--revert', '--target', run.address)}. ${accept}`;
+  return drift.open.flatMap(({ path, danger, why }): Diagnostic | [] => {
+    if (danger === null || Object.hasOwn(reverted, path)) return [];
+    const detail = `${path} is not declared, and has changed since the last apply (${danger}): ${why}.`;
+    return diagnostic('DANGEROUS_DRIFT', detail, { hint: prepared.options.revert ? accept : undo });
+  });
+}

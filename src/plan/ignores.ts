@@ -1,0 +1,41 @@
+import { isAtOrBelow } from '../core/changes/baseline.ts';
+import type { Verdict } from '../core/documents/plan.ts';
+import type { DriftEntry } from '../core/documents/reports.ts';
+import { matchesPattern } from '../core/text/pattern.ts';
+import type { DriftIgnore } from '../playbook/config/project.ts';
+import { readTime } from '../playbook/syntax/scalars.ts';
+
+export interface Ignores {
+  readonly ignores: readonly DriftIgnore[];
+  /** Milliseconds since the epoch, for ignores that expire. */
+  readonly now: number;
+}
+
+/** The reasons that infra.yaml gives for ignoring a deviation. A failed read is never ignored. */
+export function ignoredOf(
+  { ignores, now }: Ignores,
+  urn: string,
+  drift: Verdict,
+  differing: readonly string[],
+): Pick<DriftEntry, 'ignored' | 'ignored_fields'> {
+  const isCurrent = ({ until }: DriftIgnore) => until === null || (readTime(until)?.getTime() ?? Number.NaN) >= now;
+  const isDeviation = drift !== 'in_sync' && drift !== 'unchecked';
+  const valid = isDeviation ? ignores.filter((ignore) => matchesPattern(ignore.urn, urn) && isCurrent(ignore)) : [];
+  const whole = valid.find(({ field }) => field === null);
+  if (whole !== undefined || drift !== 'modified') return { ignored: whole?.reason ?? null, ignored_fields: {} };
+  const used = differing.flatMap((field) => {
+    const ignore = valid.find((one) => one.field !== null && isAtOrBelow(field, one.field));
+    return ignore === undefined ? [] : { field, reason: ignore.reason };
+  });
+  const isCovered = used.length > 0 && used.length === differing.length;
+  return {
+    ignored: isCovered ? [...new Set(used.map(({ reason }) => reason))].join('; ') : null,
+    ignored_fields: Object.fromEntries(used.map(({ field, reason }) => [field, reason])),
+  };
+}
+
+/** Whether infra.yaml ignores the resource, this field, or a part of this field. */
+export function isIgnoredField(ignores: Ignores, urn: string, path: string): boolean {
+  const parts = ignores.ignores.flatMap(({ field }) => (field !== null && isAtOrBelow(field, path) ? field : []));
+  return [path, ...parts].some((one) => ignoredOf(ignores, urn, 'modified', [one]).ignored !== null);
+}

@@ -1,0 +1,23 @@
+import { type JsonObject, textAt } from '../../../../core/values/value.ts';
+
+/** A shared list that guards something, so that `drift` reports an element which no step declares. */
+export interface GuardingList {
+  /** The member that names an element. A step of the element's own has it at the end of its name. */
+  readonly key: string;
+  /** Google has added the element. */
+  readonly isBuiltIn: (element: JsonObject) => boolean;
+  /** How the new element weakens the other ones, or null. The kind's dangers judge its values too. */
+  readonly weakens: (element: JsonObject, all: readonly JsonObject[]) => string | null;
+}
+
+/** Whether one of these steps' desired values may declare the element of that name, `<holder>/<list>/<key>`. */
+export function isEntryOfStep(name: string, entries: readonly JsonObject[]): boolean {
+  const own = name.slice(name.lastIndexOf('/', name.lastIndexOf('/') - 1));
+  const inProject = (text: string) => text.replace(/^projects\/[^/]+/, '');
+  return entries.some((entry) => {
+    const other = textAt(entry, 'name');
+    if (other.includes('(known after')) return other.endsWith(own);
+    const hasNumber = [name, other].some((text) => /^projects\/\d+\//.test(text));
+    return hasNumber ? inProject(name) === inProject(other) : name === other;
+  });
+}

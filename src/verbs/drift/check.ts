@@ -1,0 +1,134 @@
+import { isAtOrBelow } from '../../core/changes/baseline.ts';
+import type { UnmanagedField } from '../../core/changes/change.ts';
+import { dangersOfPastChange } from '../../core/changes/dangers.ts';
+import { comparableSides, driftFrom, driftVerdict } from '../../core/changes/diff.ts';
+import { type Differing, differencesOf } from '../../core/changes/differences.ts';
+import type { Omission } from '../../core/changes/omissions.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
+import { uncomparedPlaces } from '../../core/documents/gaps.ts';
+import type { DriftEntry } from '../../core/documents/reports.ts';
+import type { Violation } from '../../core/policies/findings.ts';
+import type { ComparedObservation, ComparedResource, Declaration } from '../../core/steps/resource.ts';
+import { matchesPattern } from '../../core/text/pattern.ts';
+import type { Ownership } from '../../ownership/identity.ts';
+import { droppedFields, unmanagedDangers } from '../../plan/dangers/step-dangers.ts';
+import type { Resolved } from '../../plan/declarations.ts';
+import { ignoredOf } from '../../plan/ignores.ts';
+import { faultOf, remarksOn } from './remarks.ts';
+import type { DriftRequest } from './request.ts';
+import { uncomparedSecrets } from './secrets.ts';
+import { isOfStack, type Subject } from './subjects.ts';
+import { undeclaredDrift } from './undeclared.ts';
+import { violationsOf } from './violations.ts';
+
+/** The result of checking one resource. */
+export interface Check {
+  /** Null for a declared resource that turns out to be owned under another URN, and is reported under that one. */
+  readonly entry: DriftEntry | null;
+  readonly remarks: readonly Diagnostic[];
+  readonly violations: readonly Violation[];
+  readonly omissions: readonly (Omission & { readonly urn: string })[];
+  readonly lacksBaseline: boolean;
+  readonly uncomparedSecrets: number;
+  /** For a resource that only the playbook has: its step's address, and what the read has found. */
+  readonly resolved: readonly [string, Resolved] | null;
+}
+
+interface Surroundings {
+  readonly ownership: Ownership;
+  /** The declarations of all the resources that the run reads. */
+  readonly peers: readonly Declaration[];
+}
+
+/** Reads one resource, and compares it with the log. */
+export async function checkSubject(request: DriftRequest, subject: Subject, around: Surroundings): Promise<Check> {
+  const { urn, step, owned, desired, declaredBy } = subject;
+  const { playbook, policies } = request;
+  const seen = await subject.observe(around.peers);
+  const live = seen.kind === 'present' ? seen : null;
+  const id = live?.id ?? null;
+  const undeclared = undeclaredDrift(request.catalogues, subject, seen, playbook === null || declaredBy !== undefined);
+  const isOwnedElsewhere = owned === null && around.ownership.withId(id).some((one) => isOfStack(request, one));
+  const ownedLive = owned === null ? null : live;
+  return {
+    violations: isOwnedElsewhere || policies === undefined ? [] : await violationsOf(policies, subject, seen),
+    entry: isOwnedElsewhere
+      ? null
+      : { ...compare(request, subject, seen, undeclared.changes), source: declaredBy?.source },
+    remarks: [
+      ...remarksOn(subject, seen, declaredBy),
+      ...undeclared.warnings,
+      ...uncomparedSecrets(urn, desired, seen),
+    ],
+    omissions: [...undeclared.omitted, ...(ownedLive?.omitted ?? [])].map((omission) => ({ ...omission, urn })),
+    lacksBaseline: undeclared.lacksBaseline,
+    uncomparedSecrets: ownedLive === null ? 0 : uncomparedPlaces(desired, ownedLive).length,
+    resolved: owned === null && step !== null && !('why' in seen) ? [step, { urn, id }] : null,
+  };
+}
+
+function compare(
+  request: DriftRequest,
+  subject: Subject,
+  seen: ComparedObservation,
+  unmanaged: readonly UnmanagedField[],
+): DriftEntry {
+  const { urn, stack, desired, owned } = subject;
+  const fields = subject.declaration?.fields ?? {};
+  const ofDeclared = driftVerdict(owned && desired, seen, fields);
+  const counted = unmanaged.filter(({ danger }) => danger !== null || request.strict === true);
+  const fault = faultOf(seen);
+  const drift = ofDeclared === 'in_sync' && (counted.length > 0 || fault !== null) ? 'modified' : ofDeclared;
+  const live = seen.kind === 'present' ? seen : null;
+  const diff = ofDeclared === 'modified' && live !== null ? driftFrom(desired, live, fields) : {};
+  const declared = differingPaths(request, urn, { diff, leaves: live?.change.leaves });
+  const differing = [...declared, ...(fault === null ? [] : ['state']), ...pathsOf(counted)];
+  const { ignored, ignored_fields } = ignoredOf(request, urn, drift, differing);
+  const excused = ignoredOf(request, urn, 'modified', pathsOf(unmanaged)).ignored_fields;
+  const entry: DriftEntry = {
+    urn,
+    stack,
+    drift,
+    fields: Object.keys(diff),
+    diff,
+    desired,
+    actual: live?.actual ?? null,
+    why: 'why' in seen ? seen.why.detail : fault,
+    ignored,
+    ignored_fields: { ...ignored_fields, ...excused },
+    unmanaged_fields: unmanaged,
+    purge_time: live?.purgeTime ?? null,
+    leaves: ofDeclared === 'modified' ? live?.change.leaves : undefined,
+    dropped: live?.change.dropped,
+    spellings: live?.change.memory.spellings,
+  };
+  const unexcused = unmanaged.filter(({ path }) => !Object.hasOwn(excused, path));
+  const ofDrift = ofDeclared === 'modified' ? dangersOfDrift(request, subject, live) : [];
+  // A member that has displaced a declared one is both a declared and an undeclared difference.
+  const ofOthers = unmanagedDangers(unexcused).filter(({ text }) => !ofDrift.some((known) => known.text === text));
+  const dangers = [...(ignored === null ? [...ofDrift, ...ofOthers] : []), ...droppedFields(entry)];
+  request.onResult({ ...entry, dangers });
+  return { ...entry, dangers };
+}
+
+/** The fields that differ. Where an ignore names a part of one, each of its differences counts by itself. */
+function differingPaths({ ignores }: DriftRequest, urn: string, { diff, leaves }: Differing): readonly string[] {
+  const named = ignores.flatMap((ignore) => (matchesPattern(ignore.urn, urn) ? (ignore.field ?? []) : []));
+  return Object.entries(diff).flatMap(([field, sides]) => {
+    const isPartNamed = !named.includes(field) && named.some((path) => isAtOrBelow(path, field));
+    return isPartNamed ? differencesOf({ diff: { [field]: sides }, leaves }).map(({ path }) => path) : field;
+  });
+}
+
+function pathsOf(fields: readonly UnmanagedField[]): readonly string[] {
+  return fields.map(({ path }) => path);
+}
+
+/** Somebody has gone from the recorded values to the live ones, which is the reverse of the step's change. */
+function dangersOfDrift({ catalogues }: DriftRequest, { declaration }: Subject, live: ComparedResource | null) {
+  if (declaration === null || live === null) return [];
+  const { provider, resourceType } = declaration.action;
+  const [now, recorded] = comparableSides(live.change);
+  const catalogue = catalogues.get(provider);
+  return catalogue ? dangersOfPastChange(catalogue, resourceType, [recorded, now]) : [];
+}

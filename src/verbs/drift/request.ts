@@ -1,0 +1,18 @@
+import type { DriftEntry } from '../../core/documents/reports.ts';
+import type { Owned } from '../../core/log/fold.ts';
+import type { Playbook } from '../../core/steps/step.ts';
+import type { Ignores } from '../../plan/ignores.ts';
+import type { EnginePorts } from '../../plan/ports.ts';
+import type { ReportRequest } from '../watching/owned.ts';
+
+export interface DriftRequest extends ReportRequest, Ignores, Pick<EnginePorts, 'otherPlaybooks' | 'policies'> {
+  /** Null: every stack. */
+  readonly stack: string | null;
+  /** Its resources are checked too, even where no stack owns them. */
+  readonly playbook: Playbook | null;
+  /** The stack's claims on resources that another stack applied last. */
+  readonly overtaken?: readonly Owned[];
+  /** A harmless change of an undeclared field is drift too. */
+  readonly strict?: boolean;
+  onResult(entry: DriftEntry): void;
+}

@@ -1,0 +1,147 @@
+import { type Owned, stackName } from '../../core/log/fold.ts';
+import { withoutMovedValues } from '../../core/secrets/moved-values.ts';
+import { printAddress } from '../../core/steps/address.ts';
+import type { ComparedObservation, Declaration } from '../../core/steps/resource.ts';
+import type { Playbook, Step } from '../../core/steps/step.ts';
+import { displayObject, type Json } from '../../core/values/value.ts';
+import { resolveAliases } from '../../ownership/aliases.ts';
+import { ownedEntries } from '../../ownership/entries.ts';
+import { hasOtherId, isNameTaken, Ownership } from '../../ownership/identity.ts';
+import { byUrn } from '../../ownership/orphans.ts';
+import { openReader, readTarget, recordedTarget, type Sessions, unknownKind } from '../../ownership/readers.ts';
+import { isNameOf, isSelected } from '../../ownership/selection.ts';
+import { withEarlyReads } from '../../plan/decide/early-reads.ts';
+import { type DeclaredResource, declaredResources } from '../../plan/decide/live-steps.ts';
+import type { Resolved } from '../../plan/declarations.ts';
+import { refuseUnknown } from '../watching/owned.ts';
+import type { DriftRequest } from './request.ts';
+import { withSecretsOf } from './secrets.ts';
+
+/** One resource to check. */
+export interface Subject {
+  readonly urn: string;
+  readonly stack: string;
+  /** The address of the step that declares it, or declared it last. */
+  readonly step: string | null;
+  /** The same step as a fact names it: apart from its playbook. */
+  readonly author: Pick<Owned, 'step' | 'playbook'>;
+  /** The URN that the step gives it, which differs while a rename is pending. */
+  readonly declaredUrn: string | null;
+  readonly desired: Json;
+  /** Null if only the playbook has it. */
+  readonly owned: Owned | null;
+  /** Null for a kind that this version does not know. */
+  readonly declaration: Declaration | null;
+  /** The step of the run's playbooks that declares it. */
+  readonly declaredBy: Step | undefined;
+  observe(peers: readonly Declaration[]): Promise<ComparedObservation>;
+}
+
+export interface Subjects {
+  readonly selected: readonly Subject[];
+  /** The number before `--target` and `--exclude`. */
+  readonly total: number;
+  readonly ownership: Ownership;
+  /** The run's playbook with the results of its early reads, or none. */
+  readonly playbooks: readonly Playbook[];
+  /** By step address, the resources whose URN only a read has told. */
+  readonly located: ReadonlyMap<string, Resolved>;
+}
+
+/** The resources that the stack owns or the playbook declares. Throws DiagnosticError for an unknown target. */
+export async function findSubjects(request: DriftRequest, sessions: Sessions): Promise<Subjects> {
+  const model = withoutMovedValues(request.state.model, request.playbook?.steps ?? []);
+  const logged = new Ownership(request.catalogues, model);
+  const playbooks = request.playbook ? [await withEarlyReads(request, logged, request.playbook, sessions)] : [];
+  const ensured = playbooks.flatMap((one) => declaredResources(request, logged, one, sessions));
+  const declared = await Promise.all(ensured.filter(({ item }) => isOfStack(request, item)).map(declaredSubject));
+  const located = declared.filter(({ urn, declaredUrn }) => declaredUrn === null && logged.entryOf(urn) !== null);
+  const stepOf = new Map<string | undefined, Step | undefined>([
+    ...ensured.map(({ owned, item }) => [owned?.urn, item.step] as const),
+    ...located.map(({ urn, declaredBy }) => [urn, declaredBy] as const),
+  ]);
+  const owned = [...model.owned.values(), ...(request.overtaken ?? [])]
+    .filter((item) => isOfStack(request, item))
+    .map((item) => ownedSubject(request, logged, item, sessions, stepOf.get(item.urn)));
+  const selectors = [...request.targets, ...request.excludes].map((urn) => ({ urn, stack: stackName(request.stack) }));
+  const questions = [...owned, ...declared, ...selectors].map((subject) => ({
+    urn: subject.urn,
+    open: (container: Declaration) => openReader(request, subject.stack, container),
+  }));
+  const { ownership } = await resolveAliases(logged, questions);
+  const all = merge(ownership, owned, declared);
+  return {
+    selected: select(request, ownership, all),
+    total: all.length,
+    ownership,
+    playbooks,
+    located: new Map(located.map(({ step, urn }) => [step ?? '', { urn, id: null }])),
+  };
+}
+
+export function isOfStack({ stack }: DriftRequest, item: { readonly stack: string | null }): boolean {
+  return stack === null || stackName(item.stack) === stack;
+}
+
+function ownedSubject(
+  request: DriftRequest,
+  ownership: Ownership,
+  owned: Owned,
+  sessions: Sessions,
+  declaredBy?: Step,
+): Subject {
+  const { urn, stack, step, resourceId } = owned;
+  const fromFact = ownership.declarationOf(owned);
+  const declaration = fromFact && withSecretsOf(declaredBy, fromFact);
+  const observe: Subject['observe'] = async (peers): Promise<ComparedObservation> => {
+    if (declaration === null) return { kind: 'unreadable', why: unknownKind(urn) };
+    const opened = await openReader(request, stack, declaration);
+    const target = { ...recordedTarget(declaration, resourceId, owned.memory), entries: () => ownedEntries(ownership) };
+    const seen = await readTarget(opened, { ...target, peers, checksUndeclared: true }, sessions);
+    const isReplaced = hasOtherId(owned, seen) || (isNameTaken(seen) && resourceId !== null);
+    return isReplaced ? { kind: 'absent' } : seen;
+  };
+  const desired = declaration === null ? owned.lastDesired : displayObject(declaration.desired);
+  return { urn, stack, step, author: owned, declaredUrn: null, desired, owned, declaration, declaredBy, observe };
+}
+
+async function declaredSubject({ item, urn, locate, observe }: DeclaredResource): Promise<Subject> {
+  const { catalogue, declaration, step } = item;
+  const desired = displayObject(declaration.desired);
+  const located = await locate();
+  return {
+    urn: located.owned?.urn ?? located.urn ?? catalogue.urnOf(declaration, desired) ?? step.address,
+    stack: stackName(item.stack),
+    step: step.address,
+    author: { step: printAddress(step.segments), playbook: item.playbook },
+    declaredUrn: urn,
+    desired,
+    owned: null,
+    declaration,
+    declaredBy: step,
+    observe,
+  };
+}
+
+/** One subject per stack and URN, in the playbook's spelling, else in the canonical one. */
+function merge(ownership: Ownership, owned: readonly Subject[], declared: readonly Subject[]): readonly Subject[] {
+  const steps = new Map(declared.map((subject) => [ownership.keyOf(subject.urn), subject]));
+  const merged = new Map<string, Subject>();
+  for (const subject of owned) {
+    const canonical = ownership.canonicalUrn(subject.urn);
+    const own = steps.get(ownership.keyOf(subject.urn));
+    const { step, author, declaredUrn } = own ?? subject;
+    const slot = `${subject.stack} ${canonical}`;
+    if (!merged.has(slot) || subject.urn === (own?.urn ?? canonical))
+      merged.set(slot, { ...subject, step, author, declaredUrn, declaredBy: subject.declaredBy ?? own?.declaredBy });
+  }
+  return [...merged.values(), ...declared.filter(({ urn }) => ownership.entryOf(urn) === null)].sort(byUrn);
+}
+
+function select(request: DriftRequest, ownership: Ownership, subjects: readonly Subject[]): readonly Subject[] {
+  const matches = (subject: Subject, word: string) =>
+    word === subject.declaredUrn ||
+    isNameOf(ownership, { ...subject.author, urn: subject.urn, stack: subject.stack }, word, request);
+  refuseUnknown(request, (word) => subjects.some((subject) => matches(subject, word)));
+  return subjects.filter((subject) => isSelected(request, (word) => matches(subject, word)));
+}
