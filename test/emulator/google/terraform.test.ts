@@ -171,3 +171,29 @@ describe('a tag binding by namespaced name', () => {
     expect(await bind({ strictResources: true })).toEqual(status(403));
   });
 });
+
+test("a clone of a Cloud SQL instance has its source's settings, and its own address", async () => {
+  const sql = (await open())('sqladmin', `sql/v1beta4/${P}`);
+  await sql('POST instances', { name: 'db', region: 'us-west1', settings: { tier: 'db-f1-micro' } });
+  await sql('POST instances/db/clone', { cloneContext: { destinationInstanceName: 'copy' } });
+  const [source, copy] = [await sql('GET instances/db'), await sql('GET instances/copy')];
+  expect(copy).toMatchObject({ connectionName: 'acme-web:us-west1:copy', settings: source.settings });
+  expect(copy.ipAddresses).not.toEqual(source.ipAddresses);
+  expect(await sql('POST instances/db/clone', {})).toEqual(status(400));
+});
+
+test('a certificate authority is staged, enabled, and disabled before its delete', async () => {
+  const pool = (await open())('privateca', `v1/${P}/locations/us-west1/caPools/p`);
+  const made = await pool('POST certificateAuthorities/?certificateAuthorityId=a', { type: 'SELF_SIGNED' });
+  expect(made.response).toMatchObject({ state: 'STAGED' });
+  expect((await pool('POST certificateAuthorities/a:enable')).response).toMatchObject({ state: 'ENABLED' });
+  expect(await pool('DELETE certificateAuthorities/a')).toEqual(status(400));
+  await pool('POST certificateAuthorities/a:disable');
+  expect(await pool('DELETE certificateAuthorities/a')).toMatchObject({ done: true });
+});
+
+test("a regional disk's zones are returned as zones", async () => {
+  const compute = await openCompute();
+  await compute('POST regions/us-west1/disks', { name: 'd', replicaZones: [`${P}/global/zones/us-west1-a`] });
+  expect((await compute('GET regions/us-west1/disks/d')).replicaZones).toEqual([`${LINK}/zones/us-west1-a`]);
+});

@@ -31,9 +31,11 @@ import { TAGS } from './services/tags.ts';
 
 const AT_ONCE: Habits = { operations: '' };
 const LONG: Habits = { operations: 'cud' };
+const LONG_BUT_UPDATE: Habits = { operations: 'cd' };
 const NUMBER: Habits = { names: 'number' };
 const idIn = (field: string): Habits => ({ id: (resource) => stringAt(resource, field) });
-const all = (services: string, host: Host) => Object.fromEntries(services.split(/\s+/).map((name) => [name, host]));
+/** Gives several services, or several collections, the same habits. */
+const all = (names: string, host: Host) => Object.fromEntries(names.split(/\s+/).map((name) => [name, host]));
 
 const FEDERATION: Habits = {
   ...LONG,
@@ -41,6 +43,8 @@ const FEDERATION: Habits = {
   defaults: () => ({ state: 'ACTIVE' }),
   softDelete: { state: 'DELETED' },
 };
+
+const ATTESTED: Habits = { methods: { listAttestationRules: () => ({}) } };
 
 const GUARDED_POLICY: Habits = { ...LONG, guard: 'etag', defaults: (_, { world }) => ({ uid: world.nextUuid() }) };
 
@@ -74,8 +78,11 @@ const IAM: Host = {
       softDelete: { deleted: true },
       rewrites: ({ stage }) => ({ stage: stage === 'ALPHA' ? null : stage }),
     },
-    workloadIdentityPools: { ...FEDERATION, methods: { listAttestationRules: () => ({}) } },
+    workloadIdentityPools: { ...FEDERATION, ...ATTESTED },
     workforcePools: FEDERATION,
+    ...all('accessPolicies namespaces', LONG),
+    managedIdentities: { ...LONG, ...ATTESTED },
+    accessboundarypolicies: { ...GUARDED_POLICY, items: 'policies' },
     denypolicies: { ...GUARDED_POLICY, items: 'policies' },
     policyBindings: { ...GUARDED_POLICY, fixed: ['policy', 'policyKind', 'target'] },
     principalAccessBoundaryPolicies: GUARDED_POLICY,
@@ -165,28 +172,39 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     ...LONG,
     names: 'short',
     givenParents: ['sites'],
-    collections: { environments: { operations: 'cd' }, developers: idIn('email') },
+    collections: {
+      environments: LONG_BUT_UPDATE,
+      developers: { ...AT_ONCE, ...idIn('email') },
+      ...all(
+        `apiproducts appgroups apps datacollectors datastores entries keystores keyvaluemaps references securityActions
+         securityFeedback securityMonitoringConditions securityProfilesV2 spaces targetservers`,
+        AT_ONCE,
+      ),
+    },
   },
   bigquery: BIGQUERY,
   bigtableadmin: BIGTABLE,
   composer: { collections: { environments: LONG } },
   container: GKE,
-  dataproc: { ...idIn('id'), collections: { sessions: LONG, clusters: { ...LONG, ...idIn('clusterName') } } },
+  dataproc: {
+    ...idIn('id'),
+    collections: { batches: { operations: 'c' }, sessions: LONG, clusters: { ...LONG, ...idIn('clusterName') } },
+  },
   discoveryengine: {
     ...NUMBER,
     givenParents: ['collections', 'branches'],
-    collections: { engines: { operations: 'cd' }, dataStores: { operations: 'cd' } },
+    collections: { ...all('engines dataStores', LONG_BUT_UPDATE), ...all('cmekConfigs schemas targetSites', LONG) },
   },
   firestore: {
     ...LONG,
     collections: {
       fields: FIRESTORE_FIELD,
       indexes: { operations: 'c' },
-      backupSchedules: AT_ONCE,
+      ...all('backupSchedules changeStreams documents', AT_ONCE),
       userCreds: answeringOnce('securePassword'),
     },
   },
-  managedkafka: { collections: { clusters: LONG } },
+  managedkafka: { collections: all('clusters connectClusters', LONG) },
   monitoring: MONITORING,
   pubsublite: { collections: { reservations: NUMBER } },
   spanner: {
@@ -207,19 +225,22 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       },
     },
   },
-  privateca: { ...LONG, collections: { certificateAuthorities: AUTHORITIES } },
+  privateca: { ...LONG, collections: { certificateAuthorities: AUTHORITIES, certificates: AT_ONCE } },
   cloudscheduler: {
     rewrites: ({ state = 'ENABLED' }) => ({ state }),
     setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
   },
   ...all('biglake bigqueryreservation parametermanager servicedirectory vision', {}),
-  ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights osconfig', NUMBER),
+  ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights', NUMBER),
+  osconfig: { ...NUMBER, collections: { policyOrchestrators: LONG } },
+  networksecurity: { ...LONG, collections: { dnsThreatDetectors: AT_ONCE } },
+  notebooks: { ...LONG, collections: { instances: { defaults: () => ({ state: 'ACTIVE' }) } } },
   apikeys: { ...LONG, ...NUMBER },
   cloudbuild: CLOUD_BUILD,
   ...all(
     `apphub backupdr certificatemanager clouddeploy cloudfunctions config datamigration
      datastream eventarc file gkebackup hypercomputecluster ids metastore migrationcenter networkconnectivity
-     networksecurity networkservices notebooks rapidmigrationassessment securesourcemanager
+     networkservices rapidmigrationassessment securesourcemanager
      vmwareengine vpcaccess workflows workloadmanager workstations`,
     LONG,
   ),
@@ -227,9 +248,16 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   appengine: {
     id: ({ id, priority }) => (id ?? priority)?.toString(),
     givenParents: ['applications', 'modules', 'services'],
-    collections: { authorizedCertificates: { items: 'certificates' } },
+    collections: { authorizedCertificates: { items: 'certificates' }, domainMappings: LONG },
   },
   bigquerydatatransfer: NUMBER,
+  agentregistry: { collections: all('bindings services', LONG) },
+  apihub: { collections: { apiHubInstances: LONG, instances: LONG_BUT_UPDATE } },
+  ces: { collections: { apps: LONG_BUT_UPDATE } },
+  cloudsecuritycompliance: { collections: { frameworkDeployments: LONG } },
+  firebaseapphosting: LONG,
+  firebasedataconnect: LONG,
+  storagebatchoperations: { collections: { jobs: { operations: 'c' } } },
   binaryauthorization: { givenParents: ['platforms'] },
   chronicle: { givenParents: ['instances'] },
   cloudquotas: {
@@ -245,7 +273,10 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       },
     },
   },
-  dataplex: { ...LONG, collections: { entities: { ...AT_ONCE, ...idIn('id') } } },
+  dataplex: {
+    ...LONG,
+    collections: { entities: { ...AT_ONCE, ...idIn('id') }, ...all('categories entries entryLinks terms', AT_ONCE) },
+  },
   dialogflow: { givenParents: ['sessions'] },
   dlp: { collections: { storedInfoTypes: idIn('storedInfoTypeId') } },
   firebase: { items: 'apps', collections: { sha: { items: 'certificates' } } },
@@ -287,12 +318,11 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   ),
   // The store knows no habits of these, and does their writes at once.
   ...all(
-    `advisorynotifications agentidentity agentregistry apigeeregistry apihub assuredworkloads auditmanager
-     batch bigquerydatapolicy ces cloudcontrolspartner clouderrorreporting cloudsecuritycompliance containeranalysis
-     contentwarehouse datacatalog dataflow datalineage datapipelines datastore deploymentmanager documentai
-     domains firebaseappdistribution firebaseapphosting firebasedatabase firebasedataconnect firebaseml
-     firebaserules ftp healthcare identitytoolkit jobs modelarmor policysimulator recommender resourcesettings
-     runtimeconfig saasservicemgmt securitycenter sourcerepo storagebatchoperations storagetransfer transcoder translate
+    `advisorynotifications agentidentity apigeeregistry assuredworkloads auditmanager batch
+     bigquerydatapolicy cloudcontrolspartner clouderrorreporting containeranalysis contentwarehouse datacatalog dataflow
+     datalineage datapipelines datastore deploymentmanager documentai domains firebaseappdistribution firebasedatabase
+     firebaseml firebaserules ftp healthcare identitytoolkit jobs modelarmor policysimulator recommender
+     resourcesettings runtimeconfig saasservicemgmt securitycenter sourcerepo storagetransfer transcoder translate
      websecurityscanner`,
     {},
   ),

@@ -110,7 +110,7 @@ export interface StoreRequest
 const PATH = /^(\/(?:[a-z]+\/)?(?:v\d\w*|beta)\/(?:admin\/)?)(.+?)(?::([a-z][A-Za-z]+))?$/;
 /** Compute and Storage write custom methods as one more segment. */
 const VERB_SEGMENT =
-  /^(?!patchDeployments|patchJobs)(?:iam|ddl|resize|wait|start|stop|restart|testIamPermissions|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch)[A-Z]\w+)$/;
+  /^(?!patchDeployments|patchJobs)(?:iam|ddl|clone|resize|wait|start|stop|restart|testIamPermissions|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch|start|stop)[A-Z]\w+)$/;
 
 /** These words of a path have no id after them. */
 export const LONE_WORD =
@@ -120,7 +120,7 @@ export function parsePath(path: string, world: World): ResourcePath | undefined 
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];
   if (root === undefined || rest === undefined) return undefined;
   const segments = rest
-    .replace(/^tagBindings\/$/, 'tagBindings')
+    .replace(/\/$/, '')
     .split('/')
     .map((segment) => escapeId(decodeSegment(segment)));
   if (segments[0] === 'projects' && segments[1] !== undefined) {

@@ -39,6 +39,11 @@ const NAME = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const DISKS: Habits = {
   ...PLAIN,
   validId: NAME,
+  // Terraform names a replica's zone as if it were a global resource.
+  rewrites: (disk, request) => {
+    const replicaZones = stringsAt(disk, 'replicaZones').map((zone) => zone.replace('/global/zones/', '/zones/'));
+    return respelled({ ...disk, replicaZones }, request);
+  },
   fixed: ['type', 'sourceImage', 'sourceSnapshot', 'architecture'],
   defaults: () => ({ status: 'READY' }),
   check: (disk, live) => checkDiskGrows('sizeGb', disk, live),

@@ -9,7 +9,7 @@ import {
   ownEntry,
   stringAt,
 } from '../../../json.ts';
-import { precondition } from '../../wire/errors.ts';
+import { ApiError } from '../../wire/errors.ts';
 import { freeAddress } from '../addresses.ts';
 import { refusal, valueAt, withValue } from '../fields.ts';
 import { answerWrite, linkTo } from '../operations.ts';
@@ -227,7 +227,12 @@ export const GKE: Host = {
   oneAtATime: {
     parent: /^.+?\/clusters\/[^/]+/,
     busy: () =>
-      precondition([], 'Cluster is running incompatible operation. Please wait and try again once it is done.'),
+      new ApiError(
+        'FAILED_PRECONDITION',
+        'Cluster is running incompatible operation. Please wait and try again once it is done.',
+        [],
+        'failedPrecondition',
+      ),
   },
   collections: { clusters: CLUSTERS, nodePools: NODE_POOLS },
 };

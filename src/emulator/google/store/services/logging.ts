@@ -38,6 +38,7 @@ export const LOGGING: Host = {
   keepsZeros: [],
   collections: {
     exclusions: { names: 'short' },
+    links: { operations: 'cd' },
     metrics: { names: 'short' },
     sinks: SINKS,
     buckets: {

@@ -1,4 +1,4 @@
-import { type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
+import { type Json, type JsonObject, objectAt, objectsAt, stringAt } from '../../../json.ts';
 import { LAG, startLag } from '../../realistic/delays.ts';
 import { checkNoSessions } from '../../realistic/run-traces.ts';
 import { ApiError } from '../../wire/errors.ts';
@@ -17,7 +17,7 @@ import {
   stored,
   storeKey,
 } from '../request.ts';
-import { remove, saveNew, update } from '../resources.ts';
+import { create, read, remove, saveNew, update } from '../resources.ts';
 import { CLIENT_CERTIFICATES, INSTANCE_READS } from './sqladmin-certificates.ts';
 
 const PRIVATE_NETWORK = 'settings.ipConfiguration.privateNetwork';
@@ -68,6 +68,15 @@ function editionOf(instance: JsonObject): string {
     ? /^db-(perf-optimized|memory-optimized|c4a)-/.test(String(tier))
     : /^(POSTGRES_(1[6-9]|[2-9]\d)|MYSQL_(8_4|9))/.test(String(instance['databaseVersion']));
   return isPlus ? 'ENTERPRISE_PLUS' : 'ENTERPRISE';
+}
+
+/** A clone has its source's version, region and settings, and addresses of its own. */
+function clone(request: StoreRequest): Json {
+  const { databaseVersion, region, settings } = read(request);
+  const name = valueAt(request.body, 'cloneContext.destinationInstanceName');
+  if (!name) throw refusal('Invalid request: the name of the destination instance is missing.');
+  const body = { name, databaseVersion, region, settings };
+  return create({ ...request, name: request.name.replace(/\/[^/]+$/, ''), id: undefined, body });
 }
 
 const INSTANCES: Habits = {
@@ -123,7 +132,7 @@ const INSTANCES: Habits = {
     if (network !== undefined) startLag(world, LAG.held(network), world.knobs.connectionHoldSeconds);
     if (stored(firstBackup(request)) !== undefined) world.remove('resources', storeKey(firstBackup(request)));
   },
-  methods: INSTANCE_READS,
+  methods: { ...INSTANCE_READS, clone },
   setters: { restart: () => ({}) },
 };
 
