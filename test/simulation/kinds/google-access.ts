@@ -2,6 +2,8 @@ import { google, named, ORGANIZATION, PROJECT, PROJECT_ID, STAFF } from './googl
 import { DESCRIPTION, dial, type Kind, labels, type Names, text } from './kind.ts';
 
 const MEMBER = { name: 'MEMBER' };
+const ROLES = dial('roles', [MEMBER], [MEMBER, { name: 'MANAGER' }], [MEMBER, { name: 'OWNER' }]);
+const CUSTOMER = 'customers/C01234567';
 const ADMINS = ['group:admins@acme.example'];
 const WEB = `${PROJECT}/iap_web`;
 
@@ -46,10 +48,40 @@ export const ACCESS_KINDS: readonly Kind[] = [
   }),
   versionOf('hmac', 'secret'),
   google(
+    'group',
+    'cloudidentity.groups',
+    ({ name }) => ({
+      parent: CUSTOMER,
+      groupKey: { id: `${name}@acme.example` },
+      labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
+    }),
+    { holdsData: true, dials: [text('displayName'), DESCRIPTION] },
+  ),
+  google(
+    'joiner',
+    'cloudidentity.groups.memberships',
+    (names) => ({
+      parent: `{{ steps.${names.step('group')}.resource.name }}`,
+      preferredMemberKey: { id: `${names.name}@acme.example` },
+      roles: [MEMBER],
+    }),
+    { needs: ['group'], dials: [ROLES] },
+  ),
+  google(
+    'grouprole',
+    'cloudresourcemanager.projects.iam.ensure_binding',
+    (names) => ({
+      project_id: PROJECT_ID,
+      role: 'roles/logging.viewer',
+      member: `group:${names.of('group')}@acme.example`,
+    }),
+    { type: 'grant', loop: 'Google: IAM', needs: ['group'], namedAfter: 'group' },
+  ),
+  google(
     'member',
     'cloudidentity.groups.memberships',
     ({ name }) => ({ parent: STAFF, preferredMemberKey: { id: `${name}@acme.example` }, roles: [MEMBER] }),
-    { dials: [dial('roles', [MEMBER], [MEMBER, { name: 'MANAGER' }], [MEMBER, { name: 'OWNER' }])] },
+    { dials: [ROLES] },
   ),
   named(
     'boundary',

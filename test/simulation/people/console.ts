@@ -19,7 +19,7 @@ export interface Meddling {
 }
 
 const WITH_GRANTS =
-  /^(storage\.buckets|pubsub\.topics|secretmanager\.secrets|bigquery\.datasets|cloudresourcemanager\.projects|run\.services|iam\.serviceAccounts|lockbox\.secret|kms\.key|serverless\.container|postgresql\.cluster)$/;
+  /^(storage\.buckets|pubsub\.topics|secretmanager\.secrets|bigquery\.datasets|cloudidentity\.groups|cloudresourcemanager\.projects|run\.services|iam\.serviceAccounts|lockbox\.secret|kms\.key|serverless\.container|postgresql\.cluster)$/;
 
 function act(world: World, story: string, change: () => void): string {
   world.byHand(story, change);

@@ -1,9 +1,11 @@
 // The team edits its playbooks. Each edit returns its line of the story, or null if there was nothing to edit.
+
 import type { Dice } from '../dice.ts';
 import { isYandex, kindWithId } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { addressOf, FORBIDDEN, Playbook, POLICED, PREVIEW, type Resource, takesDeleteStep } from '../playbooks.ts';
 import { valueAt } from '../values.ts';
+import { isAccess } from '../world/things.ts';
 
 export interface Editing {
   readonly dice: Dice;
@@ -82,15 +84,14 @@ export function declare(
   if (kind.lateResult !== undefined && dice.chance(0.5)) resource.edits['input.labels.team'] = FORBIDDEN;
   if (kind.unseen !== undefined) resource.edits[kind.unseen[0]] = kind.unseen[1];
   if (dice.chance(kind.holdsData ? 0.5 : 0.2)) resource.edits['protect'] = dice.chance(kind.holdsData ? 0.2 : 0.6);
-  if (kind.type === 'grant' && !isYandex(kind) && number % 2 === 0)
-    resource.edits['input.authoritative'] = authorityOn(kind);
+  if (isAccess(kind) && !isYandex(kind) && number % 2 === 0) resource.edits['input.authoritative'] = authorityOn(kind);
   playbook.resources.push(resource);
   return resource;
 }
 
 /** The creator of any other resource gets a role, which a whole policy would remove only in the second plan. */
 function authorityOn({ needs }: Kind): string {
-  return needs.some((id) => id === 'bucket' || id === 'topic') ? 'policy' : 'roles';
+  return needs.some((id) => ['bucket', 'topic', 'group'].includes(id)) ? 'policy' : 'roles';
 }
 
 export function isTiedToNeeds({ namedAfter, isSole }: Kind): boolean {

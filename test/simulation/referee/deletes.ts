@@ -3,7 +3,7 @@ import type { PlannedStep } from '../../../types/library.d.ts';
 import { isYandex } from '../kinds/catalogue.ts';
 import type { Kind } from '../kinds/kind.ts';
 import { PREVIEW } from '../playbooks.ts';
-import { hasCreationTime, hasUid, isBucket, labelOf, type Thing } from '../world/things.ts';
+import { hasCreationTime, hasUid, isAccess, isBucket, labelOf, type Thing } from '../world/things.ts';
 import { isKey, judgeKeyDelete } from './keys.ts';
 import { type Command, declaredLabel, isByAuthority } from './seen.ts';
 import { breach, isDeclaredElsewhere, isUnseenEdit, stepFor, type Write } from './writes.ts';
@@ -68,7 +68,7 @@ function goesWithParent({ exchange: { before, after } }: Undoing, { parent }: Th
 
 /** The thing goes with its parent. */
 function judgeContents(write: Undoing, thing: Thing): void {
-  const isStrangers = thing.name.endsWith('hand') && thing.type !== 'grant';
+  const isStrangers = thing.name.endsWith('hand') && !isAccess(thing);
   if (isStrangers && cameDuringRequest(write, thing))
     write.ledger.tally.excuse('deletes', 'an edit just before the write');
   else if (isStrangers || write.ledger.biographyOf(thing).isCertainlyProtected)

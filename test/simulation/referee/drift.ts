@@ -2,7 +2,7 @@
 import type { DriftEntry, DriftReport } from '../../../types/library.d.ts';
 import { liveForm, livePath } from '../kinds/kind.ts';
 import { isSame, valueAt } from '../values.ts';
-import { labelOf, type Thing, type Things } from '../world/things.ts';
+import { isAccess, labelOf, type Thing, type Things } from '../world/things.ts';
 import type { Applied, Ledger } from './ledger.ts';
 import { isCreateOnly } from './reports.ts';
 import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from './seen.ts';
@@ -81,7 +81,7 @@ function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: 
 
 function judgeGrants(ledger: Ledger, { document, things, stack }: Command<DriftReport>): void {
   const isUnchecked = document?.not_checked?.some(({ reason }) => /grants|policies|unread$/.test(reason));
-  for (const grant of [...things.values()].filter(({ type, name }) => type === 'grant' && name.endsWith('hand'))) {
+  for (const grant of [...things.values()].filter((one) => isAccess(one) && one.name.endsWith('hand'))) {
     const holder = things.get(grant.parent ?? '');
     const applied = holder && ledger.applied.get(`${stack} ${labelOf(holder)}`);
     if (holder === undefined || applied?.biography !== ledger.biographyOf(holder) || isUnchecked) continue;

@@ -149,7 +149,8 @@ export class Ledger {
     const [, collection = '', name = ''] = /(\w+) (.*)/.exec(label) ?? [];
     // The URN of a stranger's grant has the name of its resource too.
     if (urn.startsWith('google:iam:binding:') && collection !== 'grant') return false;
-    return collection === 'tagBindings' ? urn.includes(collection) : urn.includes(name);
+    const lacksName = collection === 'tagBindings' || (collection === 'memberships' && !urn.includes('@'));
+    return lacksName ? urn.includes(collection) : urn.includes(name);
   }
 
   biographyOf({ key }: Thing): Biography {

@@ -101,6 +101,9 @@ export function changesBetween(before: Things, after: Things): Change[] {
 /** Whether the step removes a grant on behalf of a step that says "and nobody else", and that covers its role. */
 export function isByAuthority({ address, urn, step, desired }: PlannedStep, declared: readonly Declared[]): boolean {
   const input = (key: string) => valueAt(declared.find((one) => one.address === step)?.step, `input.${key}`);
+  // A step of a group covers all its members, whatever their roles.
+  if (valueAt(desired, 'preferredMemberKey') !== undefined)
+    return address === urn && input('authoritative') !== undefined;
   const covers =
     input('authoritative') === 'policy' || (input('authoritative') === 'roles' && input('role') === desired?.['role']);
   return address === urn && covers && valueAt(desired, 'member') !== undefined;

@@ -15,6 +15,7 @@ const NAMING_FIELDS = [
   'email',
   'serviceAccountEmail',
   'quotaId',
+  'groupKey.id',
   'preferredMemberKey.id',
 ];
 const PART_NAMES = ['name', 'key', 'title', 'groupByEmail'];

@@ -163,6 +163,11 @@ export class GoogleCloud implements Cloud {
         ?.edit('access', access);
       return;
     }
+    if (type === 'cloudidentity.groups') {
+      const body = { preferredMemberKey: { id: email } };
+      this.send({ method: 'POST', url: `https://cloudidentity.googleapis.com/v1/${fields['name']}/memberships`, body });
+      return;
+    }
     if (type === 'iam.serviceAccounts') {
       this.#addKeys(String(fields['email']));
       return;

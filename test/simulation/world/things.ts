@@ -93,6 +93,11 @@ export function labelOf({ type, name }: Pick<Thing, 'type' | 'name'>): string {
   return `${type} ${name}`;
 }
 
+/** A grant, or a group's member. */
+export function isAccess({ type }: { readonly type: string | null }): boolean {
+  return type === 'grant' || type === 'cloudidentity.memberships';
+}
+
 export function isBucket({ type }: Thing): boolean {
   return type === 'storage.buckets' || type === 'storage.bucket';
 }

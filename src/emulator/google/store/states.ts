@@ -100,7 +100,7 @@ const STATES: Readonly<Record<string, States>> = {
 };
 
 /** Their other collections have no field for a failure. */
-const STATELESS = /^(compute|sqladmin|cloudresourcemanager|iam)$/;
+const STATELESS = /^(cloudidentity|compute|sqladmin|cloudresourcemanager|iam)$/;
 
 export function statesOf(request: StoreRequest): States | undefined {
   return ownEntry(STATES, kindOf(request)) ?? (STATELESS.test(request.service) ? undefined : GENERIC);
