@@ -18,8 +18,9 @@ const NAMES = {
   appliedStep: 'AppliedStep',
   drifted: 'DriftEntry',
   orphan: 'Orphan',
+  access: 'Access',
 };
-const REPORTS = { drift: 'DriftReport', orphans: 'OrphansReport', output: 'OutputReport' };
+const REPORTS = { drift: 'DriftReport', orphans: 'OrphansReport', output: 'OutputReport', why: 'WhyReport' };
 /** The schemas also describe the documents of earlier releases, which lack these keys. */
 const ALWAYS_PRESENT = ['outputs'];
 /** Only verbs that the library lacks have these. */
@@ -47,6 +48,7 @@ export interface Infra {
   drift(options?: DriftOptions): Promise<DriftReport>;
   orphans(options?: OrphansOptions): Promise<OrphansReport>;
   output(options?: OutputOptions): Promise<OutputReport>;
+  why(options: WhyOptions): Promise<WhyReport>;
   /** Waits for the calls that still run, and refuses new ones. */
   close(): Promise<void>;
 }
@@ -80,6 +82,7 @@ interface CallOptions {
 const OWN_OPTIONS = {
   open: '  /** Paths start here. Default: the current folder. */\n  readonly cwd?: string | undefined;\n',
   output: '  /** Read only this output. */\n  readonly name?: string | undefined;\n',
+  why: '  /** A step, a URN, or a member such as `user:ann@acme.example`. */\n  readonly subject: string;\n',
 };
 
 export async function libraryTypes(code) {

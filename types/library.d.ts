@@ -20,6 +20,7 @@ export interface Infra {
   drift(options?: DriftOptions): Promise<DriftReport>;
   orphans(options?: OrphansOptions): Promise<OrphansReport>;
   output(options?: OutputOptions): Promise<OutputReport>;
+  why(options: WhyOptions): Promise<WhyReport>;
   /** Waits for the calls that still run, and refuses new ones. */
   close(): Promise<void>;
 }
@@ -572,6 +573,43 @@ export interface OutputOptions extends CallOptions {
   readonly allowPath?: string | readonly string[] | undefined;
 }
 
+export interface WhyOptions extends CallOptions {
+  /** A step, a URN, or a member such as `user:ann@acme.example`. */
+  readonly subject: string;
+  /** `--stack <stack>`: only this stack's rows, or the roles that it gives */
+  readonly stack?: string | undefined;
+  /** `--grants`: for a member: also the live grants and memberships that no stack owns */
+  readonly grants?: boolean | undefined;
+  /** `--set <path=value>`: set a workload value, such as projects[0].id=p1 (repeatable) */
+  readonly set?: string | readonly string[] | undefined;
+  /** `--workload <file>`: a YAML file that is merged into workload (repeatable; later files win) */
+  readonly workload?: string | readonly string[] | undefined;
+  /** `--eventlog <url>`: the event log (env INFRA_EVENTLOG; default .infra/eventlog.jsonl) */
+  readonly eventlog?: string | undefined;
+  /** `--read-eventlog <url>`: also read ownership from this log (repeatable) */
+  readonly readEventlog?: string | readonly string[] | undefined;
+  /** `--skip-invalid`: skip broken lines of the event log instead of failing */
+  readonly skipInvalid?: boolean | undefined;
+  /** `--allow-endpoint <origin>`: allow a playbook's endpoint at this origin (repeatable; env INFRA_ALLOW_ENDPOINT) */
+  readonly allowEndpoint?: string | readonly string[] | undefined;
+  /** `--impersonate <account>`: act as this Google service account; delegates go before it, comma-separated (env GOOGLE_IMPERSONATE_SERVICE_ACCOUNT) */
+  readonly impersonate?: string | undefined;
+  /** `--yc <path>`: the executable yc (env INFRA_YC; default: the first one in PATH) */
+  readonly yc?: string | undefined;
+  /** `--timeout <duration>`: the time limit of the whole run, such as 30s, 5m or 1h */
+  readonly timeout?: string | undefined;
+  /** `--credential <name>`: a credential from your config.yaml (default: the stack's, or the playbook's) */
+  readonly credential?: string | undefined;
+  /** `--endpoint <url>`: the base URL of the cloud's APIs; implies --allow-endpoint */
+  readonly endpoint?: string | undefined;
+  /** `--emulator`: use the embedded emulator and its own log */
+  readonly emulator?: boolean | undefined;
+  /** `--parallelism <n>`: requests at once, in all (default: 10 writes for each Google project and API, 10 for Yandex, 50 in all) */
+  readonly parallelism?: number | undefined;
+  /** `--config <file>`: use this infra.yaml instead of the nearest one */
+  readonly config?: string | undefined;
+}
+
 export interface Diagnostic {
   code: string;
   severity: 'error' | 'warning' | 'note';
@@ -1064,6 +1102,18 @@ export interface Orphan {
   }> | null;
 }
 
+export interface Access {
+  role: string;
+  resource: string;
+  condition: unknown;
+  group?: string | null;
+  through: Array<string>;
+  stack: string | null;
+  playbook: string | null;
+  step: string | null;
+  urn: string | null;
+}
+
 export interface DriftReport {
   format_version: '1.0';
   command: 'drift';
@@ -1188,6 +1238,20 @@ export interface OutputReport {
   command: 'output';
   diagnostics: Array<Diagnostic>;
   outputs: Record<string, unknown>;
+}
+
+export interface WhyReport {
+  format_version: '1.0';
+  command: 'why';
+  diagnostics: Array<Diagnostic>;
+  urn: string;
+  history: Array<unknown>;
+  member?: string;
+  target?: string;
+  roles?: Array<Access>;
+  memberships?: Array<Access>;
+  searched?: Array<string> | null;
+  unsearched_groups?: Array<string>;
 }
 
 export interface Difference {
@@ -1340,6 +1404,11 @@ export type InfraEvent = {
       tool: 'console' | 'gcloud' | 'Terraform' | 'Google' | 'infra' | null;
     }> | null;
   };
+} | {
+  type: 'access_result';
+  '@timestamp': string;
+  '@level': 'info' | 'warn' | 'error';
+  access: Access;
 } | {
   type: 'violation';
   '@timestamp': string;

@@ -33,7 +33,7 @@ const VERB_GROUPS: Readonly<Record<string, readonly Verb[]>> = {
     ['orphans', 'list owned resources that no playbook declares', () => import('./commands/orphans.ts')],
     ['adopt', 'take ownership of live resources as they are', () => import('./commands/adopt.ts')],
     ['forget', 'stop owning a resource, without touching it', () => import('./commands/forget.ts')],
-    ['why', 'show the history of a resource', () => import('./commands/why.ts')],
+    ['why', "show a resource's history, or a member's roles", () => import('./commands/why.ts')],
     ['log', 'show, verify or copy the event log, or list owned resources', () => import('./commands/log.ts')],
   ],
   'Write playbooks': [

@@ -371,6 +371,13 @@ export const METHOD_FLAGS = {
     'yc',
     'allowPaths',
   ],
+  why: [
+    reworded('stack', "only this stack's rows, or the roles that it gives"),
+    reworded('grants', 'for a member: also the live grants and memberships that no stack owns'),
+    ...INPUT_FLAGS,
+    ...CONNECTION_FLAGS,
+    'config',
+  ],
 } as const satisfies Record<string, FlagList>;
 
 export function longName({ syntax }: Flag): string {

@@ -57,6 +57,7 @@ export const IDLE_FLAGS: readonly Idle[] = [
   [['recover'], ['policies', 'rulesFrom'], missing('rollbackInterrupted', '--rollback')],
   [['drift'], ['sets', 'workloads', 'allowPaths', 'guardOrg'], NO_PLAYBOOK_OR_STACK],
   [['drift', 'orphans'], ['leaveOut'], missing('grants', '--grants')],
+  [['why'], ['credential', 'allowEndpoints', 'yc', 'parallelism'], missing('grants', '--grants')],
   [['orphans'], ['from'], missing('unmanaged', '--unmanaged')],
   [['import'], ['eventlog', 'readEventlogs', 'skipInvalid'], missing('unmanaged', '--unmanaged')],
   [['orphans'], ['includeFound'], missing('planDestroy', '--plan-destroy')],

@@ -10,7 +10,7 @@ import { adoptDocument } from '../views/json/adopt.ts';
 import { failureDocument, withDiagnostics } from '../views/json/diagnostic.ts';
 import { failureEvents } from '../views/json/events.ts';
 import { planOrApplyDocument } from '../views/json/plan.ts';
-import { driftDocument, orphansDocument, outputDocument } from '../views/json/reports.ts';
+import { driftDocument, orphansDocument, outputDocument, whyDocument } from '../views/json/reports.ts';
 import { FailureAfterResult, MethodFailure } from './caller.ts';
 import { EXIT, exitOfDiagnostics } from './exit-codes.ts';
 import { flagsFrom, METHOD_FLAGS } from './flags.ts';
@@ -38,7 +38,11 @@ const DOCUMENTS: { readonly [Name in MethodName]: (result: ProgramResult<Name>) 
   drift: ({ report }) => driftDocument(report),
   orphans: ({ report }) => orphansDocument(report),
   output: ({ report }) => outputDocument(report),
+  why: ({ report }) => whyDocument(report),
 };
+
+/** The options that are operands on the command line. */
+const OWN_OPTIONS: Partial<Record<MethodName, readonly string[]>> = { output: ['name'], why: ['subject'] };
 
 interface Instance {
   readonly host: System;
@@ -125,7 +129,7 @@ function expectedFailure(error: unknown): MethodFailure {
 /** Checks a program's options, and adds those of `openInfra`. The warnings are about options without effect. */
 function checkOptions<Name extends MethodName>({ defaults }: Instance, name: Name, written: Options) {
   const operands = operandsOf(name, written);
-  const own = ['playbooks', 'signal', 'onEvent', ...(name === 'output' ? ['name'] : [])];
+  const own = ['playbooks', 'signal', 'onEvent', ...(OWN_OPTIONS[name] ?? [])];
   const values = readOptions({ name, flags: METHOD_FLAGS[name], own }, written);
   const isStoredPlan = name === 'apply' && operands.playbooks.length === 0 && values.stack === undefined;
   const hasStacks = values.all === true || values.stacks !== undefined;
@@ -156,8 +160,10 @@ function controlsOf({ signal, onEvent }: Options) {
   return { signal, onEvent: onEvent && ((event: object): unknown => onEvent(event)) };
 }
 
-function operandsOf(command: MethodName, { playbooks, name }: Options) {
+function operandsOf(command: MethodName, { playbooks, name, subject }: Options) {
   const given = givenPlaybooks(playbooks);
+  if (command === 'why' && typeof subject !== 'string') throw failure('USAGE', 'The option subject must be a string.');
+  if (command === 'why') return { ...given, subject };
   if (command !== 'output') return given;
   if (given.playbooks.length > 1) throw failure('USAGE', 'The option playbooks of output must have one playbook.');
   if (name !== undefined && typeof name !== 'string') throw failure('USAGE', 'The option name must be a string.');

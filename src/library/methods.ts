@@ -19,6 +19,7 @@ const METHODS = {
   drift: async () => (await import('./methods/drift.ts')).drift,
   orphans: async () => (await import('./methods/orphans.ts')).orphans,
   output: async () => (await import('./methods/output.ts')).output,
+  why: async () => (await import('./methods/why.ts')).why,
 
   // Only the command line calls these.
   console: async () => (await import('./methods/console.ts')).openConsole,
@@ -34,7 +35,6 @@ const METHODS = {
   'log verify': async () => (await import('./methods/log/verify.ts')).logVerify,
   recover: async () => (await import('./methods/recover.ts')).recover,
   unlock: async () => (await import('./methods/unlock.ts')).unlock,
-  why: async () => (await import('./methods/why.ts')).why,
 } satisfies Record<VerbName, () => Promise<(call: Call, own: never) => Promise<object>>>;
 
 export type MethodName = keyof typeof METHODS;

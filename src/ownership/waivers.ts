@@ -7,7 +7,7 @@ export type Way = 'destroy' | 'prune' | 'clean-up' | 'delete step' | 'replacemen
 export type Rule =
   /** A resource stays unless the stack has created or adopted it, and no other stack claims it. */
   | 'claim'
-  /** Projects, folders and data stores are protected unless they have `protect: false`. */
+  /** Projects, folders, groups and data stores are protected unless they have `protect: false`. */
   | 'defaultProtection'
   /** A protected container, and a data store that is kept, keep their contents. */
   | 'containerProtection'

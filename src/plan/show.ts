@@ -89,10 +89,15 @@ export function dangerContextOf(run: PlannedStep): DangerContext {
   };
 }
 
-function groupOf({ item: { catalogue, spec }, desired, dependencies, ownership }: PlannedStep): string | undefined {
+function groupOf({
+  item: { catalogue, spec, declaration },
+  desired,
+  dependencies,
+  ownership,
+}: PlannedStep): string | undefined {
   const group = catalogue.membershipOf?.(spec.resourceType, desired)?.group;
   if (group === undefined) return undefined;
-  const [reference] = referencesIn(group);
+  const [reference] = referencesIn(catalogue.membershipOf?.(spec.resourceType, declaration.desired)?.group ?? null);
   const steps = dependencies.filter(({ address, liveId }) => liveId === group || address === reference?.address);
   const names = [
     ...steps.map((one) => catalogue.groupAsMember?.(one.item.spec.resourceType, one.desired)),

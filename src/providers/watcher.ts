@@ -42,6 +42,8 @@ export interface GrantsQuery {
   readonly all: OwnershipModel;
   /** Patterns of members whose grants are left out. Null: the cloud's own agents. */
   readonly leaveOut: readonly string[] | null;
+  /** The grants that the cloud itself manages are findings too. */
+  readonly includesKept?: boolean;
   /** Milliseconds since the epoch, for grants that expire. Default: the system's time. */
   readonly now?: number;
 }

@@ -1,32 +1,32 @@
-import { EXIT, type ExitCode } from '../../library/exit-codes.ts';
-import { LOG_FLAGS, reworded } from '../../library/flags.ts';
+import { EXIT, type ExitCode, exitOfDiagnostics } from '../../library/exit-codes.ts';
+import { METHOD_FLAGS } from '../../library/flags.ts';
 import type { ResultOf } from '../../library/methods.ts';
 import { whyDocument } from '../../views/json/reports.ts';
 import { whyView } from '../../views/model/verbs/why.ts';
+import { accessView } from '../../views/model/verbs/why-member.ts';
 import type { CommandSpec } from '../command.ts';
 import { OUTPUT_FLAGS } from '../formats.ts';
 import { calling, type MethodRun } from '../run-method.ts';
 
 export const command: CommandSpec = {
-  operands: [['<resource>', "a step's name or address, or the resource's URN, current or former"]],
-  flags: [
-    reworded('stack', "only this stack's rows"),
-    reworded('emulator', "in the emulator's log"),
-    ...LOG_FLAGS,
-    'impersonate',
-    'config',
-    'timeoutMs',
-    ...OUTPUT_FLAGS,
-    'out',
+  operands: [
+    [
+      '<subject>',
+      "a step's name or address, a resource's current or former URN, or a member such as user:ann@acme.example",
+    ],
+    ['[playbook...]', 'for a member with --grants: lends its auth (default: those of infra.yaml)'],
   ],
-  examples: ['infra why db/instance --stack prod', 'infra why google:cloudresourcemanager:project:acme-dns-prod'],
-  run: calling('why', ({ operands: [subject = ''] }) => ({ subject }), show),
+  flags: [...METHOD_FLAGS.why, ...OUTPUT_FLAGS, 'out'],
+  examples: [
+    'infra why db/instance --stack prod',
+    'infra why google:cloudresourcemanager:project:acme-dns-prod',
+    'infra why user:ann@acme.example --grants',
+  ],
+  run: calling('why', ({ operands: [subject = '', ...playbooks] }) => ({ subject, playbooks }), show),
 };
 
-async function show(report: ResultOf<'why'>, { output }: MethodRun): Promise<ExitCode> {
-  await output.result(report, {
-    view: () => whyView(report),
-    json: () => whyDocument(report.subject, report.entries, report.diagnostics),
-  });
-  return EXIT.done;
+async function show({ report }: ResultOf<'why'>, { output }: MethodRun): Promise<ExitCode> {
+  const view = () => ('member' in report ? accessView(report) : whyView(report));
+  await output.result(report, { view, json: () => whyDocument(report) });
+  return 'member' in report ? exitOfDiagnostics(report.diagnostics) : EXIT.done;
 }

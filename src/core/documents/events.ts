@@ -4,6 +4,7 @@ import type { Violation } from '../policies/findings.ts';
 import type { Words } from '../steps/resource.ts';
 import type { DeferredStack } from '../steps/step.ts';
 import type { JsonObject } from '../values/value.ts';
+import type { Access } from './access.ts';
 import type { Gap } from './gaps.ts';
 import type { LeftOut, ProviderResource } from './inventory.ts';
 import type { AppliedStep, Outcome, OutputChange, PlanStep, PlanSummary, UndeclaredEntry } from './plan.ts';
@@ -64,6 +65,7 @@ export type StreamEvent =
   | { readonly type: 'orphan_result'; readonly orphan: OrphanEntry }
   | { readonly type: 'violation'; readonly violation: Violation }
   | { readonly type: 'grant_result'; readonly grant: UncoveredGrant }
+  | { readonly type: 'access_result'; readonly access: Access }
   | { readonly type: 'unmanaged_result'; readonly resource: UnmanagedEntry }
   | { readonly type: 'owned_result'; readonly resource: OwnedEntry }
   | { readonly type: 'inventory_result'; readonly resource: ProviderResource }

@@ -1,9 +1,12 @@
 import { infra } from '../../core/advice.ts';
+import { failure } from '../../core/diagnostics.ts';
+import type { AccessReport } from '../../core/documents/access.ts';
 import type { ProviderFact } from '../../core/log/facts.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import { innerAddresses, isWithin, withoutKeys } from '../../core/steps/address.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
+import { isMember } from '../../verbs/why.ts';
 import type { WhyReport } from '../../views/model/verbs/why.ts';
 import { completeCommands } from '../hints/next-command.ts';
 import type { StepUrn } from '../playbooks/declared-urns.ts';
@@ -14,7 +17,19 @@ import { targetOf } from '../workspace/authority.ts';
 import { openWorkspace, type Workspace } from '../workspace/workspace.ts';
 import { historyEntries } from './log/show.ts';
 
-export async function why(call: Call, { subject }: { readonly subject: string }): Promise<WhyReport> {
+export async function why(
+  call: Call,
+  { subject }: { readonly subject: string },
+): Promise<{ readonly report: WhyReport | AccessReport }> {
+  if (isMember(subject)) return { report: await (await import('./why/member.ts')).whyMember(call, subject) };
+  if (call.flags.grants || call.playbooks.length > 0) {
+    const detail = `${call.flags.grants ? '--grants' : 'A playbook'} goes with a member, and ${JSON.stringify(subject)} is none.`;
+    throw failure('USAGE', detail, 'write the member with its type, as in user:ann@acme.example');
+  }
+  return { report: await whyResource(call, subject) };
+}
+
+async function whyResource(call: Call, subject: string): Promise<WhyReport> {
   const isUrn = /^[a-z]+:/.test(subject);
   const workspace = await openWorkspace(call);
   const { stack } = call.flags;

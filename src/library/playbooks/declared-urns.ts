@@ -4,7 +4,7 @@ import { UNSCOPED } from '../../core/log/facts.ts';
 import { stackName } from '../../core/log/fold.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
-import { prepare } from '../../plan/prepare/prepare.ts';
+import { prepare, withKeysOf } from '../../plan/prepare/prepare.ts';
 import { readPlaybookFiles } from '../../playbook/files/playbook-files.ts';
 import type { Call } from '../run/call.ts';
 import { type Configuration, configuredPaths, selectStack } from '../workspace/configuration.ts';
@@ -33,9 +33,10 @@ export async function declaredUrns(
     const source = { files, sets: [], workloads: await readWorkloads(call, config) };
     const tokenOf = await knownTokens(call, config.credentials);
     const { playbook } = await loadPlaybook(call, { config, source, options, isBystander: true }, tokenOf);
-    const { declared } = prepare({ catalogues }, playbook, options, 'plan');
-    const own = [...declared.values()].filter((item) => item.spec.kind !== 'read' && stackName(item.stack) === stack);
+    const prepared = prepare({ catalogues }, playbook, options, 'plan');
     return owners.flatMap((ownership) => {
+      const { declared } = withKeysOf(ownership, prepared);
+      const own = [...declared.values()].filter((item) => item.spec.kind !== 'read' && stackName(item.stack) === stack);
       const resources = new StepResources(ownership, declared);
       return own.flatMap((item) => {
         const urn = resources.ownedOf(item)?.urn;

@@ -102,10 +102,11 @@ function joiningByGroup(own: readonly StepRun[]) {
 
 /** A member leaves after the new ones have joined, because the caller may have its access through that member. */
 function afterJoining(item: PreparedStep, removal: Removal, joining: ReturnType<typeof joiningByGroup>): PreparedStep {
-  const { urn, aliases, desired } = removal;
+  const { urn, aliases, desired, by, held } = removal;
+  const group = held === null && by.ownership.hasTrait(by.item.spec, 'isGroup') ? [by.address] : [];
   const added = (joining.get(textAt(desired, 'resource')) ?? []).map(({ address }) => address);
   const declaration = { ...item.declaration, sameAs: [urn, ...aliases], isByAuthority: true };
-  return { ...item, declaration, dependsOn: [...new Set([...item.dependsOn, ...added])].sort() };
+  return { ...item, declaration, dependsOn: [...new Set([...item.dependsOn, ...group, ...added])].sort() };
 }
 
 type LoggedGrants = ReadonlyMap<string, readonly Pick<LiveGrant, 'urn' | 'desired' | 'membership'>[]>;

@@ -41,6 +41,7 @@ export async function findUncoveredGrants(yc: Yc, { mine, all, leaveOut }: Grant
       results.flatMap(({ grants }) => grants),
       ({ member }) => (isLeftOut(member) ? LEFT_OUT_MEMBERS : null),
     ),
+    searched: results.flatMap(({ searched = [] }) => searched),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
     unsearched: mine.filter(isUnsearched).length,
   };
@@ -86,5 +87,5 @@ async function liveGrants(policy: Policy, reads: Reads, covered: ReadonlySet<str
       const settings = { folder_id: reads.yc.settings.folderId };
       return { resource, role, member, condition: null, urn, stack, holder, settings, isPublic: isEverybody(member) };
     });
-  return { grants, diagnostics: [] };
+  return { grants, searched: [{ name: resource }], diagnostics: [] };
 }

@@ -124,6 +124,7 @@ export async function findGrants(request: CloudRequest, stack: string, query: Gr
   return {
     grants: withoutRepeats(found.flatMap(({ grants }) => grants)),
     exemptions: found.flatMap(({ exemptions = [] }) => exemptions),
+    searched: found.flatMap(({ searched = [] }) => searched),
     leftOut: found.flatMap(({ leftOut = [] }) => leftOut),
     diagnostics: [...refusals, ...found.flatMap(({ diagnostics }) => diagnostics)],
     unsearched: found.reduce((sum, { unsearched = 0 }) => sum + unsearched, ofUnknownKinds),

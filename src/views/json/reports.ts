@@ -1,5 +1,6 @@
 import { hintText } from '../../core/advice.ts';
 import type { Diagnostic } from '../../core/diagnostics.ts';
+import type { AccessReport } from '../../core/documents/access.ts';
 import type { Inventory, LeftOut, ProviderResource } from '../../core/documents/inventory.ts';
 import {
   type DoctorReport,
@@ -141,8 +142,19 @@ export function copiedDocument({ from, to, rows, copied, head, diagnostics }: Co
   return envelope('log copy', { from, to, rows, copied, head }, diagnostics);
 }
 
-export function whyDocument(urn: string, entries: readonly HistoryEntry[], diagnostics: readonly Diagnostic[]): object {
-  return envelope('why', { urn, history: entries.map(({ json }) => json) }, diagnostics);
+/** Releases took a member for a URN without a history, so its document has those two keys as well. */
+export function whyDocument(
+  report: AccessReport | { subject: string; entries: readonly HistoryEntry[]; diagnostics: readonly Diagnostic[] },
+): object {
+  if ('subject' in report)
+    return envelope(
+      'why',
+      { urn: report.subject, history: report.entries.map(({ json }) => json) },
+      report.diagnostics,
+    );
+  const { member, target, roles, memberships, searched, unsearchedGroups: unsearched_groups, diagnostics } = report;
+  const body = { urn: member, history: [], member, target, roles, memberships, searched, unsearched_groups };
+  return envelope('why', { ...body, ...gapKeys(report) }, diagnostics);
 }
 
 /** `provider_fact` is null in a preview. */

@@ -26,7 +26,7 @@ import {
   planSummary,
   undeclared,
 } from './plans.ts';
-import { discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
+import { access, discovered, drifted, grant, orphan, owned, unmanaged, violation } from './reports.ts';
 
 const STREAM: Record<StreamEvent['type'], Shape> = {
   version: { infra: text, format_version: z.literal(FORMAT_VERSION) },
@@ -50,6 +50,7 @@ const STREAM: Record<StreamEvent['type'], Shape> = {
   drift_result: { resource: drifted },
   orphan_result: { orphan },
   grant_result: { grant },
+  access_result: { access },
   violation: { violation },
   unmanaged_result: { resource: unmanaged },
   owned_result: { resource: owned },

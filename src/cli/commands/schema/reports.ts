@@ -38,6 +38,17 @@ export const grant = named('grant', {
   group: z.optional(maybeText),
   ...AUTHORED,
 });
+export const access = named('access', {
+  role: text,
+  resource: text,
+  condition: json,
+  group: z.optional(maybeText),
+  through: texts,
+  stack: maybeText,
+  playbook: maybeText,
+  step: maybeText,
+  urn: maybeText,
+});
 export const unmanaged = named('unmanaged', { urn: maybeText, name: text, kind: maybeText, ...AUTHORED });
 export const owned = named('owned', { ...ORPHAN_KEYS, provider: text, resource_id: maybeText });
 export const drifted = named('drifted', {
@@ -166,7 +177,16 @@ const REPORTS: Record<string, Shape> = {
   'log show': { rows: z.array(json) },
   'log verify': { ok: z.boolean(), rows: count, first_bad: z.nullable(object), head: maybeText },
   'log owned': { target: text, stack: maybeText, at: maybeText, owned: z.array(owned), tombstoned: count },
-  why: { urn: text, history: z.array(json) },
+  why: {
+    urn: text,
+    history: z.array(json),
+    member: z.optional(text),
+    target: z.optional(text),
+    roles: z.optional(z.array(access)),
+    memberships: z.optional(z.array(access)),
+    searched: z.optional(z.nullable(texts)),
+    unsearched_groups: z.optional(texts),
+  },
   doctor: { checks: listOf({ name: text, status: z.enum(['ok', 'warn', 'fail', 'skipped']), detail: text }) },
 };
 const reports = Object.entries(REPORTS).map(([command, shape]) =>

@@ -34,13 +34,15 @@ export async function surveyMembers(target: Target, query: PolicyQuery, reads: R
   const grantsCreator = group !== false && group.options['initialGroupConfig'] === 'WITH_INITIAL_OWNER';
   if (group === false || group.urn === null) return { kind: 'absent', grantsCreator };
   const found = await lookUp(group, reads, group.name, isOfGroup ? resourceId : null);
-  if (found.kind === 'failed') return { kind: 'unreadable', why: about(declaration, found.why) };
+  const awaitsApi = found.kind === 'failed' && found.why.code === 'API_DISABLED' && target.pending.size > 0;
+  if (found.kind === 'failed' && !awaitsApi) return { kind: 'unreadable', why: about(declaration, found.why) };
   if (found.kind !== 'found') return { kind: 'absent', grantsCreator };
-  const members = await liveMembers(found.live.name, query, reads);
-  if (members.kind === 'failed') return { kind: 'unreadable', why: about(declaration, members.why) };
-  const urns = new Set(members.value.flatMap(({ urn, aliases }) => [urn, ...aliases]));
+  const read = await liveMembers(found.live.name, query, reads);
+  if (read.kind === 'failed') return { kind: 'unreadable', why: about(declaration, read.why) };
+  const { members } = read.value;
+  const urns = new Set(members.flatMap(({ urn, aliases }) => [urn, ...aliases]));
   const has = (fields: JsonObject) => urns.has(urnOf(fields));
-  return { kind: 'read', group: found.live.name, grants: members.value, settings: [], has };
+  return { kind: 'read', group: found.live.name, grants: members, settings: [], has };
 }
 
 function urnOf(fields: JsonObject): string {
@@ -48,12 +50,12 @@ function urnOf(fields: JsonObject): string {
   return uniqueUrn ?? urn ?? '';
 }
 
-/** The direct members of the group with this name, such as `groups/01abc`. */
+/** The direct members of the group with this name, such as `groups/01abc`. `group` is that group as a member. */
 export async function liveMembers(
   name: string,
   query: Pick<PolicyQuery, 'memberships'>,
   reads: Reads,
-): Promise<Answer<readonly LiveGrant[]>> {
+): Promise<Answer<{ readonly group: string | null; readonly members: readonly LiveGrant[] }>> {
   // Only the full view says whether a member is a person, an account or a group.
   const list = resourceOfKind(MEMBERSHIP, { parent: name, '@options': { view: 'FULL' } });
   const [found, listed] = await Promise.all([
@@ -61,7 +63,7 @@ export async function liveMembers(
     listResources(list, reads),
   ]);
   if (found.kind === 'failed') return found;
-  if (found.kind !== 'found') return { kind: 'ok', value: [] };
+  if (found.kind !== 'found') return { kind: 'ok', value: { group: null, members: [] } };
   if (listed.kind === 'failed') return listed;
   const logged = loggedUrns(query.memberships.filter(({ urn }) => urn.includes(`:${name}/`)));
   const [group, kept] = [groupAsMember(found.live.body), 'dynamicGroupMetadata' in found.live.body ? DYNAMIC : null];
@@ -74,7 +76,7 @@ export async function liveMembers(
     const membership = { resourceType: MEMBERSHIP, fields, group };
     return { urn, aliases, desired, membership, kept, isPublic: false, isFinding: false, isLikeAgent: false };
   });
-  return { kind: 'ok', value: members };
+  return { kind: 'ok', value: { group, members } };
 }
 
 /** Returns a function from a membership's URN by member or by name to the URNs that the log has for it. */

@@ -65,6 +65,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     [grant.urn, ...grant.aliases].some((urn) => request.all.owned.has(urn));
   const isNamed = memberMatcher(request.leaveOut ?? []);
   const whyLeftOut = ({ kept, isFinding, desired }: LiveGrant) => {
+    if (request.includesKept) return null;
     // `--leave-out` takes the place of the list of agents.
     if (kept !== null && !isFinding && (kept !== KEPT.agents || request.leaveOut === null)) return kept;
     return isNamed(textAt(desired, 'member')) ? LEFT_OUT_MEMBERS : null;
@@ -82,6 +83,7 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
     exemptions: ofPolicies.flatMap(({ policy: { resource, stack }, live = {} }) =>
       exemptionsIn(resource, live).map((one) => ({ ...one, stack })),
     ),
+    searched: results.flatMap(({ searched }) => searched ?? []),
     diagnostics: results.flatMap(({ diagnostics }) => diagnostics),
   };
 }
@@ -93,6 +95,12 @@ interface Policy {
   readonly holder: Owned | undefined;
   /** The stack manages access there. */
   readonly isRequired: boolean;
+}
+
+interface PolicyRead extends Pick<FoundGrants, 'searched' | 'diagnostics'> {
+  readonly policy: Policy;
+  readonly grants: readonly LiveGrant[];
+  readonly live?: JsonObject;
 }
 
 /** The resource whose policy concerns the owner of this one; '' if there is none. */
@@ -122,19 +130,21 @@ function groupsOf(mine: readonly Owned[]): readonly Policy[] {
   return [...groups.values()].sort((a, b) => compareText(a.resource, b.resource));
 }
 
-async function membersOf(group: Policy, query: PolicyQuery, reads: Reads) {
-  const read = await liveMembers(group.resource, query, reads);
-  if (read.kind === 'ok') return { policy: group, grants: read.value, diagnostics: [] };
-  return { policy: group, grants: [], diagnostics: uncheckedGrants(group.resource, read.why, true).diagnostics };
+async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {
+  const { resource: name } = policy;
+  const read = await liveMembers(name, query, reads);
+  if (read.kind === 'failed')
+    return { policy, grants: [], diagnostics: uncheckedGrants(name, read.why, true).diagnostics };
+  return { policy, grants: read.value.members, searched: [{ name, group: read.value.group }], diagnostics: [] };
 }
 
-async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads) {
+async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {
   const { resource, isRequired } = policy;
   const answer = await readPolicy(resource, reads);
   // `drift` reports a resource that is gone.
   if (answer.kind === 'failed' && answer.status === 404 && !isRequired) return { policy, grants: [], diagnostics: [] };
   const read =
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
-  if (read.kind !== 'failed') return { policy, live: valueOr(answer, {}), grants: read.found, diagnostics: [] };
+  if (read.kind !== 'failed') return { policy, live: valueOr(answer, {}), grants: read.found, searched: [{ name: resource }], diagnostics: [] };
   return { policy, grants: [], diagnostics: uncheckedGrants(resource, read.why, isRequired).diagnostics };
 }

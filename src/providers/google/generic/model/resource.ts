@@ -145,9 +145,7 @@ export class Resource {
 
   /** The fields that find the resource in a list. */
   get searchKey(): readonly string[] {
-    const { foundBy } = this.rules.naming;
-    const [first = ''] = this.#uniqueFields;
-    return foundBy === undefined && this.name === '' && first in this.fields ? this.#uniqueFields : this.key;
+    return this.rules.naming.foundBy === undefined && this.uniqueUrn !== null ? this.#uniqueFields : this.key;
   }
 
   get #uniqueFields(): readonly string[] {

@@ -22,6 +22,9 @@ export function groupNames(address: string): readonly string[] {
   return address === '' ? [] : [`groups/${address}`, `groups/${address.toLowerCase()}`];
 }
 
+/** Roles in Google Workspace or in the group decide who may change it. */
+export const NO_PERMISSIONS = { create: [], update: [], delete: [], read: [] };
+
 export const refinement = refine(GROUP, {
   example: {
     parent: 'customers/C01234567',
@@ -29,13 +32,14 @@ export const refinement = refine(GROUP, {
     displayName: 'Administrators',
     labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
   },
+  permissions: NO_PERMISSIONS,
   words: { nameKeys: ['groupKey.id', 'displayName', 'name'] },
   naming: { uniqueBy: ['groupKey.id', 'groupKey.namespace'] },
   input: { extraKeys: [AUTHORITATIVE] },
   changes: { knownInDepth: true, fixed: ['groupKey'] },
   compare: { same: { 'groupKey.id': ignoreCase } },
   // Google binds a grant to the group's id, so a new group with the same address has no access.
-  deletion: { isIrreplaceable: true, alsoDeletes: 'its memberships, and ends every grant to it' },
+  deletion: { isIrreplaceable: true, alsoDeletes: 'its memberships, and the access of every grant to it' },
   import: { listedIn: ['customers/*'], listOptions: { view: 'FULL' } },
   order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },
   dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },

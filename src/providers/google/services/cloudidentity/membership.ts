@@ -14,7 +14,7 @@ import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import { type CallsFor, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
 import { takingAuthority } from './authority.ts';
-import { groupNames } from './group.ts';
+import { groupNames, NO_PERMISSIONS } from './group.ts';
 
 export const MEMBERSHIP = 'cloudidentity.groups.memberships';
 
@@ -79,6 +79,7 @@ const STAYS_LONGER = wideningOfWhole((had, has) => {
 
 export const refinement = refine(MEMBERSHIP, {
   example: { parent: 'groups/01abc', preferredMemberKey: { id: 'ann@acme.example' }, roles: [{ name: 'MEMBER' }] },
+  permissions: NO_PERMISSIONS,
   words: {
     nameKeys: ['preferredMemberKey.id', 'name'],
     placeKeys: [{ key: 'parent', words: 'in', isAlwaysTold: true }],

@@ -1,0 +1,127 @@
+// `infra why MEMBER`: the roles of a member, directly and through groups.
+import type { Access, AccessReport } from '../core/documents/access.ts';
+import { gapsOf } from '../core/documents/gaps.ts';
+import type { FoundGrants, UncoveredGrant } from '../core/documents/reports.ts';
+import { compareText, groupBy } from '../core/graph.ts';
+import { claimsOn, type Owned, type OwnershipModel } from '../core/log/fold.ts';
+import type { Catalogues } from '../core/steps/catalogue.ts';
+import { objectOf } from '../core/values/value.ts';
+
+interface AccessRequest extends Pick<AccessReport, 'member' | 'target' | 'stack'> {
+  readonly catalogues: Catalogues;
+  readonly model: OwnershipModel;
+  /** The live grants and members that no stack owns. Null without `--grants`. */
+  readonly live: readonly FoundGrants[] | null;
+  /** The address that the claim's step has now. */
+  stepOf(claim: Owned): string | null;
+}
+
+/** An access, with the member as its grant or membership spells it. */
+type Held = Omit<Access, 'through'> & { readonly holder: string };
+
+const NOBODYS = { stack: null, playbook: null, step: null, urn: null };
+
+/** Whether the word means a member, and not a URN or a step. */
+export function isMember(word: string): boolean {
+  if (/^(google|yandex):/.test(word)) return false;
+  return /^(all(Authenticated)?Users$|[a-zA-Z]+:.|[^\s@[\]/]+@[^\s@[\]/]+$)/.test(word);
+}
+
+export function findAccess(request: AccessRequest): AccessReport {
+  const { member, target, stack, live } = request;
+  const { owned, tombstones } = request.model;
+  const groups = groupsById(request);
+  const all = [
+    ...[...owned.values()].flatMap(claimsOn).flatMap((claim) => heldBy(claim, request, groups)),
+    ...unownedIn(live ?? []).map(heldByHand),
+  ];
+  const reached = reachedFrom(member, all).filter((one) => stack === null || (one.stack ?? stack) === stack);
+  const searched = live && [
+    ...new Set(live.flatMap(({ searched = [] }) => searched.map(({ name }) => groups.get(name) ?? name))),
+  ];
+  const granted = all.map(({ holder }) => holder.toLowerCase()).filter((holder) => holder.startsWith('group:'));
+  const known = new Set([member.toLowerCase(), ...(searched ?? groups.values()), ...reached.map(({ group }) => group)]);
+  return {
+    member,
+    target,
+    stack,
+    roles: reached.filter(({ group }) => group === undefined),
+    memberships: reached.filter(({ group }) => group !== undefined),
+    searched: searched?.sort() ?? null,
+    unsearchedGroups: [...new Set(granted)].filter((group) => !known.has(group)).sort(),
+    gaps: gapsOf({ no_log: Number(owned.size + tombstones.size === 0), grants: Number(live === null) }),
+    diagnostics: [
+      ...new Map((live ?? []).flatMap(({ diagnostics }) => diagnostics).map((one) => [one.detail, one])).values(),
+    ],
+  };
+}
+
+/** Several stacks may have searched one policy. */
+function unownedIn(live: readonly FoundGrants[]): readonly UncoveredGrant[] {
+  return [...new Map(live.flatMap(({ grants }) => grants).map((grant) => [grant.urn, grant])).values()];
+}
+
+/** Each known group as a member, by its cloud id. */
+function groupsById({ catalogues, model, live }: AccessRequest): ReadonlyMap<string, string> {
+  const logged = [...model.owned.values()].map(({ provider, resourceType, resourceId, lastDesired }) => ({
+    name: resourceId ?? '',
+    group: catalogues.get(provider)?.groupAsMember?.(resourceType, objectOf(lastDesired)),
+  }));
+  const read = (live ?? []).flatMap(({ searched = [] }) => searched);
+  return new Map([...logged, ...read].flatMap(({ name, group }) => (group == null ? [] : [[name, group] as const])));
+}
+
+function heldBy(claim: Owned, request: AccessRequest, groups: ReadonlyMap<string, string>): readonly Held[] {
+  const { provider, resourceType, urn, resourceId, lastDesired, stack, playbook } = claim;
+  const catalogue = request.catalogues.get(provider);
+  const fields = objectOf(catalogue?.fromForeign(resourceType, urn, lastDesired).desired);
+  const grants = catalogue?.grantsIn(resourceType, fields) ?? [];
+  // Of a membership's roles, the strongest one includes the others.
+  const strongest = grants.find((one) => grants.every((other) => catalogue?.includesGrant?.(one, other)));
+  return (strongest?.isMembership ? [strongest] : grants).map(
+    ({ member, role, resource, condition, isMembership }) => ({
+      holder: member,
+      role,
+      resource: resource ?? resourceId ?? urn,
+      condition,
+      ...(isMembership && { group: groups.get(resource ?? '') ?? null }),
+      stack,
+      playbook,
+      step: request.stepOf(claim),
+      urn,
+    }),
+  );
+}
+
+function heldByHand({ member, role, resource, condition, membership }: UncoveredGrant): Held {
+  return { holder: member, role, resource, condition, ...(membership && { group: membership.group }), ...NOBODYS };
+}
+
+/** The member's own accesses, then those of its groups, level by level. Groups may contain each other. */
+function reachedFrom(member: string, all: readonly Held[]): readonly Access[] {
+  const byHolder = groupBy(all, ({ holder }) => holder.toLowerCase());
+  const ways = new Map<string, readonly string[]>([[member.toLowerCase(), []]]);
+  const reached: Access[] = [];
+  // A Map's iterator also visits the entries that are added during the loop.
+  for (const [principal, through] of ways) {
+    const own = spellingsOf(principal).flatMap((spelling) => byHolder.get(spelling) ?? []);
+    for (const { holder: _, ...access } of own.sort(byPlace)) {
+      reached.push({ ...access, through });
+      if (access.group != null && !ways.has(access.group)) ways.set(access.group, [...through, access.group]);
+    }
+  }
+  return reached;
+}
+
+function byPlace(a: Held, b: Held): number {
+  return compareText(a.group ?? a.resource, b.group ?? b.resource) || compareText(a.role, b.role);
+}
+
+/** Memberships and a dataset's `access` have the bare address, and a bucket's `acl` has `user-` before it. */
+function spellingsOf(principal: string): readonly string[] {
+  const [, type, address] = /^(?:(user|group|serviceaccount):)?([^:]+@[^:]+)$/.exec(principal) ?? [];
+  if (address === undefined) return [principal];
+  const types = type === undefined ? ['user', 'group', 'serviceaccount'] : [type];
+  const entities = new Set(types.map((one) => `${one === 'group' ? one : 'user'}-${address}`));
+  return [...types.map((one) => `${one}:${address}`), address, ...entities];
+}

@@ -1,0 +1,86 @@
+import { expect, test } from 'vitest';
+import { type Cloud, codesOf, expectExit, ORG } from '../../support/e2e/cloud.ts';
+import { applied, at, browser, declare, group, joinByHand, member, nameOf } from './support.ts';
+
+const ANN = `user:${at('ann')}`;
+const [ADMINS, STAFF] = [`group:${at('admins')}`, `group:${at('staff')}`];
+const STEPS = [
+  group('admins'),
+  group('staff'),
+  member('ann', 'admins', { roles: [{ name: 'OWNER' }, { name: 'MEMBER' }] }),
+  member('admins', 'staff'),
+  browser('own', `user:${at('Ann')}`),
+  browser('of_staff', STAFF),
+  browser('of_bo', `user:${at('bo')}`),
+  browser('of_strangers', 'group:partners@other.example'),
+];
+
+async function why(cloud: Cloud, ...argv: readonly string[]) {
+  const ended = await cloud.run(['why', ...argv, '--format', 'json']);
+  return { code: ended.code, ...JSON.parse(ended.stdout) };
+}
+
+test("lists a member's roles from the log, directly and through nested groups, each with its step", async () => {
+  const cloud = await applied(STEPS);
+  for (const spelling of [ANN, at('ANN')])
+    expect(await why(cloud, spelling)).toMatchObject({
+      code: 0,
+      memberships: [
+        { group: ADMINS, resource: nameOf(cloud, 'admins'), role: 'OWNER', through: [], step: 'ann_in_admins' },
+        { group: STAFF, role: 'MEMBER', through: [ADMINS], step: 'admins_in_staff' },
+      ],
+      roles: [
+        { role: 'roles/browser', resource: ORG, through: [], stack: 'prod', step: 'own' },
+        { role: 'roles/browser', resource: ORG, through: [ADMINS, STAFF], stack: 'prod', step: 'of_staff' },
+      ],
+      searched: null,
+    });
+  const { stdout } = await cloud.run(['why', ANN]);
+  expect(stdout.replace(/\s+/g, ' ')).toContain(
+    `roles/browser, through ${ADMINS} in ${STAFF} step of_staff of stack prod`,
+  );
+  expect(stdout).toContain('--grants');
+  expect(cloud.requests).toEqual([]);
+});
+
+test('names a renamed step as its playbook does now, and ends in a circle of groups', async () => {
+  const cloud = await applied([...STEPS, member('staff', 'admins')]);
+  cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\n');
+  declare(
+    cloud,
+    STEPS.map((step) => (step.step === 'own' ? { ...step, step: 'renamed' } : step)),
+  );
+  expect((await why(cloud, ANN)).roles).toMatchObject([{ step: 'renamed' }, { step: 'of_staff' }]);
+});
+
+test('--grants adds what no stack owns, and says where it has looked', async () => {
+  const cloud = await applied(STEPS);
+  await joinByHand(cloud, 'eve', 'staff');
+  const bindings = [...(cloud.policyOf(ORG)?.bindings ?? []), { role: 'roles/viewer', members: [`user:${at('eve')}`] }];
+  await cloud.outOfBand('POST', `/v3/${ORG}:setIamPolicy`, { policy: { bindings } });
+  const expected = {
+    code: 0,
+    memberships: [{ group: STAFF, stack: null, step: null }],
+    roles: [
+      { role: 'roles/viewer', through: [], stack: null },
+      { role: 'roles/browser', through: [STAFF], step: 'of_staff' },
+    ],
+    searched: [ADMINS, STAFF, ORG],
+    unsearched_groups: ['group:partners@other.example'],
+  };
+  expect(await why(cloud, `user:${at('eve')}`, 'playbook.yaml', '--grants')).toMatchObject(expected);
+  cloud.writeText('infra.yaml', 'playbooks: [playbook.yaml]\n');
+  expect(await why(cloud, `user:${at('eve')}`, '--grants')).toMatchObject(expected);
+  expect(cloud.writes).toEqual([]);
+});
+
+test('--grants fails where it could not look, and still lists the rest', async () => {
+  const cloud = await applied(STEPS);
+  const withoutAuth = await why(cloud, ANN, '--grants');
+  expect([codesOf(withoutAuth.diagnostics), withoutAuth.searched]).toEqual([['AUTH_REQUIRED'], []]);
+  cloud.deny(`${nameOf(cloud, 'staff')}/memberships`);
+  const denied = await why(cloud, ANN, 'playbook.yaml', '--grants');
+  expect(denied).toMatchObject({ searched: [ADMINS, ORG], roles: [{}, {}] });
+  expect([withoutAuth.code, denied.code]).not.toContain(0);
+  expectExit(await cloud.run(['why', 'own', '--grants']), 3);
+});
