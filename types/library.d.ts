@@ -1252,6 +1252,11 @@ export interface WhyReport {
   memberships?: Array<Access>;
   searched?: Array<string> | null;
   unsearched_groups?: Array<string>;
+  not_checked?: Array<{
+    reason: 'unselected_steps' | 'unselected_resources' | 'secrets' | 'no_baseline' | 'unread' | 'unread_metadata' | 'unread_policies' | 'unsearched_grants' | 'unread_assets' | 'not_searched' | 'no_log' | 'unread_log' | 'skipped_checks' | 'not_imported' | 'added_rules' | 'undeclared_values' | 'unrecorded_keys' | 'expiring_keys' | 'foreign_versions' | 'grants';
+    count: number;
+    text: string;
+  }>;
 }
 
 export interface Difference {

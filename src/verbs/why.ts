@@ -21,12 +21,6 @@ type Held = Omit<Access, 'through'> & { readonly holder: string };
 
 const NOBODYS = { stack: null, playbook: null, step: null, urn: null };
 
-/** Whether the word means a member, and not a URN or a step. */
-export function isMember(word: string): boolean {
-  if (/^(google|yandex):/.test(word)) return false;
-  return /^(all(Authenticated)?Users$|[a-zA-Z]+:.|[^\s@[\]/]+@[^\s@[\]/]+$)/.test(word);
-}
-
 export function findAccess(request: AccessRequest): AccessReport {
   const { member, target, stack, live } = request;
   const { owned, tombstones } = request.model;

@@ -53,6 +53,11 @@ it('takes a stack through its life, with the documents of --format json, and pri
     const method: (options: { playbooks: string[] }) => Promise<object> = infra[verb];
     expect(await method({ playbooks }), verb).toStrictEqual(await printed(verb));
   }
+  const member = 'user:ann@acme.example';
+  expect(await infra.why({ subject: member, playbooks, grants: true })).toStrictEqual(
+    await printed('why', member, '--grants'),
+  );
+  expect((await infra.why({ subject: 'orders' })).history).not.toEqual([]);
   expect((await infra.output({ playbooks, name: 'orders' })).outputs).toEqual({
     orders: 'projects/acme-shop/topics/orders',
   });

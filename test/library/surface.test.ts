@@ -8,17 +8,19 @@ import { INSTANCE_FLAGS, optionsOfFlags } from '../../src/library/instance/optio
 const TYPES = readFileSync(new URL('../../types/library.d.ts', import.meta.url), 'utf8');
 const words = (text: string) => text.trim().split(/\s+/);
 
-it('exports two values, and an instance has eight methods', async () => {
+it('exports two values, and an instance has nine methods', async () => {
   expect(Object.keys(entry).sort()).toEqual(['InfraError', 'openInfra']);
-  expect(Object.keys(await entry.openInfra())).toEqual(words('plan apply adopt destroy drift orphans output close'));
+  expect(Object.keys(await entry.openInfra())).toEqual(
+    words('plan apply adopt destroy drift orphans output why close'),
+  );
 });
 
 it('declares these names, and imports no inner type', () => {
   expect(TYPES.match(/(?<=^export (?:declare )?(?:function|class|interface|type) )\w+/gm)).toEqual(
     words(`openInfra Infra InfraError Playbook
-      OpenOptions PlanOptions ApplyOptions AdoptOptions DestroyOptions DriftOptions OrphansOptions OutputOptions
-      Diagnostic Fact Plan PlannedStep ApplyReport AppliedStep DriftEntry Orphan
-      DriftReport OrphansReport OutputReport Difference InfraEvent TypedPlaybook TypedStep`),
+      OpenOptions PlanOptions ApplyOptions AdoptOptions DestroyOptions DriftOptions OrphansOptions OutputOptions WhyOptions
+      Diagnostic Fact Plan PlannedStep ApplyReport AppliedStep DriftEntry Orphan Access
+      DriftReport OrphansReport OutputReport WhyReport Difference InfraEvent TypedPlaybook TypedStep`),
   );
   expect(TYPES).not.toMatch(/^import |import\(/m);
 });
@@ -38,6 +40,7 @@ it.each([
   ['drift', `${SELECTING} credential endpoint`],
   ['orphans', `${SELECTING} credential endpoint grants leaveOut planDestroy includeFound`],
   ['output', EVERYWHERE],
+  ['why', 'stack grants credential endpoint eventlog emulator'],
 ] as const)('%s keeps its options', (name, promised) => {
   const flags = name === 'open' ? INSTANCE_FLAGS : METHOD_FLAGS[name];
   expect(optionsOfFlags(flags).map((option) => option.name)).toEqual(expect.arrayContaining(words(promised)));

@@ -6,7 +6,6 @@ import { claimsOn } from '../../core/log/fold.ts';
 import { innerAddresses, isWithin, withoutKeys } from '../../core/steps/address.ts';
 import { type HasHistory, historyOf } from '../../eventlog/history.ts';
 import { Ownership } from '../../ownership/identity.ts';
-import { isMember } from '../../verbs/why.ts';
 import type { WhyReport } from '../../views/model/verbs/why.ts';
 import { completeCommands } from '../hints/next-command.ts';
 import type { StepUrn } from '../playbooks/declared-urns.ts';
@@ -27,6 +26,12 @@ export async function why(
     throw failure('USAGE', detail, 'write the member with its type, as in user:ann@acme.example');
   }
   return { report: await whyResource(call, subject) };
+}
+
+/** Whether the word means a member, and not a URN or a step. */
+function isMember(word: string): boolean {
+  if (/^(google|yandex):/.test(word)) return false;
+  return /^(all(Authenticated)?Users$|[a-zA-Z]+:.|[^\s@[\]/]+@[^\s@[\]/]+$)/.test(word);
 }
 
 async function whyResource(call: Call, subject: string): Promise<WhyReport> {

@@ -36,8 +36,6 @@ import { isRollingOut, needsIndex, pinnedMayNeed } from './link/needs.ts';
 import { overlapOfUpdate } from './link/read-overlap.ts';
 import { upkeepIndex } from './link/upkeep.ts';
 import { projectIdOf, projectUrn, type UrnsOf } from './names.ts';
-import { GROUP, groupAsMember } from './services/cloudidentity/group.ts';
-import { MEMBERSHIP, membershipOf } from './services/cloudidentity/membership.ts';
 import { kind as projectKind } from './services/cloudresourcemanager/project.ts';
 import type { ApiRequest } from './transport/client.ts';
 import { titleOf } from './words.ts';
@@ -54,12 +52,9 @@ export const googleCatalogue: ProviderCatalogue = {
   link: (steps, strictness, _stackOf, isDry) => link(steps, strictness, isDry),
   urnOf: (declaration, desired) =>
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
-  uniqueUrnOf: (resourceType, desired) =>
-    RULE_BOOK.ofKind(resourceType).naming.uniqueBy
-      ? (definitionOf(resourceType, '')?.uniqueUrn?.(desired) ?? null)
-      : null,
-  groupAsMember: (resourceType, desired) => (resourceType === GROUP ? groupAsMember(desired) : null),
-  membershipOf: (resourceType, desired) => (resourceType === MEMBERSHIP ? membershipOf(desired) : null),
+  uniqueUrnOf: (resourceType, desired) => kindOfType(resourceType)?.uniqueUrn?.(desired) ?? null,
+  groupAsMember: (resourceType, desired) => kindOfType(resourceType)?.groupAsMember?.(desired) ?? null,
+  membershipOf: (resourceType, desired) => kindOfType(resourceType)?.membershipOf?.(desired) ?? null,
   declarationOf,
   declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>
     membership === undefined
@@ -155,6 +150,8 @@ const USUAL_TRAITS: ResourceTraits = {
   isContainer: false,
   endsWithContainer: true,
 };
+
+const kindOfType = once((resourceType) => definitionOf(resourceType, ''));
 
 function pinningOf(resourceType: string) {
   return RULE_BOOK.ofKind(resourceType).order?.revisions?.pinning;

@@ -154,7 +154,7 @@ export function whyDocument(
     );
   const { member, target, roles, memberships, searched, unsearchedGroups: unsearched_groups, diagnostics } = report;
   const body = { urn: member, history: [], member, target, roles, memberships, searched, unsearched_groups };
-  return envelope('why', { ...body, ...gapKeys(report) }, diagnostics);
+  return envelope('why', { ...body, ...notChecked(report.gaps) }, diagnostics);
 }
 
 /** `provider_fact` is null in a preview. */

@@ -186,6 +186,7 @@ const REPORTS: Record<string, Shape> = {
     memberships: z.optional(z.array(access)),
     searched: z.optional(z.nullable(texts)),
     unsearched_groups: z.optional(texts),
+    not_checked: z.optional(notChecked),
   },
   doctor: { checks: listOf({ name: text, status: z.enum(['ok', 'warn', 'fail', 'skipped']), detail: text }) },
 };

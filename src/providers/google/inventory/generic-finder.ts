@@ -76,6 +76,7 @@ export class GenericFinder implements Finder {
   }
 
   async #parentsOf({ service, parentPattern, rules, list }: Collection): Promise<readonly Parent[]> {
+    if (rules.import.listedIn?.includes('customers/*')) return this.#customer();
     const own = parentPattern.replace(LOCATION, '').replace(/(^locations|\/locations)?\/global$/, '');
     const byQuery = ['project', 'projectId'].some((key) => list?.options?.[key]) ? ['projects/*'] : ['*/*'];
     const patterns = own === '' ? (rules.import.listedIn ?? byQuery) : [own];
@@ -88,7 +89,6 @@ export class GenericFinder implements Finder {
 
   async #candidates(service: string, pattern: string): Promise<readonly Parent[]> {
     if (pattern === 'billingAccounts/*') return this.#billingAccounts();
-    if (pattern === 'customers/*' && service === 'cloudidentity') return this.#customer();
     if (/^(\*|projects|folders|organizations)\/\*$/.test(pattern)) return this.containersFor(service);
     const kind = GENERIC_KINDS.named(`${service}.${kindsOfPath(pattern)[0]}`);
     if (kind !== null && listable(kind.api).length > 0) return this.find(kind.type);

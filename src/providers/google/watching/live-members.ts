@@ -12,15 +12,21 @@ import { resourceOf } from '../generic/model/step-resource.ts';
 import { listResources, lookUp } from '../generic/read/observe.ts';
 import { GROUP_ROLES } from '../iam/field-grants.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
-import { GROUP, groupAsMember } from '../services/cloudidentity/group.ts';
 import { MEMBERSHIP, membershipOf, rolesOf } from '../services/cloudidentity/membership.ts';
 
+const GROUP = MEMBERSHIP.replace(/\.\w+$/, '');
 const DYNAMIC = 'members of dynamic groups';
 
 function resourceOfKind(kind: string, desired: ValueObject): Resource {
   const api = GENERIC_KINDS.named(kind)?.api;
   if (api === undefined) throw new TypeError(`the API tables lack ${kind}`);
   return resourceOf(api, desired);
+}
+
+/** The name of an owned group, or of an owned membership's group. '' for any other resource. */
+export function groupOfOwned({ resourceType, resourceId, lastDesired }: Identified): string {
+  if (resourceType === GROUP) return resourceId ?? '';
+  return resourceType === MEMBERSHIP ? String(membershipOf(objectOf(lastDesired)).group) : '';
 }
 
 /** The members of the group that an authoritative step covers. The step is the group's own, or a membership's. */
@@ -66,7 +72,10 @@ export async function liveMembers(
   if (found.kind !== 'found') return { kind: 'ok', value: { group: null, members: [] } };
   if (listed.kind === 'failed') return listed;
   const logged = loggedUrns(query.memberships.filter(({ urn }) => urn.includes(`:${name}/`)));
-  const [group, kept] = [groupAsMember(found.live.body), 'dynamicGroupMetadata' in found.live.body ? DYNAMIC : null];
+  const [group, kept] = [
+    GENERIC_KINDS.named(GROUP)?.groupAsMember?.(found.live.body) ?? null,
+    'dynamicGroupMetadata' in found.live.body ? DYNAMIC : null,
+  ];
   const members = listed.value.map((live): LiveGrant => {
     const fields = declarableFields(name, live);
     const own = [urnOf(fields), urnOf({ name: list.nameOf(live) })];

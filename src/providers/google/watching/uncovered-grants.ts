@@ -2,7 +2,7 @@ import type { FoundGrants } from '../../../core/documents/reports.ts';
 import { compareText } from '../../../core/graph.ts';
 import { type Owned, urnsByResourceId } from '../../../core/log/fold.ts';
 import type { LiveGrant, PolicyQuery } from '../../../core/steps/authority.ts';
-import { objectOf, omit, textAt } from '../../../core/values/value.ts';
+import { type JsonObject, objectOf, omit, textAt } from '../../../core/values/value.ts';
 import { discovery } from '../../kit/reading.ts';
 import { type GrantsQuery, LEFT_OUT_MEMBERS, leftOutGrants, uncheckedGrants, uncoveredGrant } from '../../watcher.ts';
 import { definitionOf, GENERIC_KINDS } from '../actions.ts';
@@ -13,12 +13,10 @@ import { grantKey } from '../iam/policy.ts';
 import { grantsInField, policyResource, readPolicy, takesGrants } from '../iam/requests.ts';
 import { projectIdOf } from '../names.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
-import { GROUP } from '../services/cloudidentity/group.ts';
-import { MEMBERSHIP, membershipOf } from '../services/cloudidentity/membership.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
 import { exemptionFinder } from './exemptions.ts';
 import { liveGrantsIn } from './live-grants.ts';
-import { liveMembers } from './live-members.ts';
+import { groupOfOwned, liveMembers } from './live-members.ts';
 import { isContents } from './services.ts';
 import { subjectOfFact } from './subjects.ts';
 
@@ -52,7 +50,9 @@ export async function findUncoveredGrants(request: GrantsQuery, reads: Reads): P
   const granted = owned.map(({ lastDesired }) => textAt(objectOf(lastDesired), 'resource'));
   // An entry that only the create sent is no stranger's either.
   const resources = owned.map((one) => ({ ...one, lastDesired: omit(objectOf(one.lastDesired), ['@create_only']) }));
-  const memberships = owned.filter(({ resourceType }) => resourceType === MEMBERSHIP);
+  const memberships = owned.filter(
+    ({ provider, resourceType }) => provider === 'google' && definitionOf(resourceType, '')?.traits?.isMembership,
+  );
   const urnsOf = (id: string) => urns.get(id) ?? [];
   const query = { now: request.now ?? Date.now(), resources, granted, memberships, urnsOf };
   const ofPolicies = await mapSome(sorted, (policy) => liveGrants(policy, query, reads));
@@ -120,12 +120,10 @@ function policyOf(owned: Owned) {
 /** The groups that the stack owns, or in which it owns a membership. */
 function groupsOf(mine: readonly Owned[]): readonly Policy[] {
   const groups = new Map<string, Policy>();
-  for (const owned of mine.filter(({ resourceType }) => resourceType === GROUP || resourceType === MEMBERSHIP)) {
-    const isOwn = owned.resourceType === GROUP;
-    const resource = isOwn ? (owned.resourceId ?? '') : String(membershipOf(objectOf(owned.lastDesired)).group);
-    const holder = isOwn ? owned : groups.get(resource)?.holder;
-    if (resource.startsWith('groups/'))
-      groups.set(resource, { resource, holder, isRequired: true, stack: owned.stack });
+  for (const owned of mine) {
+    const resource = groupOfOwned(owned);
+    const holder = owned.resourceId === resource ? owned : groups.get(resource)?.holder;
+    if (resource !== '') groups.set(resource, { resource, holder, isRequired: true, stack: owned.stack });
   }
   return [...groups.values()].sort((a, b) => compareText(a.resource, b.resource));
 }
@@ -145,6 +143,7 @@ async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Pro
   if (answer.kind === 'failed' && answer.status === 404 && !isRequired) return { policy, grants: [], diagnostics: [] };
   const read =
     answer.kind === 'failed' ? answer : await discovery(() => liveGrantsIn(resource, answer.value, query, reads));
-  if (read.kind !== 'failed') return { policy, live: valueOr(answer, {}), grants: read.found, searched: [{ name: resource }], diagnostics: [] };
+  if (read.kind !== 'failed')
+    return { policy, live: valueOr(answer, {}), grants: read.found, searched: [{ name: resource }], diagnostics: [] };
   return { policy, grants: [], diagnostics: uncheckedGrants(resource, read.why, isRequired).diagnostics };
 }

@@ -8,12 +8,10 @@ import { sameMember } from '../../iam/members.ts';
 import { type Reads, valueOr } from '../../reads/reads.ts';
 import { takingAuthority } from './authority.ts';
 
-export const GROUP = 'cloudidentity.groups';
-
 /** '' if the fields lack it, or it is not known yet. */
-export const addressOfGroup = (fields: ValueObject) => textAt(mapAt(fields, 'groupKey'), 'id');
+const addressOfGroup = (fields: ValueObject) => textAt(mapAt(fields, 'groupKey'), 'id');
 
-export function groupAsMember(fields: ValueObject): string | null {
+function groupAsMember(fields: ValueObject): string | null {
   return addressOfGroup(fields) === '' ? null : `group:${addressOfGroup(fields).toLowerCase()}`;
 }
 
@@ -25,7 +23,7 @@ export function groupNames(address: string): readonly string[] {
 /** Roles in Google Workspace or in the group decide who may change it. */
 export const NO_PERMISSIONS = { create: [], update: [], delete: [], read: [] };
 
-export const refinement = refine(GROUP, {
+export const refinement = refine('cloudidentity.groups', {
   example: {
     parent: 'customers/C01234567',
     groupKey: { id: 'admins@acme.example' },
@@ -44,7 +42,11 @@ export const refinement = refine(GROUP, {
   order: { aliases: (desired) => groupNames(addressOfGroup(desired)) },
   dangers: { 'dynamicGroupMetadata.queries.query': admitsIf },
   accessEffect,
-  extend: ({ actions, traits }) => ({ actions: takingAuthority(actions), traits: { ...traits, isGroup: true } }),
+  extend: ({ actions, traits }) => ({
+    actions: takingAuthority(actions),
+    traits: { ...traits, isGroup: true },
+    groupAsMember,
+  }),
 });
 
 function accessEffect({ change }: AccessWrite, group: JsonObject): AccessEffect {

@@ -95,5 +95,9 @@ export const refinement = refine(MEMBERSHIP, {
   order: { uses: (desired) => groupNames(textAt(membershipOf(desired), 'member')) },
   grants,
   dangers: { roles: STAYS_LONGER },
-  extend: ({ actions, traits }) => ({ actions: takingAuthority(actions), traits: { ...traits, isMembership: true } }),
+  extend: ({ actions, traits }) => ({
+    actions: takingAuthority(actions),
+    traits: { ...traits, isMembership: true },
+    membershipOf,
+  }),
 });
