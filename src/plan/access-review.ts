@@ -9,7 +9,7 @@ import { lazily, objectOf } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
 import { withDependants } from './decide/blocked-dependants.ts';
 import type { Revision } from './decide/decide.ts';
-import { awaiting, graphOf } from './prepare/link.ts';
+import { awaiting, graphOf, type PreparedStep } from './prepare/link.ts';
 import type { StepRun } from './step-run.ts';
 
 function bearsOnAccess({ item: { catalogue, spec } }: StepRun): boolean {
@@ -33,7 +33,7 @@ export function mayEndAccess(run: StepRun): boolean {
 
 interface AccessReview {
   readonly revisions: readonly Revision[];
-  /** Some step now waits for a grant that takes the place of the access that it ends. */
+  /** Some step now waits for another, such as the grant that takes the place of the access that it ends. */
   readonly isReordered: boolean;
 }
 
@@ -86,9 +86,21 @@ function isRefused({ prepared }: PlanContext, { held, item }: StepRun, why: Diag
   return isError(why) && !isAllowed && (held === null || isDryRun);
 }
 
-/** Makes the step wait for the success of the steps at `addresses`. False if one of those waits for it. */
+/**
+ * Makes the step wait for the success of the steps at `addresses`. False if one of those has to wait for it. A delete
+ * among them need not: it is that of the grant's own resource, and takes the grant along.
+ */
 function awaitSteps(run: StepRun, addresses: readonly string[], runs: readonly StepRun[]): boolean {
-  if (closureOf(addresses, graphOf(runs.map(({ item }) => item))).has(run.address)) return false;
+  const isCarrier = ({ address, change }: StepRun) => change === 'delete' && addresses.includes(address);
+  const items = new Map(runs.map((one) => [one, isCarrier(one) ? notWaitingFor(one.item, run.address) : one.item]));
+  if (closureOf(addresses, graphOf([...items.values()])).has(run.address)) return false;
+  for (const [one, item] of items) one.item = item;
   run.item = addresses.reduce(awaiting, run.item);
   return true;
+}
+
+function notWaitingFor(item: PreparedStep, address: string): PreparedStep {
+  const others = (addresses: readonly string[]) => addresses.filter((one) => one !== address);
+  const { dependsOn, after, awaits } = item;
+  return { ...item, dependsOn: others(dependsOn), after: others(after), ...(awaits && { awaits: others(awaits) }) };
 }

@@ -100,7 +100,7 @@ export const GOOGLE = {
   ),
   ROLE_REMAINS: warn(
     'The member keeps the role',
-    'A grant is known by its role, its member and its whole condition. The grant that this step removes does not exist, but the member has the same role under another condition, or without one.',
+    'A grant is known by its role, its member and its whole condition. The grant that this step removes does not exist, but the member has the same role under another condition, or without one. Or the step has the role in the wrong case.',
   ),
   STOPS_WORKLOADS: warn(
     'This stops running workloads',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, stepAt } from '../../support/e2e/cloud.ts';
-import { confirmed, drift } from '../../support/e2e/ownership.ts';
+import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
 import { google, grant, project } from '../../support/e2e/playbooks.ts';
 import { openProject, PROJECT } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
@@ -164,6 +164,16 @@ describe('a dataset', () => {
       expect(await blocksOf(cloud, [step], '--allow-self-lockout')).toEqual(['LAST_OWNER']);
     await applied(cloud, [out, google('bo', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: BO })]);
     expect(entriesOf(cloud)).not.toContain('ann@');
+  });
+
+  test.each(['destroy', 'prune'])('takes the grant of its only owner along in a %s', async (way) => {
+    const cloud = await emptyProject();
+    const costs = google('costs', 'bigquery.datasets.ensure', { name, access: [bo] }, { protect: false });
+    await applied(cloud, [costs, google('ann', 'iam.bindings.ensure', { resource, role: DATA_OWNER, member: ANN })]);
+    if (way === 'prune') await applied(cloud, [browser], '--prune');
+    else expectExit((await confirmed(cloud, 'destroy', 'playbook.yaml')).done, 0);
+    expect(entriesOf(cloud)).toBeUndefined();
+    expect(JSON.stringify((await owned(cloud)).document)).not.toContain('costs');
   });
 
   test("keeps Google's export accounts, and another account of Google's blocks an authoritative step", async () => {

@@ -15,7 +15,7 @@ export interface AccessEffect {
   readonly role?: { readonly name: string; readonly fields: JsonObject };
   /** The containers in which that member or role most likely has grants that no log knows. */
   readonly homes?: (reads: Reads) => Promise<readonly string[]>;
-  /** The names of a container that the write deletes, together with its policy. */
+  /** The names of the resource that the write deletes, together with its policy. */
   readonly endsPolicies?: readonly string[];
 }
 

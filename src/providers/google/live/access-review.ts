@@ -22,11 +22,15 @@ interface Edits {
   readonly direct: readonly Effect[];
   /** They delete a member or write a custom role, whichever policy has grants of those. */
   readonly indirect: readonly Effect[];
+  /** The address of the step that deletes the resource itself. */
+  readonly endedBy: string | undefined;
 }
 
 export async function reviewAccess({ writes, granted }: AccessQuery, reads: Reads): Promise<readonly AccessFinding[]> {
   const effects = writes.map(withEffect);
-  const ended = new Set(effects.flatMap(({ endsPolicies = [] }) => endsPolicies));
+  const ended = new Map(
+    effects.flatMap(({ endsPolicies = [], address }) => endsPolicies.map((name) => [name, address])),
+  );
   const indirect = effects.filter(({ endsMember, role }) => endsMember !== undefined || role !== undefined);
   const direct = groupBy(effects, ({ policy }) => policy);
   const logged = groupBy(indirect.length === 0 ? [] : granted(), (grant) => textAt(grant, 'resource'));
@@ -38,7 +42,8 @@ export async function reviewAccess({ writes, granted }: AccessQuery, reads: Read
   ]);
 
   const reviews = [...new Set([...edited, ...reached])].map(async (resource) => {
-    const edits = { resource, direct: direct.get(resource) ?? [], indirect: ended.has(resource) ? [] : indirect };
+    const endedBy = ended.get(resource);
+    const edits = { resource, direct: direct.get(resource) ?? [], indirect: endedBy ? [] : indirect, endedBy };
     // The plan has not read the policy of a resource that it creates.
     if (!mustRead.has(resource) && !wasPolicyRead(resource, reads)) return oversize(edits, {});
     const answer = await readPolicy(resource, reads);
@@ -78,7 +83,7 @@ function withoutRemoved(grants: readonly Grant[], { direct }: Edits): readonly G
 }
 
 async function lockouts(edits: Edits, before: readonly Grant[], reads: Reads): Promise<readonly AccessFinding[]> {
-  const { resource, direct, indirect } = edits;
+  const { resource, direct, indirect, endedBy } = edits;
   const undermined = (effect: Effect) => before.filter((grant) => undermines(effect, grant));
   const losses = [
     ...direct.map((effect) => ({ effect, lost: effect.removes ?? [] })),
@@ -101,9 +106,11 @@ async function lockouts(edits: Edits, before: readonly Grant[], reads: Reads): P
   return losses.flatMap(({ effect, lost }): readonly AccessFinding[] => {
     const { address, declaration } = effect;
     const why = gravest(atEnd, effect, lost);
+    if (why?.code === 'LAST_OWNER' && endedBy !== undefined) return [{ address, why, unlessAfter: [endedBy] }];
+    if (why !== null && isError(why)) return [{ address, why }];
     // The writer of a policy sends a pruned grant with its successors, and checks again.
-    const comesWithHeirs = heirs.includes(effect) || (effect.policy !== undefined && declaration.successors);
-    const untilHeirs = comesWithHeirs || (why !== null && isError(why)) ? null : gravest(withoutGains, effect, lost);
+    const isPrunedGrant = effect.policy !== undefined && declaration.successors !== undefined;
+    const untilHeirs = isPrunedGrant || heirs.includes(effect) ? null : gravest(withoutGains, effect, lost);
     if (untilHeirs === null || !isError(untilHeirs)) return why === null ? [] : [{ address, why }];
     return [{ address, why: untilHeirs, unlessAfter: heirs.map((heir) => heir.address) }];
   });

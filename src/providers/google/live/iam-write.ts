@@ -70,6 +70,8 @@ async function writeEntries(progress: Progress): Promise<void> {
   const { resource, writing } = progress;
   while (openEntries(progress).length > 0) {
     const answer = await readPolicy(resource, patientReads(writing));
+    // The grants of a deleted resource are gone with it.
+    if (answer.kind === 'failed' && answer.status === 404) closeRemovals(progress);
     if (answer.kind === 'failed') return giveUp(progress, answer.why);
     const policy = answer.value;
     const danger = unsafeToWrite(policy, resource);
@@ -99,6 +101,10 @@ function closeSatisfied(progress: Progress, policy: JsonObject): void {
     const written = removes ? {} : { resource: result, undeclared: undeclaredIn?.(policy) };
     progress.results.set(operation, progress.sent ? done(written) : noop(written));
   }
+}
+
+function closeRemovals(progress: Progress): void {
+  for (const { operation, removes } of openEntries(progress)) if (removes) progress.results.set(operation, noop());
 }
 
 function closeStale(progress: Progress, policy: JsonObject): void {

@@ -139,10 +139,11 @@ export function policyOfDataset({ access = [], etag = '' }: JsonObject, resource
   return { etag, access, bindings: grants.map(({ member, ...binding }) => ({ ...binding, members: [member] })) };
 }
 
-/** The grants that an update of the dataset's `access` adds and removes. */
+/** An update of the dataset's `access` adds and removes grants. */
 export function accessEffect({ desired, change, live }: AccessWrite): AccessEffect {
-  if (change !== 'update' || live?.change.diff['access'] === undefined) return {};
   const policy = `//bigquery.googleapis.com/${textAt(desired, 'name')}`;
+  if (change === 'delete') return { endsPolicies: [policy] };
+  if (change !== 'update' || live?.change.diff['access'] === undefined) return {};
   const grantsOf = (fields: JsonObject) => listedGrantsOf(policyOfDataset(fields, policy));
   const [before, after] = [grantsOf(live.change.before), grantsOf(live.change.after)];
   return { policy, adds: without(after, before), removes: without(before, after) };
