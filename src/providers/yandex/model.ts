@@ -99,6 +99,8 @@ export interface LinkedStep {
 export interface Example {
   readonly id: string;
   readonly ip: string;
+  /** The declared values of its step. Empty unless the step enforces them. */
+  readonly values: ValueObject;
 }
 
 export interface KindTraits {
@@ -193,6 +195,8 @@ export interface KindTraits {
     readonly field: string;
     readonly kind?: KindDefinition;
     readonly self?: JsonObject;
+    /** No digest covers that it is deleted before its peers. A later input needs this to keep older digests. */
+    readonly hasSoftOrder?: true;
   };
   /** Whether another ensure step, which does not name this one, must wait for it. */
   readonly precedes?: (self: LinkedStep, other: LinkedStep) => boolean;

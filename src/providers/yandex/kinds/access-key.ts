@@ -30,6 +30,7 @@ export const accessKey = defineChild(
     plural: 'static keys',
     subject: 'of {service_account_id}',
     outputs: ['key_id', 'lockbox_id', 'version_id'],
+    exampleResults: (example) => ({ lockbox_id: example.id, version_id: example.id }),
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),
       reference('lockbox', lockboxSecret, 'unreadable'),

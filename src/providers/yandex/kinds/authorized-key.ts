@@ -37,6 +37,12 @@ export const authorizedKey = defineChild(
     plural: 'authorized keys',
     subject: 'of {service_account_id}',
     outputs: ['key_id', 'public_key', 'lockbox_id', 'version_id'],
+    exampleResults: (example) => ({
+      key_id: example.id,
+      public_key: `-----BEGIN PUBLIC KEY-----\n${example.id}\n-----END PUBLIC KEY-----\n`,
+      lockbox_id: example.id,
+      version_id: example.id,
+    }),
     fields: [
       reference('service_account', serviceAccount, 'replace', { required: true }),
       reference('lockbox', lockboxSecret, 'unreadable'),

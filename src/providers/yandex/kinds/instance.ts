@@ -170,7 +170,7 @@ export const instance = defineKind({
   check: (values) => [...contradictions(values), ...checkSize(values), ...checkDiskCount(values)],
   isInOneNetwork: true,
   claims: (desired) => diskIdsOf(desired).map((diskId) => `the disk ${diskId}`),
-  exampleResults: ({ ip }) => ({ public_addresses: [ip] }),
+  exampleResults: ({ ip, values }) => ({ public_addresses: values['nat'] === false ? [] : [ip] }),
   createFlags: (desired, extras) => [...interfaceFlags(desired, extras), ...metadataFlags(desired, extras)],
   createNotes: unusedUsername,
   forImport: (input, linked) => omit(input, ['ipv4_address', ...(linked.includes('address_id') ? ['nat'] : [])]),

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { isMap, type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
+import { displayObject, isMap, type JsonObject, listAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { protects } from '../../kit/dangers.ts';
 import { accepted, choiceField, numberField, objectField, problem, textField } from '../../kit/inputs.ts';
 import {
@@ -88,6 +88,12 @@ export const networkBalancer = defineKind({
   nameRule: longName,
   replacesLabels: true,
   outputs: ['addresses'],
+  exampleResults: ({ ip, values }) => ({
+    ...(values['type'] === 'internal' && { public_addresses: [] }),
+    ...(values['type'] === 'external' && {
+      addresses: Object.fromEntries(objectsAt(displayObject(values), 'listeners').map(({ name }) => [name, ip])),
+    }),
+  }),
   fields: [
     DESCRIPTION,
     {

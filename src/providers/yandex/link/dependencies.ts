@@ -152,13 +152,14 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Delete
       .filter((other) => other.owner.project === owner.project && other.owner.stack === owner.stack)
       .filter((other) => goesFirst(other.definition, definition));
     const users = first.filter((other) => canUse(other.definition, definition));
-    const isHere = ({ folderId }: Draft) => folderId === owner.folderId;
-    // The order across folders is soft, because the digests of released plans lack it.
-    const elsewhere = users.filter((user) => !isHere(user)).map(addressOf);
+    // The order across folders, and that of a later input, is soft, because the digests of released plans lack it.
+    const isFirm = ({ folderId, definition: { peers } }: ResourceDraft) =>
+      folderId === owner.folderId && !(peers?.hasSoftOrder && peers.kind === definition);
+    const soft = users.filter((user) => !isFirm(user)).map(addressOf);
     return {
-      after: first.filter(isHere).map(addressOf),
+      after: first.filter(isFirm).map(addressOf),
       mayUse: users.map(addressOf),
-      ...(elsewhere.length > 0 && { softAfter: elsewhere }),
+      ...(soft.length > 0 && { softAfter: soft }),
     };
   };
   return new Map(deletes.map((draft) => [draft, orderOf(draft)]));

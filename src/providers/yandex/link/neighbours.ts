@@ -15,6 +15,8 @@ import {
 import { problem } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
 import { ipv4Network } from '../inputs/formats.ts';
+import { fieldKey, withArticle } from '../kind.ts';
+import type { KindDefinition } from '../model.ts';
 import type { ResourceDraft } from './drafts.ts';
 
 /** The ensure step whose id this value is, as in `{{ steps.net.resource.id }}`. */
@@ -35,27 +37,30 @@ interface Use {
   readonly used: ResourceDraft;
   /** The input that names it. */
   readonly key: string;
+  /** The kind that the input needs. */
+  readonly kind: KindDefinition;
   /** The step's values, or the item of a list that names it. */
   readonly holder: ValueObject;
 }
 
 function usesOf(draft: ResourceDraft, values: ValueObject, find: StepFinder): readonly Use[] {
-  const { dependencies, fields, peers } = draft.definition;
-  const use = (key: string, used: ResourceDraft | undefined, holder = values) => (used ? [{ used, key, holder }] : []);
-  const listed = ({ list, input, field }: NonNullable<typeof peers>) =>
-    listAt(draft.values, list)
-      .filter(isMap)
-      .flatMap((item) => use(list, draft.peers.get(textAt(item, input)) ?? find(item[field]), item));
-  return [
-    ...dependencies.flatMap(({ input, field }) => [
-      ...use(input, draft.needs.get(field)),
-      ...use(field, find(draft.values[field])),
-    ]),
-    ...fields
-      .filter(({ isListOf }) => isListOf !== undefined)
-      .flatMap(({ input: { key } }) => listAt(draft.values, key).flatMap((id) => use(key, find(id)))),
-    ...(peers ? listed(peers) : []),
-  ];
+  const { definition } = draft;
+  const use = (key: string, kind: KindDefinition, used: ResourceDraft | undefined, holder = values) =>
+    used ? [{ used, key, kind, holder }] : [];
+  const ofFields = definition.dependencies.flatMap(({ input, field, kind }) => {
+    const lists = definition.fields.filter(({ isListOf }) => isListOf === field).map(fieldKey);
+    return [
+      ...use(input, kind, draft.needs.get(field)),
+      ...use(field, kind, find(draft.values[field])),
+      ...lists.flatMap((key) => listAt(draft.values, key).flatMap((id) => use(key, kind, find(id)))),
+    ];
+  });
+  if (definition.peers === undefined) return ofFields;
+  const { list, input, field, kind = definition } = definition.peers;
+  const ofItems = listAt(draft.values, list)
+    .filter(isMap)
+    .flatMap((item) => use(list, kind, draft.peers.get(textAt(item, input)) ?? find(item[field]), item));
+  return [...ofFields, ...ofItems];
 }
 
 /** `values` are the step's own, or those with examples for the results that it waits for. */
@@ -63,10 +68,19 @@ export function misfitsOf(draft: ResourceDraft, values: ValueObject, find: StepF
   const uses = usesOf(draft, values, find);
   const ofEach = uses.flatMap((use) => {
     const detail =
-      otherZone(draft, use) ?? outsideOfSubnet(use) ?? draft.definition.misfitWith?.(use.used, use.holder) ?? null;
+      otherKind(use) ??
+      otherZone(draft, use) ??
+      outsideOfSubnet(use) ??
+      draft.definition.misfitWith?.(use.used, use.holder) ??
+      null;
     return detail === null ? [] : problem([use.key], detail);
   });
   return [...ofEach, ...misfitInParent(draft, values, uses), ...severalNetworks(draft, uses, find)];
+}
+
+function otherKind({ used, key, kind }: Use): string | null {
+  if (used.definition === kind) return null;
+  return `"${key}" needs the id of ${withArticle(kind)}, but ${used.step.address} ensures ${withArticle(used.definition)}.`;
 }
 
 function otherZone({ definition, values }: ResourceDraft, { used, holder }: Use): string | null {
@@ -127,7 +141,9 @@ function overlappingRanges(ensures: readonly ResourceDraft[], find: StepFinder):
     RANGE_KEYS.flatMap((key) => {
       const text = textAt(draft.values, key);
       const [cidr, network] = [ipv4Network(text), networkOf(draft, find).name];
-      return cidr === null || network === '' ? [] : [{ step: draft.step, key, text, cidr, network }];
+      return cidr === null || network === ''
+        ? []
+        : [{ step: draft.step, id: draft.owner.logicalId, key, text, cidr, network }];
     }),
   );
   ranges.sort((a, b) => Number(a.cidr.first - b.cidr.first) || a.cidr.prefix - b.cidr.prefix);
@@ -137,7 +153,9 @@ function overlappingRanges(ensures: readonly ResourceDraft[], find: StepFinder):
     // The cloud reserves a cluster's ranges by subnets, which an import declares too.
     const isReservation =
       other?.text === range.text && [other.key, range.key].filter((key) => key === 'ipv4_cidr').length === 1;
-    if (other === undefined || isReservation || !overlaps(other.cidr, range.cidr)) {
+    // Two steps may name one subnet on purpose.
+    const isSame = other?.text === range.text && other.id === range.id && range.step.logicalId !== null;
+    if (other === undefined || isReservation || isSame || !overlaps(other.cidr, range.cidr)) {
       last.set(range.network, range);
       return [];
     }

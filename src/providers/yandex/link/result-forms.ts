@@ -5,6 +5,8 @@ import type { InputProblem } from '../../../core/steps/resource.ts';
 import {
   isKnown,
   type Json,
+  type JsonObject,
+  jsonEquals,
   type Reference,
   type ReferenceLookup,
   referencesIn,
@@ -15,17 +17,20 @@ import {
   type TemplateEvaluator,
   textAt,
   undecidedIn,
+  unknownsIn,
   type ValueObject,
 } from '../../../core/values/value.ts';
-import { readInput } from '../../kit/inputs.ts';
+import { problem, readInput } from '../../kit/inputs.ts';
 import { stepDiagnostic } from '../../kit/linking.ts';
+import { isChild } from '../children/child.ts';
+import { childId, parentsOf } from '../children/identity.ts';
 import { checkValues } from '../kind.ts';
-import type { Example } from '../model.ts';
+import type { Example, KindDefinition } from '../model.ts';
 import type { Draft, ResourceDraft } from './drafts.ts';
 import { misfitsOf, type StepFinder } from './neighbours.ts';
 
 /** A problem counts only if both have it, so that none depends on a detail of one example. */
-const EXAMPLES: readonly ((digits: string) => Example)[] = [
+const EXAMPLES: readonly ((digits: string) => Omit<Example, 'values'>)[] = [
   (digits) => ({
     id: `abc${digits.slice(0, 17)}`,
     ip: `203.0.113.${(Number.parseInt(digits.slice(0, 4), 16) % 254) + 1}`,
@@ -49,7 +54,10 @@ export function checkResultForms(
     .filter(({ step }) => !isKnown(step.input))
     .flatMap((draft) => {
       const report = (found: InputProblem) => stepDiagnostic(draft.step, withSource(found, draft, lookups[0]));
-      const errors = certainIn(draft, false);
+      const errors = [
+        ...lookups.slice(0, 1).flatMap((lookup) => missingElements(draft, lookup)),
+        ...certainIn(draft, false),
+      ];
       if (errors.length > 0 || undecidedIn(draft.step.input).length === 0) return errors.map(report);
       // An expression may treat the real result otherwise than the examples.
       return certainIn(draft, true).map((found): Diagnostic => ({ ...report(found), severity: 'warning' }));
@@ -64,24 +72,45 @@ function hasPlaceOf(problems: readonly InputProblem[], { path }: InputProblem): 
 function exampleOf(
   { address, path, isPayload }: Reference,
   source: Draft | undefined,
-  make: (digits: string) => Example,
+  make: (digits: string) => Omit<Example, 'values'>,
 ) {
   const definition = source?.action.definition;
   if (isPayload || !definition || !['ensure', 'get'].includes(source.action.verb)) return undefined;
-  const example = make(sha256Hex(address));
+  const example = { ...make(sha256Hex(address)), values: source.step.reconcile === 'enforce' ? source.values : {} };
   const declared = ['name', 'zone_id', ...(definition.outputs ?? [])]
-    .map((key) => [key, textAt(source.values, key)])
+    .map((key) => [key, textAt(example.values, key)])
     .filter(([, value]) => value !== '');
-  const hasPlainId = definition.child === undefined && definition.nameAsId === undefined;
   const resource: Json = {
-    ...(hasPlainId && { id: example.id }),
-    ...(definition.nameAsId !== undefined && 'name' in source.values && { id: textAt(source.values, 'name') }),
+    ...exampleId(definition, example),
     ...definition.exampleResults?.(example),
     ...Object.fromEntries(declared),
   };
   const keys = pathKeys(path);
   // The example lacks members, so it can't stand for the whole resource.
   return keys.length < 2 ? undefined : memberAt({ resource }, keys);
+}
+
+function exampleId(definition: KindDefinition, { id, values }: Example): JsonObject {
+  if (isChild(definition)) {
+    const [parent] = parentsOf(definition);
+    return parent === undefined ? {} : { id: childId({ ...parent, id }, id) };
+  }
+  if (definition.nameAsId === undefined) return { id };
+  return 'name' in values ? { id: textAt(values, 'name') } : {};
+}
+
+/** The references to an element of a list that stays empty, such as the public address of a machine without one. */
+function missingElements({ step }: Draft, lookup: ReferenceLookup): readonly InputProblem[] {
+  return unknownsIn(step.input)
+    .filter(({ unknown }) => unknown.template === null)
+    .flatMap(({ path, unknown }) =>
+      unknown.refs.map((ref) => ({ path, ref, list: ref.path.replace(/(\[\d+\]|\.\d+)$/, '') })),
+    )
+    .filter(({ ref, list }) => list !== ref.path && jsonEquals(lookup({ ...ref, path: list }), []))
+    .map(({ path, ref, list }) => {
+      const detail = `By the input of the step ${ref.address}, its ${list} will be empty.`;
+      return problem(path.split('.'), detail, 'TEMPLATE_UNDEFINED', `Give ${ref.address} a public address.`);
+    });
 }
 
 function inputWith({ step }: Draft, lookup: ReferenceLookup, evaluates: boolean): ValueObject {

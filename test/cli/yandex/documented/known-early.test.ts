@@ -107,6 +107,20 @@ test.each<[says: string, steps: Steps]>([
   ['"ttl" must be', record({ ttl: result('ip') })],
   ['The label "api"', container({ labels: { api: result('api', 'url') } })],
   ['it has a comma', container({ environment: { IDS: `${result('net')},${result('other')}` } })],
+  ['needs the id of a network, but sub ensures a subnet', container({ network_id: result('sub') })],
+  [
+    'public_addresses will be empty',
+    { ...machine('one'), ...record({ data: [result('one', 'public_addresses[0]')] }) },
+  ],
+  [
+    'entry.resource.id will be like lockbox_secret/',
+    {
+      entry: ['lockbox.version', { lockbox_id: 'e6qone', key: 'key', generate: {} }],
+      ...container({
+        lockbox_variables: [{ environment_variable: 'A', id: 'e6qone', version_id: result('entry'), key: 'key' }],
+      }),
+    },
+  ],
   ['is not an id', container({ network_id: result('net', 'name') })],
   ['at least 4096', container({ cores: 2, log_options: { disabled: `{{ steps.ip.resource.status == 'x' }}` } })],
   ['but sub is in', cluster({ hosts: [{ zone_id: 'ru-central1-d', subnet_dependency: 'sub' }] })],
