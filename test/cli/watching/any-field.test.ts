@@ -12,8 +12,9 @@ import { isNamedInGuide, openGoogleFixture, ownExceptions } from './any-field/go
 import { withEditedSteps } from './any-field/playbook-edit.ts';
 import { openYandexFixture } from './any-field/yandex.ts';
 
-const WRONG_ON_PURPOSE = 'twelve-mistakes';
-const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => name !== WRONG_ON_PURPOSE);
+/** The first is wrong on purpose. The second has functions, triggers and keys, for which there are no edits here. */
+const LEFT_OUT = ['twelve-mistakes', 'yandex-folders'];
+const FIXTURES = readdirSync(join(ROOT, 'fixtures/playbooks')).filter((name) => !LEFT_OUT.includes(name));
 
 /** `edits` are in a seeded order. */
 type Subject = Owned & { readonly edits: readonly Edit[] };

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { type Json, type JsonObject, objectOf, textAt } from '../../../../src/core/values/value.ts';
@@ -10,10 +10,7 @@ import { openYcCloudInside } from '../../../support/e2e/yandex.ts';
 import type { Edit, FixtureCloud, Owned } from './edits.ts';
 
 export async function openYandexFixture(name: string): Promise<FixtureCloud> {
-  const text = readFileSync(join(ROOT, 'fixtures/playbooks', name, 'playbook.yaml'), 'utf8');
-  const cloudId = /require_cloud_id: (\w+)/.exec(text)?.[1];
-  const folders = [...new Set(text.match(/(?<=folder_id: )\w+/g))].map((id) => ({ id, ...(cloudId && { cloudId }) }));
-  const cloud = await openYcCloudInside(folders.length > 1 ? { folders } : {});
+  const cloud = await openYcCloudInside();
   cpSync(join(ROOT, 'fixtures/playbooks', name), cloud.folder, { recursive: true });
   return {
     cloud,
