@@ -93,7 +93,10 @@ export async function declaredGrants(request: GrantsRequest): Promise<DeclaredGr
     const { item } = declarer;
     const unique = item.catalogue.uniqueUrnOf?.(item.spec.resourceType, desired);
     const logged = isComing ? null : (declarer.uniqueUrn ?? declarer.urn);
-    const urn = unique ?? item.catalogue.urnOf(item.declaration, desired) ?? logged;
+    const own = item.catalogue.urnOf(item.declaration, desired);
+    const urn = unique ?? own ?? logged;
+    // The cloud may list a member under another address. Then only the step's own URN in the log leads to it.
+    if (unique != null && own !== null) keys[item.spec.kind].add(ownership.keyOf(own));
     const author = `${declarer.playbook.name}/${localAddress(item.step)}`;
     granted.push(textAt(desired, 'resource'));
     if (urn !== null) keys[item.spec.kind].add(ownership.keyOf(urn));

@@ -174,7 +174,7 @@ function whyHeld(
  * a live policy may have members that no playbook could spell.
  */
 function deleteStep({ urn, desired, membership, by, held }: Removal): PreparedStep | null {
-  const { catalogue, spec: own, playbook, stack, dependsOn } = by.item;
+  const { catalogue, spec: own, playbook, stack, dependsOn, soft } = by.item;
   const { resourceType, fields } = membership ?? { resourceType: own.resourceType, fields: desired };
   const removal = catalogue.removalOf(resourceType, urn, fields);
   const spec = removal && catalogue.findAction(removal.action, null);
@@ -201,6 +201,7 @@ function deleteStep({ urn, desired, membership, by, held }: Removal): PreparedSt
     reconcile: null,
     held,
     dependsOn,
+    ...(soft && { soft }),
     after: [],
     verdict: null,
     isPruned: true,

@@ -86,6 +86,18 @@ describe('an authoritative step', () => {
     expect(changes(await cloud.plan()).filter((one) => one.startsWith('delete'))).toEqual([]);
   });
 
+  test('leaves a declared member whom Google lists under another address, or whom the older field names', async () => {
+    const cloud = await applied([group('admins'), ANN]);
+    const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
+    const renamed = { preferredMemberKey: { id: at('ann.lee') } };
+    await cloud.outOfBand('PATCH', `/v1/${membership?.replace('//cloudidentity/', '')}`, renamed, 'cloudidentity');
+    await joinByHand(cloud, 'bo', 'admins');
+    const input = { parent: nameOf(cloud, 'admins'), memberKey: { id: at('bo') } };
+    const older = google('bo', 'cloudidentity.groups.memberships.ensure', input, { version: 'v1beta1' });
+    declare(cloud, [group('admins', ONLY), ANN, older]);
+    expect(changes(await cloud.plan()).filter((one) => one.startsWith('delete'))).toEqual([]);
+  });
+
   test('removes nobody who joined after the plan, and nobody without enforce', async () => {
     const cloud = await applied([group('admins', ONLY), ANN]);
     await joinByHand(cloud, 'eve', 'admins');

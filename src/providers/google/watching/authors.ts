@@ -44,7 +44,7 @@ export async function findAuthors(
   return questions.map(({ finding }) => {
     const place =
       finding.about === 'resource' ? finding.urn : finding.about === 'grant' ? finding.resource : finding.id;
-    return answers.get(finding) ?? { kind: 'unread', place, why: NO_LOG };
+    return answers.get(finding) ?? { kind: 'unread', place, why: NO_LOG, hasNoHistory: true };
   });
 }
 

@@ -52,8 +52,8 @@ export async function surveyMembers(target: Target, query: PolicyQuery, reads: R
 }
 
 function urnOf(fields: JsonObject): string {
-  const { uniqueUrn, urn } = resourceOfKind(MEMBERSHIP, fields);
-  return uniqueUrn ?? urn ?? '';
+  const kind = GENERIC_KINDS.named(MEMBERSHIP);
+  return kind?.uniqueUrn?.(fields) ?? kind?.urn(fields) ?? '';
 }
 
 /** The direct members of the group with this name, such as `groups/01abc`. `group` is that group as a member. */

@@ -90,14 +90,20 @@ export const refinement = refine(MEMBERSHIP, {
   changes: { knownInDepth: true },
   compare: { same: { 'preferredMemberKey.id': ignoreCase } },
   update: { calls: { roles: roleCalls } },
-  import: { listOptions: { view: 'FULL' } },
+  import: {
+    listOptions: { view: 'FULL' },
+    reported: ['restrictionEvaluations'],
+    isBuiltIn: (_, group) => 'dynamicGroupMetadata' in group,
+  },
   // The member may be a group itself.
   order: { uses: (desired) => groupNames(textAt(membershipOf(desired), 'member')) },
   grants,
   dangers: { roles: STAYS_LONGER },
-  extend: ({ actions, traits }) => ({
+  extend: ({ actions, traits, uniqueUrn }) => ({
     actions: takingAuthority(actions),
     traits: { ...traits, isMembership: true },
     membershipOf,
+    // `memberKey` is the older name of that field, in v1beta1.
+    uniqueUrn: (desired) => uniqueUrn?.({ preferredMemberKey: desired['memberKey'] ?? null, ...desired }) ?? null,
   }),
 });
