@@ -197,3 +197,19 @@ test("a regional disk's zones are returned as zones", async () => {
   await compute('POST regions/us-west1/disks', { name: 'd', replicaZones: [`${P}/global/zones/us-west1-a`] });
   expect((await compute('GET regions/us-west1/disks/d')).replicaZones).toEqual([`${LINK}/zones/us-west1-a`]);
 });
+
+test('a local SSD is no disk resource', async () => {
+  const compute = await openCompute();
+  const disks = [{ type: 'SCRATCH', initializeParams: { diskType: 'zones/us-west1-a/diskTypes/local-ssd' } }];
+  await compute('POST zones/us-west1-a/instances', { name: 'vm', disks });
+  expect((await compute('GET zones/us-west1-a/instances/vm')).disks).toMatchObject([{ diskSizeGb: '375' }]);
+  expect(await compute('GET zones/us-west1-a/disks')).toEqual({});
+});
+
+test('a Cloud SQL instance with Private Service Connect has a service attachment', async () => {
+  const sql = (await open())('sqladmin', `v1/${P}`);
+  await sql('POST instances', { name: 'db', settings: { ipConfiguration: { pscConfig: { pscEnabled: true } } } });
+  expect((await sql('GET instances/db')).pscServiceAttachmentLink).toContain(
+    '/regions/us-central1/serviceAttachments/',
+  );
+});

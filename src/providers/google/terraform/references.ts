@@ -98,7 +98,7 @@ const GIVEN_ID = new RegExp(GIVEN_IDS.map(({ source }) => source).join('|'), 'g'
 /** The inputs that say which resource a step is about. A plan needs them before anything exists. */
 const IDENTIFYING = /^(name|parent|resource|secret)$/;
 const GIVEN_ADDRESSES = ['address', 'host', 'uri'];
-const IS_ADDRESS = /^(\d+\.){3}\d+$|^https:/;
+const IS_ADDRESS = /^(\d+\.){3}\d+$|^([\da-f]*:){2,}[\da-f]*$|^https:|\/serviceAttachments\//;
 
 /** Replaces names and ids with references to the steps of their resources. */
 export class References {

@@ -140,12 +140,13 @@ function withAddresses(machine: JsonObject, request: StoreRequest): JsonObject {
   return { ...machine, networkInterfaces };
 }
 
-/** Each `initializeParams` becomes a disk of its own, and is not answered. */
+/** Each `initializeParams` becomes a disk of its own, and is not answered. A local SSD is no resource. */
 function createDisks(machine: JsonObject, request: StoreRequest): void {
   if (!isStrict(request)) return;
   const disks = objectsAt(machine, 'disks').map((disk, index) => {
     const params = objectAt(disk, 'initializeParams');
     if (params === undefined) return disk;
+    if (disk['type'] === 'SCRATCH') return { diskSizeGb: '375', ...disk, initializeParams: null };
     const {
       diskName = index === 0 ? request.id : `${request.id}-${index}`,
       diskSizeGb = '10',

@@ -38,6 +38,13 @@ function ipAddresses(instance: JsonObject, request: StoreRequest): readonly Json
   ];
 }
 
+/** Private Service Connect reaches the instance through an attachment in a project of Google's. */
+function serviceAttachment(instance: JsonObject, request: StoreRequest): string | undefined {
+  if (valueAt(instance, 'settings.ipConfiguration.pscConfig.pscEnabled') !== true) return undefined;
+  const tenant = `sql-${ownerNumber(request.world, request.name)}-tp`;
+  return `projects/${tenant}/regions/${instance['region']}/serviceAttachments/${request.id}-psc`;
+}
+
 function networkOf(instance: JsonObject): string | undefined {
   return /projects\/.+/.exec(String(valueAt(instance, PRIVATE_NETWORK)))?.[0];
 }
@@ -102,6 +109,7 @@ const INSTANCES: Habits = {
     rootPassword: null,
     masterInstanceName: stringAt(instance, 'masterInstanceName')?.replace(/^[^:]+$/, `${idOf(request, 'projects')}:$&`),
     ipAddresses: ipAddresses(instance, request),
+    pscServiceAttachmentLink: serviceAttachment(instance, request),
     settings: {
       ...objectAt(instance, 'settings'),
       edition: valueAt(instance, 'settings.edition') ?? editionOf(instance),

@@ -203,8 +203,11 @@ export async function withDisksAsCreated(machine: JsonObject, read: LiveRead): P
   return { ...machine, disks: await Promise.all(objectsIn(machine['disks']).map((disk) => asCreated(disk, read))) };
 }
 
-/** A boot disk that is no resource of the state was made with its machine. */
-async function asCreated(attached: JsonObject, { declared, reads }: LiveRead): Promise<JsonObject> {
+/** A local SSD was made with its machine, and so was a boot disk that is no resource of the state. */
+async function asCreated(attached: JsonObject, { name: machine, declared, reads }: LiveRead): Promise<JsonObject> {
+  const zone = machine.replace(/\/instances\/[^/]+$/, '');
+  if (attached['type'] === 'SCRATCH')
+    return { ...attached, initializeParams: { diskType: `${zone}/diskTypes/local-ssd` } };
   const name = relativeName(textAt(attached, 'source'));
   if (attached['boot'] !== true || name === '' || declared.has(name)) return attached;
   const disk = await reads.get({

@@ -140,7 +140,7 @@ export const terraform: TerraformRules = {
     compute_instance_from_template: MACHINE,
     compute_address: EPHEMERAL,
     compute_global_address: EPHEMERAL,
-    compute_forwarding_rule: EPHEMERAL,
+    compute_forwarding_rule: { ...EPHEMERAL, reshape: { '': withBareAddress('ip_address') } },
     compute_global_forwarding_rule: EPHEMERAL,
     compute_instance_template: TEMPLATE,
     compute_region_instance_template: TEMPLATE,
@@ -216,6 +216,7 @@ export const terraform: TerraformRules = {
   hidesPresence: true,
   nameResult: { field: 'selfLink', kinds: /^compute\.\w+$/, isForOwnApi: true },
   ownParts: {
+    'compute.forwardingRules': withBareAddress('IPAddress'),
     'compute.instances': withDisksAsCreated,
     'compute.sslCertificates': (fields) => (fields['type'] === 'MANAGED' ? omit(fields, ['certificate']) : fields),
   },
@@ -242,6 +243,11 @@ function* firewallPolicyTypes(): Generator<[string, TypeRule]> {
     yield [`${type}_association`, named(`${kind}.associations`, `${policy}/associations/{name}`)];
     if (prefix !== 'compute') yield [type, named(kind, `${parent}/firewallPolicies/{name}`, { computed })];
   }
+}
+
+/** Google returns a rule's IPv6 address as a block. Without the length, it equals the address that reserves it. */
+function withBareAddress(key: string): <Rule extends Block>(rule: Rule) => Rule {
+  return (rule) => (typeof rule[key] === 'string' ? { ...rule, [key]: rule[key].replace(/\/96$/, '') } : rule);
 }
 
 /** The block that is there gives the type: `tcp_health_check`. */

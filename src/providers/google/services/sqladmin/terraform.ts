@@ -43,6 +43,10 @@ export const terraform: TerraformRules = {
   },
   hidesPresence: true,
   sameAsNoValue: 'all',
-  addresses: (instance) =>
-    blocksOf(instance['ip_address']).map((one, index) => [String(one['ip_address']), `ipAddresses.${index}.ipAddress`]),
+  addresses: (instance) => [
+    ...blocksOf(instance['ip_address']).map(
+      (one, index) => [String(one['ip_address']), `ipAddresses.${index}.ipAddress`] as const,
+    ),
+    [String(instance['psc_service_attachment_link']), 'pscServiceAttachmentLink'],
+  ],
 };
