@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { expectExit, stepAt } from '../../support/e2e/cloud.ts';
+import { expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { declare } from '../../support/e2e/keys.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { applySteps, destroyAll, openProject, PROJECT } from '../../support/e2e/resources.ts';
@@ -22,6 +22,12 @@ it.each([
   ['compute.addresses', `${GLOBAL}/addresses/a`, {}, { networkTier: 'PREMIUM' }],
   ['monitoring.services', `${PROJECT}/services/a`, { displayName: 'A' }, { custom: {} }],
   ['spanner.instances', `${PROJECT}/instances/main`, { config: 'c', displayName: 'A' }, { instance: { nodeCount: 1 } }],
+  [
+    'discoveryengine.collections.engines',
+    `${LOCATION}/collections/c/engines/a`,
+    { searchEngineConfig: {} },
+    { solutionType: 'SOLUTION_TYPE_SEARCH' },
+  ],
   ['alloydb.backups', `${LOCATION}/backups/a`, { clusterName: 'c' }, { type: 'ON_DEMAND' }],
   [
     'redis.clusters',
@@ -150,6 +156,56 @@ it('creates a secondary cluster of AlloyDB by its own method, and refuses to del
   ]);
   declare(cloud, [google('it', 'alloydb.clusters.instances.delete', { name: `${name}/instances/a` })]);
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('blocked');
+});
+
+it("turns a replica's binary log on after its create", async () => {
+  const replica = { masterInstanceName: 'main', settings: { backupConfiguration: { binaryLogEnabled: true } } };
+  const { writes, plan } = await applySteps(
+    await openProject(),
+    ensure('sqladmin.instances', `${PROJECT}/instances/a`, replica),
+  );
+  expect(writes.map(({ body }) => Object(body).settings.backupConfiguration.binaryLogEnabled)).toEqual([false, true]);
+  expect(stepAt(plan, 'it').would_call).toHaveLength(2);
+});
+
+it.each([
+  [{ databaseVersion: 'MYSQL_8_0' }, 'without a password'],
+  [{ replicationCluster: { failoverDrReplicaName: 'b' } }, 'only after this instance'],
+])('warns of a new Cloud SQL instance with %j', async (fields, words) => {
+  const cloud = await openProject();
+  declare(cloud, ensure('sqladmin.instances', `${PROJECT}/instances/a`, fields));
+  const { change, diagnostics } = stepAt((await cloud.plan()).plan, 'it');
+  expect([change, diagnostics.at(-1)?.detail]).toEqual(['create', expect.stringContaining(words)]);
+});
+
+const openStrict = () =>
+  openCloudInside({ knobs: { strictWorkloads: true }, seed: { projects: [{ projectId: 'acme-logs', parent: ORG }] } });
+const CLUSTER = `${PROJECT}/locations/europe-west1/clusters/a`;
+const withoutDefaultPool = ensure(
+  'container.clusters',
+  CLUSTER,
+  { initialNodeCount: 1 },
+  { options: { removeDefaultNodePool: true } },
+);
+
+it("removes a new cluster's default pool if the step asks for that", async () => {
+  const cloud = await openStrict();
+  const { writes, plan } = await applySteps(cloud, withoutDefaultPool);
+  expect(writes.map(({ method, path }) => `${method} ${path}`).slice(1)).toEqual([
+    `DELETE /v1/${CLUSTER}/nodePools/default-pool`,
+  ]);
+  expect(stepAt(plan, 'it').would_call).toHaveLength(2);
+  expectExit(await cloud.run(['drift', 'playbook.yaml', '--strict']), 0);
+});
+
+it('owns a new cluster whose default pool it could not remove', async () => {
+  const cloud = await openStrict();
+  declare(cloud, withoutDefaultPool);
+  cloud.emulator.addFault({ method: 'DELETE', action: { kind: 'lroError', error: { code: 9, message: 'no' } } });
+  expect(stepAt((await cloud.converge()).report, 'it')).toMatchObject({
+    outcome: 'failed',
+    provider_fact: { origin: 'created' },
+  });
 });
 
 it('pauses a new queue', async () => {

@@ -71,3 +71,28 @@ it('deletes the certificate of a create whose response was lost, with the next r
   await applySteps(cloud, stored('app-2'));
   expect(commonNames(cloud)).toEqual(['app-2']);
 });
+
+it('stores nothing if the operation of the create fails', async () => {
+  const cloud = await openProject(1);
+  declare(cloud, stored('app'));
+  cloud.emulator.addFault({
+    path: 'sslCerts',
+    method: 'POST',
+    nth: 1,
+    action: { kind: 'lroError', error: { code: 9, message: 'no' } },
+  });
+  expect(stepAt((await cloud.converge()).report, 'client').outcome).toBe('failed');
+  expect(payloads(cloud)).toEqual([]);
+  await applySteps(cloud, stored('app'));
+});
+
+it('stores the private key although the operation cannot be read', async () => {
+  const cloud = await openProject(1);
+  await applySteps(cloud, [instance]);
+  cloud.emulator.addFault({
+    path: '/operations/',
+    action: { kind: 'respond', status: 403, body: { error: { code: 403, message: 'no' } } },
+  });
+  await applySteps(cloud, stored('app'));
+  expect(payloads(cloud)).toHaveLength(1);
+});

@@ -25,7 +25,7 @@ async function wordsOf(subject: string): Promise<TerraformWords> {
 describe('explain', () => {
   test.each([
     ['google_compute_instance', /allow_stopping_for_update +allow_restart/],
-    ['google_container_cluster', /remove_default_node_pool.*nodePools\.delete/],
+    ['google_container_cluster', /remove_default_node_pool +options\.removeDefaultNodePool/],
     ['google_container_cluster.cluster_autoscaling', /\.enabled +input\.autoscaling\.enableNodeAutoprovisioning/],
     ['google_container_node_pool', /autoscaling needs enabled: true/],
     ['google_project', /auto_create_network.*skipDefaultNetworkCreation/],

@@ -207,14 +207,6 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     regionalHost: '*-dialogflow',
     kinds: { conversationDatasets: { deletion: { holdsData: true } } },
   },
-  discoveryengine: {
-    product: 'Discovery Engine',
-    regionalHost: '*-discoveryengine',
-    kinds: {
-      'collections.dataStores': { deletion: { holdsData: true } },
-      dataStores: { deletion: { holdsData: true } },
-    },
-  },
   documentai: {
     product: 'Document AI',
     regionalHost: '*-documentai',

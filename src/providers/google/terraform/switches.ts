@@ -37,6 +37,7 @@ const CARRIED: ReadonlyMap<string, Carry> = new Map([
   ['disable_on_destroy=true', AS_IT_IS],
   ['skip_delete=true', PROTECTED],
   ['keep_on_destroy=true', PROTECTED],
+  ['container_cluster remove_default_node_pool=true', withOption('removeDefaultNodePool')],
   ['bigquery_dataset delete_contents_on_destroy=true', withOption('deleteContents')],
   [
     'send_secondary_ip_range_if_empty=true',

@@ -1,4 +1,5 @@
 import { backoff } from '../../../core/backoff.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
 import type { WriteOperation } from '../../lifecycle-provider.ts';
 import type { Writing } from '../definition/define-resource.ts';
 import { isPolicyWrite } from '../iam/requests.ts';
@@ -49,6 +50,17 @@ export async function sendOnce(
   if (answer.kind === 'unsent') return { kind: 'unsent', why: answer.diagnostic };
   if (service === 'billing' || isPolicyWrite(path)) return answer;
   return awaitOperation(answer.body, pollingOf(writing, batch, polledAt, how.read));
+}
+
+/** Waits for an operation that is only a part of a response. */
+export function awaitAnswered(
+  writing: Writing,
+  batch: Batch,
+  service: string,
+  operation: JsonObject,
+  read: Polling['read'],
+) {
+  return awaitOperation(operation, pollingOf(writing, batch, service, read));
 }
 
 /** Goes on waiting for an operation of an earlier run. */

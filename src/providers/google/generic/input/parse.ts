@@ -251,9 +251,10 @@ function readFields(resource: Resource, verb: Verb, validator: Validator): Value
 }
 
 /** The query parameters of all methods, with their notations. */
-const optionsOf = once(({ get, list, create, update, delete: remove, own = {} }: Collection) => {
+const optionsOf = once(({ get, list, create, update, delete: remove, own = {}, rules }: Collection) => {
   const methods = [get, list, create, update, remove, ...Object.values(own)];
-  return new Map(methods.flatMap((method) => Object.entries(method?.options ?? {})));
+  const ofRules = rules.create.followUp === undefined ? [] : [[rules.create.followUp.option, 'b'] as const];
+  return new Map([...methods.flatMap((method) => Object.entries(method?.options ?? {})), ...ofRules]);
 });
 
 function checkOptions({ collection, desired, fields, name, rules }: Resource, verb: Verb, validator: Validator): void {

@@ -2,7 +2,7 @@ import { staleBecause } from '../../../../core/changes/as-planned.ts';
 import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { valueAt } from '../../../../core/paths.ts';
 import { Secret } from '../../../../core/secrets/secret.ts';
-import { jsonEquals, objectOf, omit, textAt } from '../../../../core/values/value.ts';
+import { isJsonObject, jsonEquals, objectOf, omit, textAt } from '../../../../core/values/value.ts';
 import { isTimeUp } from '../../../../http/client.ts';
 import type { WriteOperation, WriteResult } from '../../../lifecycle-provider.ts';
 import type { Writer, Writing } from '../../definition/define-resource.ts';
@@ -12,7 +12,7 @@ import type { OperationReader } from '../../transport/operations.ts';
 import { sendPastCollisions } from '../../writes/busy.ts';
 import { operationReader } from '../../writes/operation-reader.ts';
 import { done, failed, uncertain, unfinished } from '../../writes/results.ts';
-import { freshReads, sleep } from '../../writes/writing.ts';
+import { awaitAnswered, freshReads, sleep } from '../../writes/writing.ts';
 import { compareLive } from '../merge/comparison.ts';
 import type { IssuedSecret } from '../model/issued-secret.ts';
 import { createWrite, deleteWrite, type Live } from '../model/requests.ts';
@@ -49,6 +49,12 @@ async function issue(resource: Resource, issued: IssuedSecret, { operation, writ
   const sent = await sendPastCollisions(writing, operation, request, { repeatability: 'once', read: answeredAtOnce });
   if (sent.kind !== 'ok') return unfinished(operation, sent);
   const answer = sent.body ?? {};
+  const running = answer[issued.operationIn ?? ''];
+  const ended = isJsonObject(running)
+    ? await awaitAnswered(writing, [operation], request.service, running, operationReader(resource))
+    : null;
+  // An operation that can't be followed may still succeed, and nobody could ask for the secret again.
+  if (ended?.kind === 'refused' && ended.failure.isOfOperation === true) return unfinished(operation, ended);
   const partAt = (path: string | undefined) => (path === undefined ? answer : objectOf(valueAt(answer, path)));
   const body = omit(partAt(issued.resourceIn), [issued.field]);
   const id = resource.name || nameOfKey(resource, body);

@@ -8,6 +8,8 @@ export interface IssuedSecret {
   readonly secretIn?: string;
   /** The path in that answer that has the resource. Default: the answer is the resource. */
   readonly resourceIn?: string;
+  /** The member of that answer with an operation, which has to succeed before the secret is stored. */
+  readonly operationIn?: string;
   /** The field with a key's id, for a key without `name`. */
   readonly idField?: string;
   /** The field with the time of the create, for a key that Google names. */

@@ -282,8 +282,12 @@ interface RequestRules {
 interface CreateRules {
   /** Why Google would refuse to create the declared resource. One that exists is not asked about. */
   readonly refusal?: (fields: JsonObject, name: string) => Refusal | null;
-  /** The top-level fields that Google refuses in the create of this resource. An update sets them afterwards. */
+  /** As `refusal`, where the plan only warns. */
+  readonly doubt?: (fields: JsonObject) => Refusal | null;
+  /** The fields that Google refuses in the create of this resource. An update sets them afterwards. */
   readonly setsLater?: (fields: JsonObject) => Paths;
+  /** A call that follows the create if the step has this option, which is no parameter of Google's. */
+  readonly followUp?: { readonly option: string; readonly method: Method };
   /**
    * The parent's list may show that a resource is absent. Set it only if the step chooses the name, the name is unique
    * within the listed parent alone, no deleted resource keeps it, and Google refuses a second create with 409.

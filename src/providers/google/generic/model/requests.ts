@@ -128,15 +128,15 @@ export function filtered(values: JsonObject, schema: Field, keep: (value: Json, 
   );
 }
 
-/** The top-level fields that a create does not take, and that an update sets after it. */
+/** The paths of the declared fields that a create does not take, and that an update sets after it. */
 export function setAfterCreate({ collection, fields, schema, rules }: Resource): string[] {
   const { create, api, type = '' } = collection;
   const taken = api.types[create?.wrapper === undefined ? (create?.request ?? type) : type] ?? {};
   // A declared field that is marked as output only is one that the create takes in spite of the mark.
   const isTaken = (key: string) =>
     (taken[key] ?? '-') !== '-' || schema.at(key).isBeside || schema.at(key).isOutputOnly;
-  const refused = rules.create.setsLater?.(fields) ?? [];
-  return Object.keys(fields).filter((key) => !isTaken(key) || refused.includes(key));
+  const refused = rules.create.setsLater?.(fields).filter((path) => valueAt(fields, path) != null) ?? [];
+  return [...Object.keys(fields).filter((key) => !isTaken(key)), ...refused];
 }
 
 export function createWrite(resource: Resource): Write {
@@ -152,6 +152,13 @@ export function createWrite(resource: Resource): Write {
   const body = method.wrapper === undefined ? fields : { ...where(true), [method.wrapper]: where(false) };
   const path = encodeName(resource.collectionName);
   return { method, build: () => standardRequest(resource, 'create', { path, name, body }) };
+}
+
+/** Null unless the step asks for the kind's call after a create. */
+export function followUpWrite(resource: Resource): Write | null {
+  const { followUp } = resource.rules.create;
+  const isAsked = followUp !== undefined && String(resource.options[followUp.option]) === 'true';
+  return isAsked ? ownWrite(resource, followUp.method, () => ({})) : null;
 }
 
 export function deleteWrite(resource: Resource): Write {

@@ -266,8 +266,10 @@ function absent(resource: Resource, target: Target, warnings: readonly Diagnosti
   const refusal = target.forDelete ? null : rules.create.refusal?.(fields, name);
   if (refusal != null)
     return { kind: 'absent', uncreatable: diagnostic('INVALID_VALUE', refusal.detail, { hint: refusal.hint }) };
+  const doubt = target.forDelete ? null : rules.create.doubt?.(fields);
+  const doubts = doubt == null ? [] : [diagnostic('DOUBTFUL_VALUE', doubt.detail, { hint: doubt.hint })];
   if (name === '' || isSingleton || collection.create?.carries !== undefined || target.forDelete)
-    return { kind: 'absent', warnings: [...warnings, ...writeOnlyNotes(resource)] };
+    return { kind: 'absent', warnings: [...warnings, ...doubts, ...writeOnlyNotes(resource)] };
   const detail = `${name} does not exist, and a create can't choose its name: Google gives it.`;
   const hint = `Leave "name" out${resource.parent === '' ? '' : ` and write parent: ${resource.parent}`}.`;
   return { kind: 'absent', uncreatable: diagnostic('NOT_FOUND', detail, { hint }) };

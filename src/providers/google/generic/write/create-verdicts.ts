@@ -60,8 +60,11 @@ export function fieldsNotAsCreated(resource: Resource, seen: ComparedResource): 
   const { merged, mergeHistory } = mergeBehind(seen);
   const respelled = spellingsOfUnanswered(merged.findings, { ...mergeHistory, unanswered: 'create' }, resource.fields);
   const isSpelling = ({ actual }: Leaf) => respelled.some(({ answered }) => answered === actual);
-  const fields = seen.change.leaves.filter((leaf) => !isSpelling(leaf)).map(({ field }) => field);
-  return [...new Set(fields)].filter((field) => !setAfterCreate(resource).includes(field));
+  const isSetLater = ({ field, path }: Leaf) =>
+    setAfterCreate(resource).some((later) => later === field || later === path);
+  return [
+    ...new Set(seen.change.leaves.filter((leaf) => !isSpelling(leaf) && !isSetLater(leaf)).map(({ field }) => field)),
+  ];
 }
 
 export function mayBeNamesake({ id }: ComparedResource, fields: readonly string[]): Diagnostic {

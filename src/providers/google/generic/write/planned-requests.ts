@@ -1,12 +1,13 @@
 // The requests of a change, as a plan shows and digests them.
 
+import { valueAt } from '../../../../core/paths.ts';
 import type { ChangeContext } from '../../../../core/steps/resource.ts';
 import { objectOf, once } from '../../../../core/values/value.ts';
 import type { ApiRequest } from '../../transport/client.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
 import type { Collection } from '../model/collections.ts';
-import { createWrite, deleteWrite, setAfterCreate, type Write } from '../model/requests.ts';
+import { createWrite, deleteWrite, followUpWrite, setAfterCreate, type Write } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { editOfFields, editToShow, logicalEdit } from './edit.ts';
 import { restartWrites } from './restart.ts';
@@ -24,7 +25,8 @@ function plannedWrites(resource: Resource, context: ChangeContext, editOf: typeo
   const { fields, isSingleton } = resource;
   const setting = (keys: string[]) => updateWrites(resource, editOfFields(resource, keys));
   if (isSingleton || isBuiltInPart) return setting(Object.keys(fields).filter((key) => fields[key] !== null));
-  return [createWrite(resource), ...setting(setAfterCreate(resource).filter((key) => fields[key]))];
+  const later = setAfterCreate(resource).flatMap((path) => (valueAt(fields, path) ? path.replace(/\..*/, '') : []));
+  return [createWrite(resource), followUpWrite(resource) ?? [], setting(later)].flat();
 }
 
 /** The digest gets each request as it would be for an empty resource: without guards and unmanaged values. */

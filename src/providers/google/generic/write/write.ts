@@ -18,7 +18,7 @@ import { longestWaitSecs, SHORT_LOOKS_MS } from '../../writes/writing.ts';
 import { answeredMark, isAnsweredBy } from '../deletion/creation-marks.ts';
 import { boundTo, unbindWrite } from '../deletion/unbinding.ts';
 import { mergeBehind } from '../merge/comparison.ts';
-import { createWrite, deleteWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
+import { createWrite, deleteWrite, followUpWrite, type Live, ownWrite, setAfterCreate } from '../model/requests.ts';
 import { Resource } from '../model/resource.ts';
 import { canRestore, withProjectNumber } from '../read/observe.ts';
 import { carriedTexts, liveSecrets } from '../secrets/live-secrets.ts';
@@ -232,6 +232,14 @@ class Writer {
 
   async #afterCreate(answer: JsonObject | null): Promise<WriteResult> {
     this.#reader.spellings.created(omit(this.#resource.fields, setAfterCreate(this.#resource)));
+    const followUp = followUpWrite(this.#resource);
+    const sent = followUp && (await this.#sender.send(followUp, { name: this.#reader.name, body: {} }));
+    // A resumed run may have made the call already.
+    if (sent !== null && sent.kind !== 'ok' && !(sent.kind === 'refused' && sent.failure.status === 404)) {
+      // The read makes the new resource the stack's own.
+      await this.#reader.read();
+      return this.#ended(sent);
+    }
     const context = { mergeHistory: this.#reader.spellings.mergeHistory, reads: this.#reader.reads() };
     return (await confirmByAnswer(this.#resource, this.#operation, answer, context)) ?? this.#finishCreate(answer);
   }

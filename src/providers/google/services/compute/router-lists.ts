@@ -1,28 +1,29 @@
 // A router's step may declare elements of its lists, and so may steps of their own.
 
-import { diagnostic } from '../../../../core/diagnostics.ts';
 import {
-  displayObject,
   isJsonObject,
   type Json,
-  listAt,
+  type JsonObject,
+  listOf,
   mapMembers,
   objectOf,
   textAt,
 } from '../../../../core/values/value.ts';
 import type { Target } from '../../../lifecycle-provider.ts';
-import type { BuiltKind } from '../../generic/model/refine.ts';
+import type { BuiltKind, Refusal } from '../../generic/model/refine.ts';
 
 /** A tunnel or an attachment needs its router, so the router can't wait for it. */
 const NEEDS_ROUTER = /(^|\/)(vpnTunnels|interconnectAttachments)\/[^/]+$/;
 
-const LINKS_TOO_EARLY = diagnostic(
-  'DOUBTFUL_VALUE',
-  'An interface links to a tunnel or attachment that can exist only after the router, so Google may refuse the create.',
-  {
+export function whyLinkIsEarly({ interfaces }: JsonObject): Refusal | null {
+  const isLinked = (one: JsonObject) => one['linkedVpnTunnel'] ?? one['linkedInterconnectAttachment'];
+  if (!listOf(interfaces).map(objectOf).some(isLinked)) return null;
+  return {
+    detail:
+      'An interface links to a tunnel or attachment that can exist only after the router, so Google may refuse the create.',
     hint: 'Move it to a google.compute.routers.interfaces.ensure step, and its peer to google.compute.routers.bgpPeers.ensure.',
-  },
-);
+  };
+}
 
 export function withOwnLists(built: BuiltKind): Partial<BuiltKind> {
   const { references, uses } = built.order;
@@ -33,13 +34,7 @@ export function withOwnLists(built: BuiltKind): Partial<BuiltKind> {
       references: (desired) => references?.(desired).filter(comesFirst) ?? [],
       uses: (desired) => uses?.(desired).filter(comesFirst) ?? [],
     },
-    observe: async (target, reads) => {
-      const seen = await built.observe(withoutHandedOver(target), reads);
-      const interfaces = listAt(displayObject(target.desired), 'interfaces').map(objectOf);
-      const isLinked = interfaces.some((one) => one['linkedVpnTunnel'] ?? one['linkedInterconnectAttachment']);
-      const isDoubtful = seen.kind === 'absent' && isLinked && !target.forDelete;
-      return isDoubtful ? { ...seen, warnings: [...(seen.warnings ?? []), LINKS_TOO_EARLY] } : seen;
-    },
+    observe: (target, reads) => built.observe(withoutHandedOver(target), reads),
   };
 }
 

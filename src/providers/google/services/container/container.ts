@@ -113,6 +113,13 @@ function blocksThatStayOff(desired: ValueObject): LinkProblem[] {
 
 const cluster = refine('container.clusters', {
   input: { check: blocksThatStayOff },
+  create: {
+    // Google makes no cluster without a pool.
+    followUp: {
+      option: 'removeDefaultNodePool',
+      method: { verb: 'DELETE', path: 'projects/*/locations/*/clusters/*/nodePools/default-pool', operation: true },
+    },
+  },
   changes: {
     knownInDepth: true,
     fixed: [

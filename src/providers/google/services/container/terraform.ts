@@ -89,11 +89,7 @@ export const terraform: TerraformRules = {
           node_config: 'input.nodeConfig',
           'cluster_autoscaling.enabled': 'input.autoscaling.enableNodeAutoprovisioning',
         },
-        notes: [
-          'masterAuthorizedNetworksConfig needs enabled: true, which Terraform adds by itself.',
-          'For remove_default_node_pool, add a google.container.clusters.nodePools.delete step for default-pool.',
-          'The pool is not there when the cluster is planned, so the second apply deletes it.',
-        ],
+        notes: ['masterAuthorizedNetworksConfig needs enabled: true, which Terraform adds by itself.'],
       },
     }),
     container_node_pool: named('container.clusters.nodePools', `${CLUSTERS}/{cluster}/nodePools/{name}`, {

@@ -1,5 +1,5 @@
 import type { Block } from '../../definition/terraform-attributes.ts';
-import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
+import type { TerraformRules } from '../../definition/terraform-rules.ts';
 
 const X509 = { ca_options: withMeantZeros };
 
@@ -8,13 +8,20 @@ export const terraform: TerraformRules = {
     privateca_ca_pool: { reshape: X509 },
     privateca_certificate: { reshape: X509, optionFor: { certificate_authority: 'issuingCertificateAuthorityId' } },
     privateca_certificate_authority: {
-      reshape: { ...X509, '': withoutUsual('desired_state', 'ENABLED') },
+      reshape: { ...X509, '': withState },
+      implied: ['desired_state'],
       optionFor: { ignore_active_certificates_on_deletion: 'ignoreActiveCertificates' },
     },
     privateca_certificate_template: { reshape: X509 },
   },
   meantWhenZero: (path) => /(^|\.)caOptions\.(isCa|maxIssuerPathLength)$/.test(path),
 };
+
+/** Terraform enables a new authority, unless it is told otherwise. Google leaves it staged. */
+function withState({ desired_state: state, ...authority }: Block, { type }: Block): Block {
+  const isStaged = state === 'STAGED' || type === 'SUBORDINATE';
+  return { ...authority, state: isStaged ? null : state || 'ENABLED' };
+}
 
 /** Terraform has flags that tell `false` and `0` from no value. */
 function withMeantZeros(given: Block): Block {

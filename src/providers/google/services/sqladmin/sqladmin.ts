@@ -9,6 +9,7 @@ import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
 import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
+import { doubtOfInstance, setAfterReplicaCreate, withoutBinaryLog } from './new-instance.ts';
 
 export const service = describeService('sqladmin', {
   product: 'Cloud SQL',
@@ -64,6 +65,8 @@ const AUTHORIZED = 'settings.ipConfiguration.authorizedNetworks';
 const sameInstance: Same = (declared, live, { project }) => live === `${project}:${declared}`;
 
 const instance = refine('sqladmin.instances', {
+  create: { doubt: doubtOfInstance, setsLater: setAfterReplicaCreate },
+  requests: { complete: { create: withoutBinaryLog } },
   changes: {
     knownInDepth: true,
     fixed: [
@@ -213,6 +216,7 @@ const clientCertificate = refine('sqladmin.instances.sslCerts', {
       field: 'certPrivateKey',
       secretIn: 'clientCert',
       resourceIn: 'clientCert.certInfo',
+      operationIn: 'operation',
       idField: 'sha1Fingerprint',
       createdAt: 'createTime',
       uniqueField: 'commonName',

@@ -1,0 +1,36 @@
+import type { JsonObject } from '../../../../core/values/value.ts';
+import { withFields } from '../../generic/model/common-rules.ts';
+import { refine } from '../../generic/model/refine.ts';
+import { describeService } from '../../generic/model/service-rules.ts';
+
+export const service = describeService('discoveryengine', { product: 'Discovery Engine' });
+
+const SOLUTIONS = {
+  searchEngineConfig: 'SOLUTION_TYPE_SEARCH',
+  chatEngineConfig: 'SOLUTION_TYPE_CHAT',
+  mediaRecommendationEngineConfig: 'SOLUTION_TYPE_RECOMMENDATION',
+};
+
+function solutionOf(fields: JsonObject): JsonObject | false {
+  const [, solutionType] = Object.entries(SOLUTIONS).find(([block]) => block in fields) ?? [];
+  return solutionType !== undefined && { solutionType };
+}
+
+const engine = refine('discoveryengine.collections.engines', {
+  requests: { complete: { create: withFields(solutionOf) } },
+  create: {
+    refusal: (fields) =>
+      fields['solutionType'] || solutionOf(fields)
+        ? null
+        : {
+            detail: 'Google creates no engine without solutionType.',
+            hint: 'Declare it, such as SOLUTION_TYPE_SEARCH.',
+          },
+  },
+});
+
+export const refinement = [
+  engine,
+  refine('discoveryengine.collections.dataStores', { deletion: { holdsData: true } }),
+  refine('discoveryengine.dataStores', { deletion: { holdsData: true } }),
+];

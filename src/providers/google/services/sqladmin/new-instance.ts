@@ -1,0 +1,33 @@
+// The limits of an instance's create.
+
+import { valueAt, withValue } from '../../../../core/paths.ts';
+import { type JsonObject, objectOf } from '../../../../core/values/value.ts';
+import type { Completion, Refusal } from '../../generic/model/refine.ts';
+
+const BINARY_LOG = 'settings.backupConfiguration.binaryLogEnabled';
+const DR_REPLICA = 'replicationCluster.failoverDrReplicaName';
+
+/** Google turns a replica's binary log on only after the create. */
+export function setAfterReplicaCreate(fields: JsonObject): readonly string[] {
+  return fields['masterInstanceName'] && valueAt(fields, BINARY_LOG) === true ? [BINARY_LOG] : [];
+}
+
+export const withoutBinaryLog: Completion = (request, desired) =>
+  setAfterReplicaCreate(desired).length === 0
+    ? request
+    : { ...request, body: withValue(objectOf(request.body), BINARY_LOG.split('.'), false) };
+
+export function doubtOfInstance(fields: JsonObject): Refusal | null {
+  if (valueAt(fields, DR_REPLICA))
+    return {
+      detail: `${DR_REPLICA} names a replica, which can exist only after this instance. Google may refuse the create.`,
+      hint: 'Apply both instances without that field, and then declare it.',
+    };
+  const { databaseVersion, masterInstanceName, rootPassword } = fields;
+  if (!String(databaseVersion).startsWith('MYSQL') || masterInstanceName || rootPassword) return null;
+  return {
+    detail:
+      'Google gives a new MySQL instance the user root without a password. Terraform deletes that user, and infra does not.',
+    hint: 'Give the step a rootPassword.',
+  };
+}
