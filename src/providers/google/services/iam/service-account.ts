@@ -1,6 +1,6 @@
 import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { refusedCharacter } from '../../../../core/text/characters.ts';
-import { textAt, type ValueObject } from '../../../../core/values/value.ts';
+import { type JsonObject, textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem } from '../../../kit/inputs.ts';
 import { refine, usualPermissions } from '../../generic/model/refine.ts';
@@ -60,11 +60,12 @@ function check(desired: ValueObject): readonly LinkProblem[] {
   return /^[a-z][a-z0-9-]{4,28}[a-z0-9]$/.test(id) ? [] : [formatProblem(['account_id'], { detail })];
 }
 
-function accessEffect({ desired, change }: AccessWrite): AccessEffect {
+function accessEffect({ desired, change }: AccessWrite, account: JsonObject): AccessEffect {
   if (change !== 'delete' && desired['disabled'] !== true) return {};
-  const [, project = ''] = textAt(desired, 'name').split('/');
+  // A delete step may name the account by its number, or its project by `-`.
+  const [, project = '', , email] = (textAt(account, 'name') || textAt(desired, 'name')).split('/');
   return {
-    endsMember: (member) => sameMember(member, `serviceAccount:${emailOf(desired)}`),
+    endsMember: (member) => sameMember(member, `serviceAccount:${email}`),
     homes: (reads) => withAncestors(project, reads),
   };
 }
