@@ -4,7 +4,7 @@ import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
 import { openProject } from '../../support/e2e/resources.ts';
 import { rewinding } from '../shared-set-up.ts';
-import { ANN, access, BO, BROWSER, byHand, declare, EDITOR, live, one, removal } from './support.ts';
+import { ANN, access, BO, byHand, declare, EDITOR, live, OWNER, one, removal } from './support.ts';
 
 const JO = 'user:jo@acme.example';
 const JOANNA = 'user:joanna.lee@acme.example';
@@ -35,13 +35,13 @@ describe('the deleted form of a member', () => {
 
   test.each([
     ['a prune', [other], ['--prune']],
-    ['a delete step', [removal(BROWSER, PARTNER)], []],
-    ['an authoritative step', [access({ [BROWSER]: [] })], []],
+    ['a delete step', [removal(OWNER, PARTNER)], []],
+    ['an authoritative step', [access({ [OWNER]: [] })], []],
     ['a destroy', null, []],
   ])('goes with its grant by %s, as the plan shows', async (_, steps, flags) => {
     const cloud = await withAliases();
     await cloud.outOfBand('POST', ACCOUNT, { accountId: 'partner' }, 'iam');
-    await applied(cloud, [one('partner', BROWSER, PARTNER)]);
+    await applied(cloud, [one('partner', OWNER, PARTNER)]);
     await byHand(cloud, [[EDITOR, PARTNER]]);
     await cloud.outOfBand('DELETE', `${ACCOUNT}/${EMAIL}`, undefined, 'iam');
     if (steps !== null) declare(cloud, steps);

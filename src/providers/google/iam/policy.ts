@@ -50,6 +50,12 @@ export function deletedForms(policy: JsonObject, grant: Grant): readonly string[
   return membersLike(policy, grant).filter((listed) => isDeletedFormOf(listed, grant.member));
 }
 
+/** The grant as the policy lists it: in its `deleted:` form, if the policy has no other. */
+export function asListed(policy: JsonObject, grant: Grant): Grant {
+  const [member] = hasGrant(policy, grant) ? [] : deletedForms(policy, grant);
+  return member === undefined ? grant : { ...grant, member };
+}
+
 export function hasConditions(policy: JsonObject): boolean {
   return bindingsOf(policy).some((binding) => isJsonObject(objectOf(binding)['condition']));
 }

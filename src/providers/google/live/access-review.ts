@@ -7,7 +7,7 @@ import { type JsonObject, objectOf, textAt } from '../../../core/values/value.ts
 import { kindOf } from '../actions.ts';
 import type { AccessEffect } from '../iam/access-effect.ts';
 import { LockoutCheck, possibleLockout } from '../iam/lockout.ts';
-import { type Grant, grantKey, listedGrantsOf } from '../iam/policy.ts';
+import { asListed, type Grant, grantKey, listedGrantsOf } from '../iam/policy.ts';
 import { isContainer, readPolicy, wasPolicyRead } from '../iam/requests.ts';
 import { exceededLimit, SMALLER_POLICY } from '../iam/size.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
@@ -49,7 +49,7 @@ export async function reviewAccess({ writes, granted }: AccessQuery, reads: Read
     const answer = await readPolicy(resource, reads);
     if (answer.kind === 'failed' && answer.status !== 404) return unread(edits, logged.get(resource) ?? [], reads);
     const policy = valueOr(answer, {});
-    return [...(await lockouts(edits, listedGrantsOf(policy), reads)), ...oversize(edits, policy)];
+    return [...(await lockouts(edits, policy, reads)), ...oversize(edits, policy)];
   });
   return (await Promise.all(reviews)).flat();
 }
@@ -82,11 +82,12 @@ function withoutRemoved(grants: readonly Grant[], { direct }: Edits): readonly G
   return removed.size === 0 ? grants : grants.filter((grant) => !removed.has(grantKey(grant)));
 }
 
-async function lockouts(edits: Edits, before: readonly Grant[], reads: Reads): Promise<readonly AccessFinding[]> {
+async function lockouts(edits: Edits, live: JsonObject, reads: Reads): Promise<readonly AccessFinding[]> {
   const { resource, direct, indirect, endedBy } = edits;
+  const before = listedGrantsOf(live);
   const undermined = (effect: Effect) => before.filter((grant) => undermines(effect, grant));
   const losses = [
-    ...direct.map((effect) => ({ effect, lost: effect.removes ?? [] })),
+    ...direct.map((effect) => ({ effect, lost: (effect.removes ?? []).map((grant) => asListed(live, grant)) })),
     ...(isContainer(resource) ? indirect : []).map((effect) => ({ effect, lost: undermined(effect) })),
   ].filter(({ effect, lost }) => effect.isOwn && lost.length > 0);
   if (losses.length === 0) return [];

@@ -9,6 +9,7 @@ import type { Writing } from '../definition/define-resource.ts';
 import { type AcceptedWrite, type StandIns, standInsFor, storedAsOther } from '../iam/aliases.ts';
 import { LockoutCheck } from '../iam/lockout.ts';
 import {
+  asListed,
   type Grant,
   grantKey,
   hasGrant,
@@ -127,7 +128,9 @@ function keepUnreplaced(progress: Progress): void {
 async function refuseLockouts(progress: Progress, before: JsonObject): Promise<void> {
   const { resource, results, writing } = progress;
   const entries = openEntries(progress);
-  const removals = entries.flatMap(({ operation, removes, grant }) => (removes && grant ? { operation, grant } : []));
+  const removals = entries.flatMap(({ operation, removes, grant }) =>
+    removes && grant ? { operation, grant: asListed(before, grant) } : [],
+  );
   if (removals.length === 0) return;
   const policy = { resource, lost: removals.map(({ grant }) => grant), after: listedGrantsOf(edited(before, entries)) };
   // A custom role that can't be read is not worth a wait.
