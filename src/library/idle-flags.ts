@@ -44,6 +44,7 @@ type Idle = readonly [verbs: readonly string[], flags: readonly FlagName[], when
 export const IDLE_FLAGS: readonly Idle[] = [
   [['plan'], ['actor', 'failFast', 'lockTimeoutMs']],
   [['plan'], ['eventlog', 'readEventlogs', 'skipInvalid', 'impersonate', 'yc'], given('replay', '--replay')],
+  [['plan'], ['revert'], given('offline', '--offline')],
   [['apply', 'exec'], ['detailedExitcode']],
   [['apply'], ['showReads'], CONFIRMED],
   [['apply'], ['maxAgeMs'], missing('confirm', '--confirm')],

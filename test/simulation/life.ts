@@ -50,6 +50,7 @@ const WEIGHTS: Readonly<Record<Exclude<EventName, 'get on' | 'forestall'>, numbe
   'only report': 1,
   'break policy': 1,
   'edit by hand': 6,
+  'set by hand': 5,
   'clear by hand': 2,
   'delete by hand': 3,
   'make again': 3,
@@ -89,7 +90,8 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
   'edit unseen': ['apply'],
   'release all': ['apply'],
   'break policy': ['apply'],
-  'edit by hand': ['drift', 'drift', 'adopt --write', 'apply', 'revert', 'revert'],
+  'edit by hand': ['drift', 'drift', 'adopt --write', 'apply', 'revert'],
+  'set by hand': ['revert'],
   'clear by hand': ['drift', 'adopt', 'adopt --write', 'apply', 'revert'],
   'delete by hand': ['drift', 'apply', 'make first'],
   'make again': ['destroy', 'destroy', 'edit every step', 'edit every step', 'replace'],
@@ -103,6 +105,7 @@ const SEQUELS: Readonly<Partial<Record<EventName, readonly EventName[]>>> = {
 const EVENTS = 40;
 /** Each life ends with one stack being taken down. */
 const FINALES: readonly (readonly EventName[])[] = [
+  ['set by hand', 'set by hand', 'revert', 'destroy'],
   ['make again', 'edit every step', 'apply', 'destroy'],
   ['make again', 'fill', 'drift', 'destroy'],
   ['fill', 'edit every step', 'apply', 'destroy'],

@@ -8,7 +8,7 @@ import { decideReplacement } from './decide.ts';
 import { noteLateWarnings } from './late-results.ts';
 import { planStep } from './plan-step.ts';
 import { checkReplacement, wantsReplacement } from './replacement.ts';
-import { planRevert, wantsRevert } from './revert.ts';
+import { planRevert, wantsRevert, withoutBaseline } from './revert.ts';
 import { dangerousDrift, undeclaredDriftOf } from './undeclared-drift.ts';
 
 /**
@@ -21,10 +21,16 @@ export async function planResource(context: PlanContext, item: PreparedStep): Pr
   if (unguarded !== null && !isDisposableOrNew(run)) run = await planPastInterruption(context, item);
   if (wantsReplacement(context, run))
     decideReplacement(run, await checkReplacement(context, run), context.prepared.options);
-  const drift = undeclaredDriftOf(context, run);
-  if (drift !== null && wantsRevert(context, run)) run = await planRevert(context, run, drift);
-  if (drift !== null) for (const warning of dangerousDrift(context, run, drift)) run.note(warning);
+  run = await withUndeclaredDrift(context, run);
   noteLateWarnings(run);
+  return run;
+}
+
+async function withUndeclaredDrift(context: PlanContext, plain: StepRun): Promise<StepRun> {
+  const [drift, reverts] = [undeclaredDriftOf(context, plain), wantsRevert(context, plain)];
+  const run = drift !== null && reverts ? await planRevert(context, plain, drift) : plain;
+  for (const warning of drift === null ? [] : dangerousDrift(run, drift, reverts)) run.note(warning);
+  for (const warning of reverts ? withoutBaseline(run) : []) run.note(warning);
   return run;
 }
 

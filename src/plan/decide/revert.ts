@@ -1,6 +1,6 @@
 // `--revert`: plans a step again, as if it also declared the baseline's value of each changed undeclared field.
 
-import { formerValue, isRelated } from '../../core/changes/baseline.ts';
+import { dangerousValues, formerValue, isRelated } from '../../core/changes/baseline.ts';
 import { differencesOf } from '../../core/changes/differences.ts';
 import type { FormerValue, Irreversible, Reversal } from '../../core/changes/reverts.ts';
 import { type Diagnostic, diagnostic, isError, shortList } from '../../core/diagnostics.ts';
@@ -8,6 +8,7 @@ import { memberAt, withValue } from '../../core/paths.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { canonicalJson, displayObject, isKnown, isUnknown, type Value } from '../../core/values/value.ts';
 import type { PlanContext } from '../context.ts';
+import { judgeOf } from '../facts/baselines.ts';
 import { ownEntry } from '../facts/log-entries.ts';
 import type { PreparedStep } from '../prepare/link.ts';
 import { isNamed } from '../prepare/selection.ts';
@@ -38,6 +39,15 @@ export async function planRevert(context: PlanContext, plain: StepRun, drift: Un
   for (const field of unknown) run.note(toDeclare(field));
   for (const one of [...undone.filter((one) => 'why' in one), ...refused]) run.note(notReverted(one));
   return run;
+}
+
+/** For a resource that an early release applied: the dangerous values of which `drift` warns. */
+export function withoutBaseline(run: StepRun): readonly Diagnostic[] {
+  const entry = run.kind === 'ensure' ? ownEntry(run) : null;
+  if (entry === null || entry.memory?.baseline !== undefined || run.live?.undeclared === undefined) return [];
+  const paths = dangerousValues(run.live.undeclared(run.declared), judgeOf(run)).map(({ path }) => path);
+  const why = 'The value is dangerous, but the log has no baseline of this resource to go back to.';
+  return paths.length === 0 ? [] : [notReverted({ paths, why }, 'Declare a safe value, and apply.')];
 }
 
 function whyStepIsLeftAlone(run: StepRun): { readonly why: string; readonly hint: string } | null {

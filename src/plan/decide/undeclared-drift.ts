@@ -55,14 +55,19 @@ export function undeclaredDriftOf({ prepared, ports }: PlanContext, run: Decided
   return open.length === 0 ? null : { baseline, now, open, others };
 }
 
-/** One warning for each dangerous change that the step leaves in place. */
-export function dangerousDrift({ prepared }: PlanContext, run: DecidedStep, drift: UndeclaredDrift) {
+/** One warning for each dangerous change that the step leaves in place. `wasTried`: by `--revert`. */
+export function dangerousDrift(run: DecidedStep, drift: UndeclaredDrift, wasTried: boolean): readonly Diagnostic[] {
   const reverted = run.item.revert?.fields ?? {};
-  const accept = advice`To accept it: ${infra('adopt', PLAYBOOK, '--target', run.address)}`;
-  const undo = advice`To undo it: ${infra('plan', PLAYBOOK, '--revert', '--target', run.address)}. ${accept}`;
-  return drift.open.flatMap(({ path, danger, why }): Diagnostic | [] => {
+  const [undo, accept] = [
+    infra('plan', PLAYBOOK, '--revert', '--target', run.address),
+    infra('adopt', PLAYBOOK, '--target', run.address),
+  ];
+  const hint = wasTried
+    ? advice`To accept it: ${accept}`
+    : advice`Undo it with \`${undo}\`, or accept it with \`${accept}\`.`;
+  return drift.open.flatMap(({ path, danger, why }) => {
     if (danger === null || Object.hasOwn(reverted, path)) return [];
     const detail = `${path} is not declared, and has changed since the last apply (${danger}): ${why}.`;
-    return diagnostic('DANGEROUS_DRIFT', detail, { hint: prepared.options.revert ? accept : undo });
+    return diagnostic('DANGEROUS_DRIFT', detail, { hint });
   });
 }

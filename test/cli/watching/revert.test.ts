@@ -13,6 +13,7 @@ import {
   openShop,
   report,
   revert,
+  rewriteMemory,
   SHOP,
   STEPS,
   setMetadata,
@@ -200,4 +201,24 @@ test('an immutable field stays, also under replace: true, and the other fields g
   const [step] = (await revert(cloud)).steps;
   expect(step).toMatchObject({ change: 'update', reverted: ['mtu'], diagnostics: [{ code: 'NOT_REVERTED' }] });
   expect(await unmanagedPaths(cloud)).toEqual(['description']);
+});
+
+test('without a baseline nothing is reverted, and the plan names the dangerous value', async () => {
+  const cloud = await shop();
+  rewriteMemory(cloud, ({ baseline: _baseline, ...memory }) => memory);
+  await patchFirewall(cloud, OPEN);
+  expect((await planOf(cloud)).steps[0]).toMatchObject({ change: 'none', diagnostics: [{ code: 'NOT_REVERTED' }] });
+});
+
+test('an apply that is refused keeps the baseline, and its digest resumes', async () => {
+  const cloud = await shop();
+  await patchFirewall(cloud, OPEN);
+  await patchBucket(cloud, { labels: { mine: 'yes' } });
+  const { digest } = await planOf(cloud);
+  cloud.emulator.addFault({ method: 'PATCH', path: 'firewalls', action: { kind: 'respond', status: 400, body: {} } });
+  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(7);
+  expect(await unmanagedPaths(cloud)).toEqual(['sourceRanges']);
+  cloud.emulator.clearFaults();
+  expect((await report(cloud, `apply --confirm ${digest}`)).code).toBe(0);
+  expect(await unmanagedPaths(cloud)).toEqual([]);
 });

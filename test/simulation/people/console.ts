@@ -27,9 +27,11 @@ function act(world: World, story: string, change: () => void): string {
 }
 
 /** Mostly a field that the plan shows, or one that no playbook knows. */
-function edit({ dice, world, things, kindOf, plan }: Meddling): string | null {
+function edit({ dice, world, things, kindOf, plan }: Meddling, isWanted = (_live: unknown) => true): string | null {
   const all = things.flatMap((thing) =>
-    (kindOf(thing)?.dials ?? []).filter(({ isFixed }) => !isFixed).map((dial) => ({ thing, dial })),
+    (kindOf(thing)?.dials ?? [])
+      .filter((dial) => !dial.isFixed && isWanted(valueAt(thing.fields, livePath(dial))))
+      .map((dial) => ({ thing, dial })),
   );
   const shown = stepsOf(plan?.document ?? null)
     .filter(({ change }) => change === 'update')
@@ -47,6 +49,11 @@ function edit({ dice, world, things, kindOf, plan }: Meddling): string | null {
   return act(world, `sets ${path} of ${labelOf(thing)} to ${JSON.stringify(value)}`, () =>
     thing.edit(path, asAnswered),
   );
+}
+
+/** Sets a field that has no string yet, so that the baseline can take it back. */
+function setAnew(meddling: Meddling): string | null {
+  return edit(meddling, (live) => typeof live !== 'string' || live === '');
 }
 
 /** Clears a free text or a label that the thing has. The blocks that only held it go too. */
@@ -174,6 +181,7 @@ function grant({ dice, world, things, nextNumber }: Meddling): string | null {
 
 export const ACTS = {
   'edit by hand': edit,
+  'set by hand': setAnew,
   'clear by hand': clear,
   'delete by hand': remove,
   'make again': makeAgain,
