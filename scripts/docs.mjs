@@ -10,6 +10,7 @@ const NOTICE = '<!-- Written by `node scripts/docs.mjs` from the code. Do not ed
 const ENTRY = `${PLAYBOOK_EXPORTS}${LIBRARY_EXPORTS}
 export { describeShipped, shippedModules } from './src/playbook/modules/describe-shipped.ts';
 export { CODES } from './src/core/diagnostics.ts';
+export { BLOCK_REASONS } from './src/core/codes/block-reasons.ts';
 export { REMEDIES } from './src/core/codes/remedies.ts';
 export { RETIRED_CODES } from './src/core/codes/retired.ts';
 export { EXIT } from './src/library/exit-codes.ts';
@@ -69,9 +70,12 @@ function shippedPage({ shippedModules, describeShipped }, text) {
   return `${text.split(NOTICE)[0]}${[NOTICE, ...sections].join('\n\n')}\n`;
 }
 
-function errorsPage({ CODES, REMEDIES, RETIRED_CODES, EXIT }) {
+function errorsPage({ BLOCK_REASONS, CODES, REMEDIES, RETIRED_CODES, EXIT }) {
+  const reasons = Object.entries(BLOCK_REASONS).map(([name, one]) => [quoted([name]), one.explanation, one.remedy]);
+  const remedyOf = (name) =>
+    name === 'BLOCKED' ? table(['reason', 'meaning', 'remedy'], reasons) : `Remedy: ${REMEDIES[name]}`;
   const codeText = ([name, { summary, explanation }]) =>
-    `### ${name}\n\n**${summary}${summary.endsWith('?') ? '' : '.'}** ${explanation}\n\nRemedy: ${REMEDIES[name]}`;
+    `### ${name}\n\n**${summary}${summary.endsWith('?') ? '' : '.'}** ${explanation}\n\n${remedyOf(name)}`;
   const titles = {
     usage: 'Usage, playbook or configuration',
     auth: 'Authentication and permission',

@@ -625,6 +625,7 @@ export interface Diagnostic {
   hint: string | null;
   operation: string | null;
   retryable: boolean | null;
+  reason?: string;
 }
 
 export interface Fact {

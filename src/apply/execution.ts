@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import { type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic, diagnosticsOf } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
 import { readinessWarnings } from '../core/steps/readiness.ts';
 import type { LogState } from '../eventlog/event-log.ts';
@@ -179,7 +179,7 @@ export function whyStopped({ journal, settings, abort, failed }: Execution): Dia
   if (settings.stop.aborted) return diagnostic('INTERRUPTED', 'the run was interrupted: nothing new was started.');
   if (abort.aborted) return diagnostic('TIMEOUT', 'the time given by --timeout is over: nothing new was started.');
   if (!settings.failFast || failed.length === 0) return null;
-  return diagnostic('BLOCKED', `${failed[0]} failed and --fail-fast was given: nothing new was started.`);
+  return blockedBy('earlier_failure', `${failed[0]} failed and --fail-fast was given: nothing new was started.`);
 }
 
 /**
@@ -211,7 +211,7 @@ export function waitingStep({ prepared, recent }: Execution, { item, desired, st
 export function dependencyFailure({ address, end }: StepRun): Diagnostic {
   const states: Record<string, string> = { failed: 'failed', skipped: 'was not started' };
   const state = states[end?.outcome ?? ''] ?? `is ${end?.outcome}`;
-  return diagnostic('BLOCKED', `it depends on ${address}, which ${state}.`);
+  return blockedBy('dependency', `it depends on ${address}, which ${state}.`, { dependency: address });
 }
 
 export function providerOf({ provider, address }: StepRun): LifecycleProvider {

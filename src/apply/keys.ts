@@ -2,7 +2,7 @@
 // secret in secret versions, and delete the step's older keys. So at any moment the log knows each key, and whether the
 // key's secret is stored. The older keys are deleted last in the run, and only if their users have the new key.
 
-import { causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
+import { blockedBy, causeOf, type Diagnostic, diagnostic, shortList } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { notUpdated, oldKeysStay } from '../plan/decide/key-users.ts';
@@ -45,7 +45,9 @@ export function whyNotIssued(execution: Execution, run: StepRun): StepEnd | null
     needed.find((other) => hasFailed(other) || other.endedAs('skipped'));
   if (broken === undefined) return null;
   const detail = `no key was made, because its secret could not be stored without ${broken.address}.`;
-  const why = run.locate(diagnostic('BLOCKED', detail, { hint: `See ${broken.address} first.` }));
+  const why = run.locate(
+    blockedBy('dependency', detail, { hint: `See ${broken.address} first.`, dependency: broken.address }),
+  );
   return broken.endedAs('skipped') ? notStarted(why) : ended('blocked', why);
 }
 

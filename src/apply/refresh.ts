@@ -1,5 +1,5 @@
 import { departureFrom } from '../core/changes/as-planned.ts';
-import { DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
 import { compareWithLive } from '../plan/decide/decide.ts';
@@ -73,7 +73,7 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     run.observedAt = now.observedAt;
   }
   if (run.urn === null || !isKnown(run.desired))
-    return ended('blocked', diagnostic('BLOCKED', 'a value that it needs is still not known.'));
+    return ended('blocked', blockedBy('unknown_value', 'a value that it needs is still not known.'));
   const forbidden = forbiddenWrite(execution.ports.policies, run);
   return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
 }

@@ -1,4 +1,4 @@
-import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, causeOf, type Diagnostic } from '../core/diagnostics.ts';
 import { type ChangeKind, hasPendingWrite, type Outcome } from '../core/documents/plan.ts';
 import { closureOf, type Edges, isJunction, reversed } from '../core/graph.ts';
 import { ownFact, stepFact } from '../plan/facts/step-facts.ts';
@@ -6,6 +6,7 @@ import { graphOf } from '../plan/prepare/link.ts';
 import type { StepEnd, StepRun } from '../plan/step-run.ts';
 import type { Lane } from '../providers/lifecycle-provider.ts';
 import {
+  conclude,
   dependenciesOf,
   dependencyFailure,
   type Execution,
@@ -51,8 +52,8 @@ class Walker {
   /** The running work, by batch key or else by step address. Two writes with the same batch key never run at once. */
   readonly #active = new Map<string, Promise<void>>();
   /**
-   * Maps a held step to its failed dependency. The held step's outcome stays `held`, but the steps that depend on it
-   * are blocked by that failure.
+   * Maps a step without work to its failed dependency. The step keeps its own outcome, but that failure blocks the
+   * steps with work that depend on it.
    */
   readonly #failedBehind = new Map<StepRun, StepRun>();
   readonly #bugs: unknown[] = [];
@@ -105,7 +106,8 @@ class Walker {
       learnSharedClaim(this.#execution, run);
       const end = this.#endWithoutWork(run);
       if (end !== null) {
-        finish(this.#execution, run, end);
+        // Behind a failure, no step is left to wait until this one's resource is ready.
+        (this.#failedBehind.has(run) ? conclude : finish)(this.#execution, run, end);
         this.#release([run]);
       } else if (run.change === 'read') this.#startRead(run);
       else if (hasPendingWrite(run)) this.#queue.add(run);
@@ -122,8 +124,9 @@ class Walker {
       .map((other) => this.#failedBehind.get(other) ?? other)
       .find((other) => hasFailed(other) && !mayOvertake(this.#execution, run, other));
     if (failed !== undefined) {
-      if (run.held === null || run.change === 'read') return ended('blocked', run.locate(dependencyFailure(failed)));
+      if (hasWork(run)) return ended('blocked', run.locate(dependencyFailure(failed)));
       this.#failedBehind.set(run, failed);
+      if (run.held === null && run.change === 'none') return unchangedEnd(run);
     }
     if (run.held !== null) return ended('held');
     if (run.change === 'read' && run.result.complete)
@@ -208,9 +211,23 @@ class Walker {
   }
 }
 
+/** Whether the apply would send or record anything for the step. */
+function hasWork({ kind, change, held, facts, result }: StepRun): boolean {
+  if (change === 'read') return held !== null || !result.complete;
+  return held === null && !(kind === 'ensure' && change === 'none' && facts.length === 0);
+}
+
+function unchangedEnd({ live, present }: StepRun): StepEnd {
+  return {
+    ...ended(present === false ? 'absent' : 'noop'),
+    resource: live?.resource ?? null,
+    readiness: live?.readiness,
+  };
+}
+
 function stillNeeded({ address, kind }: StepRun): Diagnostic {
   const detail = `it stays, because ${address} still needs it: that ${kind === 'delete' ? 'deletion' : 'update'} did not succeed.`;
-  return diagnostic('BLOCKED', detail, { hint: `See ${address} first, then apply again.` });
+  return blockedBy('still_needed', detail, { hint: `See ${address} first, then apply again.` });
 }
 
 const OUTCOMES: Partial<Record<ChangeKind, Outcome>> = { adopt: 'adopted', blocked: 'blocked' };

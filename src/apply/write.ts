@@ -1,4 +1,4 @@
-import { causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, causeOf, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { addressInStack } from '../core/steps/step.ts';
 import { isJsonObject, lazily } from '../core/values/value.ts';
@@ -216,7 +216,7 @@ function keepUnreplaced(execution: Execution, runs: readonly StepRun[]): void {
     execution.existingSuccessors.set(successors, known);
     const missing = successors.slice(known).find((address) => !together.has(address) && !exists(address));
     if (missing === undefined) continue;
-    const why = diagnostic('BLOCKED', `it stays, because its successor ${missing} was not created.`);
+    const why = blockedBy('still_needed', `it stays, because its successor ${missing} was not created.`);
     finish(execution, run, ended('blocked', why));
   }
 }
@@ -334,7 +334,7 @@ function unrecorded(failure: Diagnostic): StepEnd {
 function finishWrite(execution: Execution, run: StepRun, end: StepEnd): void {
   if (leaveToContainer(execution, run, end)) return;
   if (end.outcome === 'failed' && run.provider?.recovery !== undefined) {
-    const why = diagnostic('BLOCKED', `${run.address} failed, so nothing new was started in its stack.`);
+    const why = blockedBy('earlier_failure', `${run.address} failed, so nothing new was started in its stack.`);
     execution.stoppedStacks.set(run.stack, why);
   }
   finish(execution, run, end);

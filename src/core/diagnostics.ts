@@ -1,4 +1,5 @@
 import { type Hint, type Hinted, hinted } from './advice.ts';
+import type { BlockReason } from './codes/block-reasons.ts';
 import { COMMAND_LINE } from './codes/command-line.ts';
 import { CREDENTIALS } from './codes/credentials.ts';
 import type { CodeEntry, Fault, Severity } from './codes/entry.ts';
@@ -48,6 +49,10 @@ export interface Diagnostic extends Hinted {
   readonly answer?: string | undefined;
   /** For a value that must be known while the playbook loads: the addresses of the steps that it waits for. */
   readonly awaits?: readonly string[];
+  /** Set for every `BLOCKED`. */
+  readonly reason?: BlockReason;
+  /** For the reason `dependency`: the address of the step that it waits for. */
+  readonly dependency?: string | undefined;
   /** For a policy's finding: the name of the policy. */
   readonly policy?: string;
   /** For a problem with the log: some of the log's facts could not be read, so the run must delete nothing. */
@@ -102,6 +107,10 @@ export function diagnostic(code: Code, detail: string, fields: DiagnosticFields 
   };
 }
 
+export function blockedBy(reason: BlockReason, detail: string, fields: DiagnosticFields = {}): Diagnostic {
+  return diagnostic('BLOCKED', detail, { ...fields, reason });
+}
+
 /** The class of failure that the diagnostic's code belongs to. A code that is not in `CODES` has the class `bug`. */
 export function faultOf(item: Diagnostic): Fault {
   return (CODES as Record<string, CodeEntry>)[item.code]?.fault ?? 'bug';
@@ -110,6 +119,10 @@ export function faultOf(item: Diagnostic): Fault {
 /** Makes an exception that carries one diagnostic, for the caller to throw. */
 export function failure(code: Code, detail: string, hint: Hint | null = null): DiagnosticError {
   return new DiagnosticError([diagnostic(code, detail, { hint })]);
+}
+
+export function blockedFailure(reason: BlockReason, detail: string, hint: Hint | null = null): DiagnosticError {
+  return new DiagnosticError([blockedBy(reason, detail, { hint })]);
 }
 
 export function isError(diagnostic: Diagnostic): boolean {

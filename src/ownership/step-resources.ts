@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import type { OwnershipCatalogue } from '../core/steps/catalogue.ts';
@@ -226,5 +226,5 @@ export function shiftedPosition({ step, declaration }: LinkedStep, owned: Owned 
   if (typeof recorded !== 'string' || typeof declared !== 'string' || recorded === declared) return null;
   const detail = `This loop element has no key, so its position identifies it. That position owns ${recorded}, not ${declared}.`;
   const hint = `Give every element a key, such as "key: ${recorded}", and apply that first.`;
-  return diagnostic('BLOCKED', detail, { address: step.address, source: step.source, hint });
+  return blockedBy('loop_without_keys', detail, { address: step.address, source: step.source, hint });
 }

@@ -1,5 +1,5 @@
 import { advice, infra } from '../core/advice.ts';
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import type { UndeclaredEntry } from '../core/documents/plan.ts';
 import { stackName } from '../core/log/fold.ts';
 import { withoutMovedValues } from '../core/secrets/moved-values.ts';
@@ -150,7 +150,7 @@ export function blockUnresolved(prepared: Prepared, { ownership, unresolved }: A
         continue;
       const detail = `${other} is protected, and may be this resource or part of it. The read that would tell failed: ${why.detail}`;
       const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', other)}`;
-      const blocked = diagnostic('BLOCKED', detail, { address, urn, source: item.step.source, hint });
+      const blocked = blockedBy('unreadable_resource', detail, { address, urn, source: item.step.source, hint });
       steps.set(address, { ...item, verdict: { kind: 'blocked', why: blocked } });
     }
   }

@@ -1,5 +1,5 @@
 import { advice, type Hint, hintText, infra } from '../core/advice.ts';
-import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { type Owned, stackName } from '../core/log/fold.ts';
 import { phraseText } from '../core/steps/phrases.ts';
 import { playbooksIn } from '../core/steps/step.ts';
@@ -216,7 +216,7 @@ function blockedByForeign(all: Teardowns, ownership: Ownership): ReadonlyMap<str
     const user = needed.get(ownership.keyOf(one.owned.urn));
     if (user === undefined || isForeign(one)) continue;
     const detail = `it contains ${user.address}, which is not ours: ${user.owner}. Neither is deleted.`;
-    const why = diagnostic('BLOCKED', detail, at(one.item, `See ${user.address} first.`));
+    const why = blockedBy('foreign_contents', detail, at(one.item, `See ${user.address} first.`));
     blocked.set(one.item.step.address, { kind: 'blocked', why });
   }
   return blocked;

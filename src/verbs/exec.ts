@@ -13,7 +13,7 @@ import { guardStep } from '../apply/guard.ts';
 import { Journal, requireWritable } from '../apply/journal.ts';
 import { rollBack } from '../apply/rollback.ts';
 import { walk } from '../apply/walk.ts';
-import { causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
+import { blockedBy, causeOf, type Diagnostic, diagnostic, failure, faultOf, isError } from '../core/diagnostics.ts';
 import type { Outcome } from '../core/documents/plan.ts';
 import { altersFold, stackName } from '../core/log/fold.ts';
 import type { Step } from '../core/steps/step.ts';
@@ -130,7 +130,8 @@ async function execStep(exec: Exec, run: StepRun): Promise<StepEnd> {
   await planStep(context, run);
   revise((await reviewAccess(context, [run])).revisions);
   await recordSettlement(exec, run);
-  const why = run.diagnostics.find(isError) ?? run.diagnostics[0] ?? diagnostic('BLOCKED', "the step can't be done.");
+  const why =
+    run.diagnostics.find(isError) ?? run.diagnostics[0] ?? blockedBy('unknown_value', "the step can't be done.");
   // A dry report may lack the input that says where to look a name up.
   if (isReport && isDry(run.item) && run.observation === null && why.code === 'MISSING_KEY') return ended('held', why);
   if (isStuck(run) && run.kind !== 'read') return ended('failed', why);
@@ -252,7 +253,7 @@ function whyNotStarted(execution: Execution, run: StepRun): StepEnd | null {
   if (settings.stop.aborted)
     return ended('failed', diagnostic('INTERRUPTED', 'the run was interrupted before this step.'));
   if (settings.failFast && failed.length > 0)
-    return notStarted(diagnostic('BLOCKED', `${failed[0]} failed and --fail-fast was given.`));
+    return notStarted(blockedBy('earlier_failure', `${failed[0]} failed and --fail-fast was given.`));
   const stopped = writes(run.item) ? stoppedStacks.get(run.stack) : undefined;
   return stopped === undefined ? null : notStarted(stopped);
 }

@@ -1,6 +1,6 @@
 import { Journal, type JournalPorts, requireWritable } from '../apply/journal.ts';
 import { advice, type Hint, infra } from '../core/advice.ts';
-import { type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
+import { blockedBy, type Code, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { claimsOn, type Owned } from '../core/log/fold.ts';
 import { digestOf } from '../core/values/value.ts';
@@ -112,7 +112,9 @@ function stale(owned: Owned): DiagnosticError {
 }
 
 function cannotForget(code: Code, { urn }: { readonly urn: string }, detail: string, hint: Hint | null = null) {
-  return new DiagnosticError([diagnostic(code, detail, { urn, hint })]);
+  return new DiagnosticError([
+    code === 'BLOCKED' ? blockedBy('open_request', detail, { urn, hint }) : diagnostic(code, detail, { urn, hint }),
+  ]);
 }
 
 function forgetDigest(target: string, { urn, stack, lastDesired, resourceId, lastExecutionId }: Owned): string {

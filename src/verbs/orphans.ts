@@ -1,5 +1,5 @@
 import { advice, infra } from '../core/advice.ts';
-import { type Diagnostic, DiagnosticError, diagnostic, throwErrors } from '../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, DiagnosticError, throwErrors } from '../core/diagnostics.ts';
 import { gapsOf } from '../core/documents/gaps.ts';
 import { FORMAT_VERSION } from '../core/documents/plan.ts';
 import type { FoundGrants, OrphansReport } from '../core/documents/reports.ts';
@@ -201,7 +201,9 @@ function addNewlyKeyed(declared: Declarations, ownership: Ownership, stack: stri
 function unidentified({ item: { step } }: DeclaredResource, why: Diagnostic | null): DiagnosticError {
   const detail = `infra can't list orphans without knowing which resource this step declares. It needs an id that neither the log nor the cloud gives${why === null ? '.' : `: ${why.detail}`}`;
   const hint = 'Apply the playbook first, or use a credential that can read it.';
-  return new DiagnosticError([diagnostic('BLOCKED', detail, { address: step.address, source: step.source, hint })]);
+  return new DiagnosticError([
+    blockedBy('unknown_value', detail, { address: step.address, source: step.source, hint }),
+  ]);
 }
 
 /** Throws DiagnosticError if a resource that looks orphaned may be an alias of one that must stay. */
@@ -222,7 +224,7 @@ async function withAliases(request: OrphansRequest, logged: Ownership, declared:
     if (urn === undefined || (suspects.has(other) && !isProtected(other))) return [];
     const detail = `it looks orphaned, but may be or contain ${other}, which must stay. The read that would tell failed: ${why.detail}`;
     const hint = advice`Use a credential that can read it, or give it up: ${infra('forget', urn)}`;
-    return [diagnostic('BLOCKED', detail, { urn, hint })];
+    return [blockedBy('unreadable_resource', detail, { urn, hint })];
   });
   throwErrors(errors);
   return ownership;

@@ -29,7 +29,7 @@ export const REFUSALS = {
   BLOCKED: entry(
     'refused',
     'The step is blocked',
-    'The step depends on another step that is missing, has failed, is uncertain or is held.',
+    'infra does not carry the step out, because something else has to happen first. The `reason` says what.',
   ),
   AMBIGUOUS: entry(
     'refused',

@@ -76,7 +76,7 @@ export const REMEDIES: Readonly<Record<Code | keyof typeof RETIRED_CODES, string
   DIGEST_STALE: NEW_PLAN,
   PLAN_TOO_OLD: NEW_PLAN,
   STALE: 'Find out who changed the resource with `infra drift --who`, and plan again.',
-  BLOCKED: 'Fix the step that the message names, and plan again.',
+  BLOCKED: 'It depends on the reason.',
   AMBIGUOUS: 'Rename or delete the duplicates in the cloud, so that one resource has the name.',
   PROTECTED: "Apply `protect: false`, and turn off the cloud's own deletion protection. Then plan the deletion again.",
   OTHER_PLAYBOOK: 'Make the change in both playbooks, or declare the resource in only one. For a second resource on Yandex Cloud, set `logical_id`.',

@@ -1,8 +1,9 @@
 // A check that needs the plans of all steps comes after their dependants are decided, so it must block those too.
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import type { Diagnostic } from '../../core/diagnostics.ts';
 import { closureOf, reversed } from '../../core/graph.ts';
 import type { StepRun } from '../step-run.ts';
 import type { Revision } from './decide.ts';
+import { behindBlocked } from './dependencies.ts';
 
 /** The steps whose block would pass on to this one. A resource that is kept has no work to block. */
 export function blockersOf({ item }: StepRun): readonly string[] {
@@ -23,8 +24,6 @@ export function withDependants(
     .filter(({ address, change }) => blocked.has(address) && change !== 'blocked')
     .map((run) => {
       const first = blockersOf(run).find((address) => blocked.has(address));
-      const behind = () =>
-        diagnostic('BLOCKED', `it depends on ${first}, which is blocked.`, { hint: `See ${first} first.` });
-      return { run, change: 'blocked', diagnostics: blocks.get(run) ?? [behind()] };
+      return { run, change: 'blocked', diagnostics: blocks.get(run) ?? [behindBlocked(first ?? '')] };
     });
 }

@@ -4,7 +4,7 @@
 import { advice, type Hint, hinted, hintOf, infra, joinHints, quoteArgument, SOME_URN } from '../../core/advice.ts';
 import type { Diff } from '../../core/changes/change.ts';
 import { driftFrom } from '../../core/changes/diff.ts';
-import { type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
+import { blockedBy, type Code, type Diagnostic, diagnostic, hasErrors, isError } from '../../core/diagnostics.ts';
 import type { ChangeKind } from '../../core/documents/plan.ts';
 import { claimsOn } from '../../core/log/fold.ts';
 import { type Readiness, readinessWarnings } from '../../core/steps/readiness.ts';
@@ -181,7 +181,7 @@ function decideWithoutProvider(run: Deciding, { why, isStated }: Unusable): void
     run.note({ ...why, severity: why.code === 'UNSAFE_PATH' || isStated === true ? 'error' : 'note' });
   } else if (run.held === null) {
     const detail = `${run.kind === 'delete' ? 'a delete' : 'an adoption'} needs the live resource, which could not be read: ${why.detail}`;
-    block(run, diagnostic('BLOCKED', detail, { hint: wayToRead(why), severity: 'warning' }));
+    block(run, blockedBy('unreadable_resource', detail, { hint: wayToRead(why), severity: 'warning' }));
   }
 }
 

@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 import { CHANGE_TRAITS, hasPendingWrite } from '../../core/documents/plan.ts';
 import { reasonText } from '../../core/steps/hold.ts';
 import { displayObject, referencesIn } from '../../core/values/value.ts';
@@ -28,15 +28,21 @@ export function blockingDependency({ item, kind, desired, dependencies }: Declar
     const { address, change, held } = other;
     // `whyAfterFailedExecution` decides once it is known whether this step has work.
     if (kind === 'ensure' && other.failedExecution === address) continue;
-    if (change === 'blocked')
-      return diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` });
+    if (change === 'blocked') return behindBlocked(address);
     if (held === null || item.held !== null || change === 'none' || (mayStayUnread && lacksAuth(other))) continue;
     const needsResource = CHANGE_TRAITS[change].makesResource && item.declaration.needs.includes(address);
     if (!needsResource && !referencesIn(desired).some((ref) => ref.address === address)) continue;
     const hint = `Release ${address}, or hold this step as well.`;
-    return diagnostic('BLOCKED', `it needs the result of ${address}, which is held (${reasonText(held)}).`, { hint });
+    return blockedBy('held_dependency', `it needs the result of ${address}, which is held (${reasonText(held)}).`, {
+      hint,
+    });
   }
   return null;
+}
+
+export function behindBlocked(dependency: string): Diagnostic {
+  const hint = `See ${dependency} first.`;
+  return blockedBy('dependency', `it depends on ${dependency}, which is blocked.`, { hint, dependency });
 }
 
 /** The error for a write that needs a step whose execution has failed. A step without work only passes that on. */
@@ -44,7 +50,7 @@ export function whyAfterFailedExecution(run: StepRun): readonly Diagnostic[] {
   run.failedExecution ??= run.dependencies.find((other) => other.failedExecution !== null)?.failedExecution ?? null;
   const address = run.failedExecution;
   if (address === null || !hasPendingWrite(run)) return [];
-  return [diagnostic('BLOCKED', `it depends on ${address}, which is blocked.`, { hint: `See ${address} first.` })];
+  return [behindBlocked(address)];
 }
 
 /** Whether the step is a read step that the plan could not send, because the plan is offline or the auth is unusable. */

@@ -1,6 +1,6 @@
 // An old key works for its users until their own updates give them the new key. So it is deleted only after them.
 
-import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { stackName } from '../../core/log/fold.ts';
 import { isKnown } from '../../core/values/value.ts';
 import { StepResources } from '../../ownership/step-resources.ts';
@@ -34,7 +34,7 @@ export async function orderOldKeys(context: PlanContext, run: StepRun): Promise<
   for (const address of awaited) run.item = awaiting(run.item, address);
   if (lagging.length === 0) return [];
   const hint = 'Apply that update first, or in the same plan.';
-  return [diagnostic('BLOCKED', `it stays, because ${notUpdated(lagging)}.`, { hint })];
+  return [blockedBy('still_needed', `it stays, because ${notUpdated(lagging)}.`, { hint })];
 }
 
 export function notUpdated(users: readonly string[]): string {

@@ -1,5 +1,5 @@
 import { hintText } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import type { Hold } from '../../core/steps/hold.ts';
 import { phraseText } from '../../core/steps/phrases.ts';
@@ -17,7 +17,7 @@ export async function whyTakesLogAlong(run: StepRun, log: EventLog): Promise<rea
   for (const resource of [...contents, { urn: run.urn, id: run.live?.id ?? null }]) {
     if (!(await log.isStoredIn(resource))) continue;
     const hint = 'Move the log first with log copy, and point --eventlog at the copy.';
-    return [diagnostic('BLOCKED', `deleting it would delete the event log ${log.url}.`, { hint })];
+    return [blockedBy('log_storage', `deleting it would delete the event log ${log.url}.`, { hint })];
   }
   return [];
 }

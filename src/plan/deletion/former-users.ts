@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { hasPendingWrite } from '../../core/documents/plan.ts';
 import { append, closureOf, groupBy, reversed } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
@@ -187,7 +187,7 @@ export async function neededDeletes(
     );
     const hint = 'Apply that update first, or in the same plan.';
     for (const run of deletions.filter((one) => blocked.has(one.address) && !blocks.has(one))) {
-      const why = diagnostic('BLOCKED', `it is needed by ${phraseText(name)}.`, { hint });
+      const why = blockedBy('still_needed', `it is needed by ${phraseText(name)}.`, { hint });
       blocks.set(run, { run, change: 'blocked', diagnostics: [why] });
     }
   }

@@ -1,5 +1,5 @@
 import { hintOf } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic } from '../../core/diagnostics.ts';
 
 export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null {
   return diagnostics.find(({ hidesFacts }) => hidesFacts) ?? null;
@@ -7,5 +7,7 @@ export function logGapIn(diagnostics: readonly Diagnostic[]): Diagnostic | null 
 
 export function refusedByLogGap(gap: Diagnostic): Diagnostic {
   const detail = `infra deletes nothing while part of the event log is unreadable. That part may protect a resource, or give it to another stack. ${gap.detail}`;
-  return diagnostic('BLOCKED', detail, { hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.' });
+  return blockedBy('unreadable_log', detail, {
+    hint: hintOf(gap) ?? 'Repair or remove the broken lines, then plan again.',
+  });
 }

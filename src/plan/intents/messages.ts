@@ -1,5 +1,5 @@
 import { advice, type Hint, hintOf, infra } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic, shortList } from '../../core/diagnostics.ts';
 import { groupBy } from '../../core/graph.ts';
 import { LANDING_MINUTES } from '../../core/steps/creation-mark.ts';
 import { jsonEquals } from '../../core/values/value.ts';
@@ -63,7 +63,7 @@ export function whyOtherOperation(run: StepRun): readonly Diagnostic[] {
     ? WAIT_FOR_RUN
     : advice`Plan again when it has ended, or settle it with \`${infra('recover')}\`.`;
   const detail = `${stillRunning(settlement.open)}, and the step has changed since.`;
-  return [diagnostic('BLOCKED', detail, { hint, operation })];
+  return [blockedBy('open_request', detail, { hint, operation })];
 }
 
 /**

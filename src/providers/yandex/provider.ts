@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { type Code, causeOf, diagnostic, failure } from '../../core/diagnostics.ts';
+import { blockedFailure, type Code, causeOf, diagnostic, failure } from '../../core/diagnostics.ts';
 import type { Discovery, ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
 import { isKnown, textAt } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
@@ -136,7 +136,7 @@ function occupiedId({ definition, operation: { id, desired } }: Write): string |
 function change(write: Write, userData: UserDataPlace): Promise<WriteResult> {
   const { definition, operation } = write;
   if (!operation.isRollback && !isKnown(operation.desired))
-    throw failure('BLOCKED', 'An input of the step is still unknown; nothing was sent.');
+    throw blockedFailure('unknown_value', 'An input of the step is still unknown; nothing was sent.');
   if (operation.change === 'move' || operation.change === 'undelete')
     throw failure('UNSUPPORTED', `Yandex Cloud has no ${operation.change} of ${withArticle(definition)}.`);
   if (isChild(definition)) return writeChild(write, definition);

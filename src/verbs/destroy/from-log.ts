@@ -1,7 +1,7 @@
 // `infra destroy --stack` of an ephemeral stack: a prune of all that the log gives to it.
 
 import { advice, infra } from '../../core/advice.ts';
-import { type Diagnostic, diagnostic, failure } from '../../core/diagnostics.ts';
+import { blockedFailure, type Diagnostic, diagnostic } from '../../core/diagnostics.ts';
 import { foldFacts, type Owned } from '../../core/log/fold.ts';
 import type { OpenIntent } from '../../eventlog/event-log.ts';
 import { readOwned } from '../../ownership/live-guards.ts';
@@ -76,9 +76,9 @@ async function settleByReading(planning: Planning, open: OpenIntent): Promise<Se
 
 function unsettled(open: OpenIntent) {
   if (open.isRunning)
-    return failure('BLOCKED', `${runningRequest(open, open.intent.urn)}. Nothing was sent.`, WAIT_FOR_RUN);
+    return blockedFailure('open_request', `${runningRequest(open, open.intent.urn)}. Nothing was sent.`, WAIT_FOR_RUN);
   const detail = `${earlierRequest(open, open.intent.urn)}, and no read tells yet what became of it. Nothing was sent.`;
-  return failure('BLOCKED', detail, advice`Run ${infra('recover')}, then destroy again.`);
+  return blockedFailure('open_request', detail, advice`Run ${infra('recover')}, then destroy again.`);
 }
 
 /** Without a playbook's endpoint, the run may look at another cloud than the stack's. */

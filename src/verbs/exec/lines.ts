@@ -1,7 +1,7 @@
 import { type Execution, hasFailed } from '../../apply/execution.ts';
 import { advice, type Hint, hintOf, hintText } from '../../core/advice.ts';
 import { driftFrom, driftVerdict } from '../../core/changes/diff.ts';
-import { type Diagnostic, diagnostic, faultOf } from '../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, faultOf } from '../../core/diagnostics.ts';
 import { redact } from '../../core/secrets/redaction.ts';
 import { hideSecretPlaces } from '../../core/secrets/secret-places.ts';
 import type { PlannedRequest } from '../../core/steps/resource.ts';
@@ -83,7 +83,7 @@ export function diagnosticsOfLine(run: StepRun): readonly Diagnostic[] {
 
 function errorOf(run: StepRun): Diagnostic | null {
   if (!hasFailed(run) && run.end?.outcome !== 'skipped') return null;
-  return run.end?.diagnostics[0] ?? diagnostic('BLOCKED', `the step ended as ${run.end?.outcome}.`);
+  return run.end?.diagnostics[0] ?? blockedBy('dependency', `the step ended as ${run.end?.outcome}.`);
 }
 
 const HTTP_CODES = ['UNAVAILABLE', 'TIMEOUT', 'INVALID_RESPONSE'];

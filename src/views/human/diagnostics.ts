@@ -52,7 +52,8 @@ function diagnosticLines([item, ...repeats]: readonly Diagnostic[], indent: stri
   if (item === undefined) return [];
   const inner = `${indent}  `;
   const label = paint(style, INKS[item.severity], `${item.severity}[${escapeText(item.code)}]`);
-  const lines = [`${indent}${label}: ${escapeText(item.summary)}`];
+  const reason = item.reason === undefined ? '' : ` (${escapeText(item.reason)})`;
+  const lines = [`${indent}${label}: ${escapeText(item.summary)}${reason}`];
   if (item.source !== null) lines.push(`${inner}--> ${position(item.source)}`, ...excerptLines(item, inner, style));
   const subject = item.address ?? item.urn;
   if (subject !== null) lines.push(`${inner}at ${escapeText(subject)}`);

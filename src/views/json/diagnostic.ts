@@ -5,7 +5,9 @@ import { FORMAT_VERSION } from '../../core/documents/plan.ts';
 export function diagnosticDocument(item: Diagnostic): object {
   const { code, severity, summary, address, urn, hint, operation, retryable } = item;
   const source = item.source && { file: item.source.file, line: item.source.line, column: item.source.column };
-  return { code, severity, summary, detail: detailWithUses(item), address, urn, source, hint, operation, retryable };
+  const detail = detailWithUses(item);
+  const reason = item.reason && { reason: item.reason };
+  return { code, severity, summary, detail, address, urn, source, hint, operation, retryable, ...reason };
 }
 
 /** Puts a verb's own keys between those that every report has. */

@@ -27,6 +27,7 @@ export const diagnosticSchema = z.looseObject({
   hint: z.string().nullable(),
   operation: z.string().nullable(),
   retryable: z.boolean().nullable(),
+  reason: z.string().optional(),
 });
 
 export const factSchema = z.looseObject({

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { advice, finished } from '../../../core/advice.ts';
-import { failure } from '../../../core/diagnostics.ts';
+import { blockedFailure, failure } from '../../../core/diagnostics.ts';
 import { type JsonObject, listAt, mapAt, objectOf, textAt } from '../../../core/values/value.ts';
 import { trackDrift } from '../../../forge/drift-issue.ts';
 import type { Clock } from '../../../forge/forge.ts';
@@ -77,7 +77,7 @@ function exitOfPlanJob({ code, json }: VerbResult): ExitCode {
   const blocked = Number(mapAt(json, 'summary')['blocked']);
   if (!(isComplete(code) && blocked > 0)) return code;
   const detail = `The plan has ${count(blocked, 'blocked step')}, so its apply would fail.`;
-  throw failure('BLOCKED', detail, 'fix the problems that the plan lists');
+  throw blockedFailure('blocked_steps', detail, 'fix the problems that the plan lists');
 }
 
 async function apply(job: Job): Promise<ExitCode> {

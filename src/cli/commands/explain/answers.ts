@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { BLOCK_REASONS } from '../../../core/codes/block-reasons.ts';
 import type { CodeEntry } from '../../../core/codes/entry.ts';
 import { RETIRED_CODES } from '../../../core/codes/retired.ts';
 import { CODES, failure } from '../../../core/diagnostics.ts';
@@ -10,9 +11,13 @@ import { packageRoot } from '../../../library/system/package-root.ts';
 import { explanationText } from '../../../views/human/explanation.ts';
 import { terraformWordsText } from '../../../views/human/terraform-words.ts';
 
+const REASONS = Object.entries(BLOCK_REASONS).map(([reason, texts]) => ({ reason, ...texts }));
+
 export async function answerOn(cwd: string, subject: string, version: string | null) {
   if (subject === 'infra' || subject === 'infra/') return listModules();
   if (/^infra\/(?!baseline$)[^/.]*$/.test(subject)) return explainModule(subject);
+  const reason = REASONS.find((one) => one.reason === subject);
+  if (reason !== undefined) return { text: `${reasonText(reason)}\n`, keys: { code: 'BLOCKED', ...reason } };
   const policies = mayBePolicy(subject) ? await (await import('./policies.ts')).explainPolicies(cwd, subject) : null;
   if (policies !== null) return policies;
   if (terraformTypeOf(subject) !== null && !isCode(subject)) return explainType(subject);
@@ -87,5 +92,11 @@ async function explainCode(code: string) {
   const { REMEDIES } = await import('../../../core/codes/remedies.ts');
   const remedy = new Map(Object.entries(REMEDIES)).get(code);
   const keys = { code, severity, summary, explanation, exit_code: exit };
-  return { text: `${code}: ${summary}\n\n${explanation}\n\nRemedy: ${remedy}\n\n${effect}\n`, keys };
+  const reasons = code === 'BLOCKED' ? REASONS : [];
+  const paragraphs = [`${code}: ${summary}`, explanation, `Remedy: ${remedy}`, ...reasons.map(reasonText), effect];
+  return { text: `${paragraphs.join('\n\n')}\n`, keys: reasons.length === 0 ? keys : { ...keys, reasons } };
+}
+
+function reasonText({ reason, explanation, remedy }: (typeof REASONS)[number]): string {
+  return `${reason}\n  ${explanation}\n  Remedy: ${remedy}`;
 }

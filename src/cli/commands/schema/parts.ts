@@ -29,6 +29,7 @@ export const diagnostic = named('diagnostic', {
   hint: maybeText,
   operation: maybeText,
   retryable: z.nullable(z.boolean()),
+  reason: z.optional(z.string()),
 });
 export const diagnostics = z.array(diagnostic);
 

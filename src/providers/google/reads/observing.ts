@@ -1,5 +1,5 @@
 import { hintOf } from '../../../core/advice.ts';
-import { diagnostic } from '../../../core/diagnostics.ts';
+import { blockedBy, diagnostic } from '../../../core/diagnostics.ts';
 import type { Observation, PresentObservation } from '../../../core/steps/resource.ts';
 import type { PollSpec } from '../../../core/steps/step.ts';
 import { display, type JsonObject, textAt } from '../../../core/values/value.ts';
@@ -66,7 +66,7 @@ export function knownPlace(target: Target, key: string): string | null {
 
 export function placeUnknown(target: Target, key: string): Observation {
   const shown = JSON.stringify(display(target.desired[key] ?? null));
-  return unreadable({ why: diagnostic('BLOCKED', `The parent or resource is not known yet: ${shown}.`) }, target);
+  return unreadable({ why: blockedBy('unknown_value', `The parent or resource is not known yet: ${shown}.`) }, target);
 }
 
 /** Some answers leave the state of an active resource out. */

@@ -1,4 +1,4 @@
-import { type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
+import { blockedFailure, type Diagnostic, diagnostic, failure } from '../../../core/diagnostics.ts';
 import { displayObject, mapAt, textAt } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
 import { undeclaredOf } from '../compare.ts';
@@ -132,7 +132,7 @@ async function readUsable(
     live.status === 'ERROR'
       ? 'This status is final. Delete the resource, then apply again.'
       : 'Apply again when it is ready.';
-  throw failure('BLOCKED', `${subject} is not ready: its status is ${live.status}.`, hint);
+  throw blockedFailure('not_ready', `${subject} is not ready: its status is ${live.status}.`, hint);
 }
 
 function onlyAddressOf({ id, publicAddresses: [ip, ...more] }: Live): string {

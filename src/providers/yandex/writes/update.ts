@@ -1,5 +1,5 @@
 import type { Change } from '../../../core/changes/change.ts';
-import { failure } from '../../../core/diagnostics.ts';
+import { blockedFailure, failure } from '../../../core/diagnostics.ts';
 import type { ComparedResource } from '../../../core/steps/resource.ts';
 import { displayObject, type JsonObject, jsonEquals, objectOf, omit } from '../../../core/values/value.ts';
 import type { WriteResult } from '../../lifecycle-provider.ts';
@@ -20,7 +20,7 @@ const UNREADABLE = 'yc reported success, but the resource cannot be read now.';
 export async function update(write: Write): Promise<WriteResult> {
   const { yc, definition } = write;
   const { id, declaration, desired, observation: planned } = write.operation;
-  if (id === null || planned == null) throw failure('BLOCKED', 'The id of the resource is not known.');
+  if (id === null || planned == null) throw blockedFailure('unknown_value', 'The id of the resource is not known.');
   const read = () => readWhole(yc, definition, id);
   const before = await (definition.isSlow ? write.whenIdle(read) : read());
   if (!mayManage(before, declaration))

@@ -1,7 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { type Advice, advice, infra, onRealCloud, SOME_URN } from '../../../../core/advice.ts';
 import type { InputEdit, Unsent } from '../../../../core/changes/edits.ts';
-import { type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
+import { blockedBy, type Diagnostic, diagnostic } from '../../../../core/diagnostics.ts';
 import { REDACTED } from '../../../../core/secrets/redaction.ts';
 import { SOURCES } from '../../../../core/secrets/secret-sources.ts';
 import type { ChangeContext, Observation } from '../../../../core/steps/resource.ts';
@@ -261,13 +261,13 @@ function rotation({ id, state }: Version, applied: Json | undefined, { desired }
 
 function allDisabled({ desired }: Target): Diagnostic {
   const detail = `All versions of ${secretOf(desired)} are disabled. A new one would undo that, so infra adds none.`;
-  return diagnostic('BLOCKED', detail, {
+  return blockedBy('disabled_version', detail, {
     hint: advice`Enable a version, or add one with \`${onRealCloud('gcloud secrets versions add')}\`.`,
   });
 }
 
 function notEnabled({ id, state }: Version, target: Target): Diagnostic {
-  return diagnostic('BLOCKED', `The step's version ${id} is ${state.toLowerCase()}.`, { hint: waysOn(target) });
+  return blockedBy('disabled_version', `The step's version ${id} is ${state.toLowerCase()}.`, { hint: waysOn(target) });
 }
 
 function superseded(own: Version, newest: Version, target: Target): Diagnostic {

@@ -1,0 +1,61 @@
+/** The values of a `BLOCKED` diagnostic's `reason`. `infra explain` and docs/reference/errors.md show these texts. */
+export const BLOCK_REASONS = {
+  dependency: {
+    explanation: 'The step depends on a step that is blocked, has failed, is uncertain or was not started.',
+    remedy: 'Fix the step that the message names, and plan again.',
+  },
+  held_dependency: {
+    explanation: 'The step needs the result of a held step.',
+    remedy: 'Release that step, or hold this one as well.',
+  },
+  earlier_failure: {
+    explanation: 'Another step has failed, under `--fail-fast` or in a stack that is rolled back.',
+    remedy: 'Fix that step, and run the same command again.',
+  },
+  unknown_value: {
+    explanation: "The step's name, parent or another input is still unknown.",
+    remedy: 'Apply the step that gives the value, and plan again.',
+  },
+  not_ready: {
+    explanation: 'A Yandex resource that the step needs has a status in which it cannot be used.',
+    remedy: 'Apply again when it is ready. If it has failed, delete or replace it first.',
+  },
+  still_needed: {
+    explanation: 'The resource would be deleted while another one still uses it, or before its replacement exists.',
+    remedy: 'Apply the step that the message names first, or in the same plan.',
+  },
+  foreign_contents: {
+    explanation: 'The resource contains one that the stack does not own.',
+    remedy: 'Move or delete the inner resource, or adopt it.',
+  },
+  unreadable_resource: {
+    explanation: 'The decision needs a live resource that could not be read.',
+    remedy: 'Use a credential that can read it, and plan without `--offline`.',
+  },
+  open_request: {
+    explanation: 'A request for the resource is still running, or its outcome is not known.',
+    remedy: 'Wait for the other run. If none is running, run `infra recover`.',
+  },
+  unreadable_log: {
+    explanation: 'Part of the event log is unreadable. It may protect the resource, so nothing is deleted.',
+    remedy: 'Repair or remove the broken lines. `infra log verify` finds them.',
+  },
+  log_storage: {
+    explanation: 'The bucket, database or project holds the event log of this run.',
+    remedy: 'Move the log with `infra log copy`, and point `--eventlog` at the copy.',
+  },
+  disabled_version: {
+    explanation: "The step's secret version is disabled or destroyed. A new version would undo that.",
+    remedy: "Enable the version, or change the step's `revision`.",
+  },
+  loop_without_keys: {
+    explanation: 'A loop element has no key, and its position now has another resource than in the log.',
+    remedy: 'Give every element a `key`, and apply that before you reorder the list.',
+  },
+  blocked_steps: {
+    explanation: '`infra ci` fails the job of a plan that has blocked steps.',
+    remedy: 'Fix the problems that the plan lists.',
+  },
+} as const satisfies Record<string, { readonly explanation: string; readonly remedy: string }>;
+
+export type BlockReason = keyof typeof BLOCK_REASONS;
