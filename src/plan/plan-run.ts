@@ -9,9 +9,10 @@ import {
   summarize,
 } from '../core/documents/plan.ts';
 import { groupBy } from '../core/graph.ts';
+import type { OwnershipModel } from '../core/log/fold.ts';
 import { uncheckedIn } from '../core/steps/needs.ts';
 import { playbooksIn } from '../core/steps/step.ts';
-import { digestOf } from '../core/values/value.ts';
+import { digestOf, objectOf, textAt } from '../core/values/value.ts';
 import type { PlanContext } from './context.ts';
 import { dropWarningsForLiveValues } from './decide/live-value-warnings.ts';
 import { wayToRead } from './decide/observe.ts';
@@ -70,6 +71,7 @@ export function finishPlan(draft: PlanDraft, verb: PlanVerb): PlanRun {
     undeclared: draft.undeclared?.entries ?? context.undeclared ?? [],
     batches: batchesOf(runs),
     outputs,
+    place_names: placeNames(context.ownership.model),
     ...(published && { output_changes: published.map(showOutputChange) }),
     ...(authorities && { kept: authorities.kept }),
     ...(playbook.selectedStacks && { deferred: playbook.deferred ?? [] }),
@@ -112,6 +114,16 @@ function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
     }
   }
   return batches;
+}
+
+function placeNames({ owned }: OwnershipModel): Readonly<Record<string, string>> {
+  const names: Record<string, string> = {};
+  for (const { resourceType, resourceId, lastDesired } of owned.values()) {
+    if (resourceId === null || (resourceType !== 'folder' && resourceType !== 'project')) continue;
+    const name = ['project_id', 'display_name', 'name'].map((key) => textAt(objectOf(lastDesired), key)).find(Boolean);
+    if (name !== undefined && !resourceId.endsWith(name)) names[resourceId] = name;
+  }
+  return names;
 }
 
 function modeOf(runs: readonly StepRun[]): Plan['mode'] {

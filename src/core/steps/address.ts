@@ -53,6 +53,12 @@ export function innerAddresses(printed: string): readonly string[] {
   return slashes.map(({ index }) => printed.slice(index + 1));
 }
 
+/** The use of the outermost module around the step: `app[eu]/db/user` gives `app[eu]`. Null outside of modules. */
+export function outermostUse(printed: string): string | null {
+  const [inner] = isUrn(printed) ? [] : innerAddresses(printed);
+  return inner === undefined ? null : printed.slice(0, -inner.length - 1);
+}
+
 /** The start of an address in a run of several stacks. Empty without a stack. */
 export function stackPrefix(stack: string | undefined): string {
   return stack === undefined ? '' : `${stack}:`;

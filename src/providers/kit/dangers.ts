@@ -188,10 +188,10 @@ export const exempts = exemptsBeyond(() => false);
 export const protectsEach: DangerRule = {
   kind: 'protection-off',
   needsBothSides: true,
-  find: (path, before, after) =>
-    before.some(({ value }) => !after.some((kept) => jsonEquals(kept.value, value)))
-      ? [`${path} loses an element`]
-      : [],
+  find: (path, before, after) => {
+    const lost = before.filter(({ value }) => !after.some((kept) => jsonEquals(kept.value, value)));
+    return lost.length === 0 ? [] : [`${path} loses ${lost.map(({ value }) => inlineValue(value)).join(', ')}`];
+  },
 };
 
 /**

@@ -4,11 +4,13 @@ import type { Line, View } from '../model/view.ts';
 import { block } from '../text.ts';
 import { renderDiagnostics } from './diagnostics.ts';
 import { commandLines, fitted, type Room, sentenceLines } from './fit.ts';
+import { folded } from './folds.ts';
 import { sectionLines } from './sections.ts';
 import { type HumanOptions, paint } from './style.ts';
 
 /** A terminal shows the end of a long output, so the dangers stand next to the summary. */
-export function renderText(view: View, options: HumanOptions): string {
+export function renderText(whole: View, options: HumanOptions): string {
+  const view = options.verbose ? whole : folded(whole);
   const ending = [
     ...(view.summary === null ? [] : [paint(options, 'bold', view.summary)]),
     ...view.closing.flatMap((line) => closingLines(line, options)),

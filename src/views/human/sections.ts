@@ -15,7 +15,8 @@ export function sectionLines(section: Section, options: HumanOptions): readonly 
 }
 
 function headingLines(section: Section, options: HumanOptions): readonly string[] {
-  const counted = `${section.title} (${section.entries.length})`;
+  if (section.layout === 'steps') return [];
+  const counted = `${section.title} (${section.count ?? section.entries.length})`;
   switch (section.layout) {
     case 'list':
       return [paint(options, section.ink ?? 'bold', counted)];
@@ -44,6 +45,8 @@ export function entryLines(section: Section, options: HumanOptions): readonly st
       ]);
     case 'outcomes':
       return outcomeLines(section.entries, options);
+    case 'folds':
+      return section.entries.flatMap((item) => ['', ...foldLines(item, options)]).slice(1);
     case 'checks':
       return section.entries.flatMap((item) => checkLines(item, options));
     case 'history':
@@ -60,7 +63,13 @@ function bodyLines(item: Entry, indent: string, options: HumanOptions): readonly
     ...detailLines(item.details, indent, options.width),
     ...item.remarks.flatMap((remark) => sentenceLines(remark, indent, options)),
     ...stepDiagnostics({ address: item.name, source: item.source }, item.diagnostics, indent, options),
+    ...(item.sequel === undefined ? [] : sentenceLines(item.sequel, indent, options)),
   ];
+}
+
+function foldLines(item: Entry, options: HumanOptions): readonly string[] {
+  const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', item.name)}: ${item.text}`;
+  return [head, ...bodyLines(item, '    ', options)];
 }
 
 const ADDRESS_COLUMN = 32;

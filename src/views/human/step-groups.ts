@@ -89,7 +89,7 @@ export function listedSteps(group: StepGroup, verbose: boolean): readonly StepEn
 }
 
 /** Everything about a step but its name. Null for grants, services and links, which have no name of their own. */
-function likeness({ step, details }: StepEntry): string | null {
+function likeness({ step, details, sequel }: StepEntry): string | null {
   if (!FOLDABLE.has(step.change) || !step.action.endsWith('.ensure') || isUnsafe(step.address)) return null;
   const { idKeys, nameKeys } = namingKeys(step);
   const names = [...idKeys, ...nameKeys];
@@ -98,5 +98,5 @@ function likeness({ step, details }: StepEntry): string | null {
     ([field, value]) => !names.includes(field) || String(value).includes('/'),
   );
   const diagnostics = step.diagnostics.map((item) => (item.severity === 'note' ? item.code : diagnosticKey(item)));
-  return JSON.stringify([fields, step.stack, details, diagnostics]);
+  return JSON.stringify([fields, step.stack, details, diagnostics, sequel]);
 }

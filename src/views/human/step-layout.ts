@@ -21,7 +21,7 @@ export function groupLines(group: StepGroup, options: HumanOptions): readonly st
 
 function singleLines(item: StepEntry, options: HumanOptions): readonly string[] {
   const { step } = item;
-  const address = escapeText(step.address);
+  const address = item.name;
   const words = item.text;
   const head = `${paint(options, item.ink, item.sign)} ${paint(options, 'bold', address)}:`;
   const fits = displayWidth(`${item.sign} ${address}: ${words}`) <= options.width;
@@ -30,7 +30,12 @@ function singleLines(item: StepEntry, options: HumanOptions): readonly string[] 
     ...placeLines(step, options),
     ...detailLines(item.details, '    ', options.width),
     ...stepDiagnostics(step, step.diagnostics, '    ', options),
+    ...sequelLines(item, '    ', options),
   ];
+}
+
+function sequelLines({ sequel }: StepEntry, indent: string, { width }: HumanOptions): readonly string[] {
+  return sequel === undefined ? [] : hanging(sequel, indent, width);
 }
 
 /** The verb and the kind stay beside the address, and a name goes to the next line. */
@@ -64,7 +69,7 @@ function loopLines(first: StepEntry, group: StepGroup, options: HumanOptions): r
 
 /** The width of the address column. Null if some instance does not fit on one line. */
 function columnOf(listed: readonly StepEntry[], width: number): number | null {
-  const addresses = listed.map((item) => escapeText(item.step.address));
+  const addresses = listed.map(({ name }) => name);
   const column = columnWidth(addresses, ADDRESS_COLUMN);
   return listed.every((item) => displayWidth(item.subject) + column + 8 <= width) ? column : null;
 }
@@ -75,7 +80,7 @@ function instanceLines(
   column: number | null,
   options: HumanOptions,
 ): readonly string[] {
-  const address = escapeText(item.step.address);
+  const address = item.name;
   const sign = `    ${paint(options, item.ink, item.sign)}`;
   const own = fieldBlocks(item.details).filter((block) => !group.common.has(block));
   const head = column === null ? `${sign} ${address}` : `${sign} ${pad(address, column)}  ${item.subject}`;
@@ -84,5 +89,6 @@ function instanceLines(
   const room = options.width - 10 - displayWidth(item.subject) - (column ?? options.width);
   const inline = only !== undefined && own.length === 1 && !only.includes('\n') && displayWidth(only) <= room;
   const lines = inline ? [`${head}  ${only}`] : [head, ...subject, ...detailLines(own, '        ', options.width)];
-  return [...lines, ...stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options)];
+  const diagnostics = stepDiagnostics(item.step, ownDiagnostics(group, item), '        ', options);
+  return [...lines, ...diagnostics, ...sequelLines(item, '        ', options)];
 }

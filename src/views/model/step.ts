@@ -50,10 +50,24 @@ export function stepEntry(step: PlanStep, options: Detail): StepEntry {
     diagnostics: step.diagnostics,
     source: step.source,
     resource: step.address,
+    tally: tallyOf(step),
+    keptBy: keptBy(step),
     step,
     act,
     subject,
   };
+}
+
+function tallyOf(step: PlanStep): string | undefined {
+  if (step.held !== null) return undefined;
+  const isDeleted = (step.change === 'delete' && step.present !== false) || goesWithContainer(step);
+  if (isDeleted) return 'delete';
+  const isProtectionOnly = step.change === 'none' && step.record === 'protect';
+  return isProtectionOnly ? 'record the changed protection of' : undefined;
+}
+
+export function keptBy({ hold, held }: PlanStep): string | undefined {
+  return held !== null && hold?.reason === 'retained' && hold.isProtected !== true ? escapeText(held) : undefined;
 }
 
 function statusOf(step: PlanStep): Status {
@@ -68,10 +82,13 @@ export function staysForOthers({ change, reconcile, diagnostics }: PlanStep): bo
   return change === 'none' && reconcile === null && diagnostics.some(({ code }) => code === 'OTHER_STACK');
 }
 
+/** It is the only such doubt that comes without a warning. */
+export const NO_MEMBER = 'with no member to add';
+
 /** The words for a step that changes nothing, although its resource is not known to be as declared. */
 export function doubtAbout({ change, reconcile, diagnostics, namesNobody }: PlanStep): string | null {
   if (change !== 'none' || reconcile === null) return null;
-  if (namesNobody) return 'with no member to add';
+  if (namesNobody) return NO_MEMBER;
   if (diagnostics.some(({ code }) => code === 'INSTANCE_STOPPED')) return 'not checked';
   if (diagnostics.some(({ code }) => code === 'FAILED_STATE')) return 'in a failed state';
   if (diagnostics.some(({ code }) => code === 'ENTRY_LOST')) return 'not in the current version';
@@ -191,7 +208,7 @@ function idRemark(step: PlanStep): string | null {
   if (step.change === 'none' || step.change === 'read') return null;
   const id = step.resource_id;
   const known = [
-    id === null || subjectOf(step).text.includes(`"${id}"`) ? null : `id ${id}`,
+    id === null || subjectOf(step).text.split(/[ "]/).includes(id) ? null : `id ${id}`,
     step.state === null || isStateObvious(step) ? null : `state ${step.state}`,
   ];
   const text = known.filter((part) => part !== null).join(', ');

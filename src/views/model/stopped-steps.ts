@@ -4,6 +4,7 @@ import { type Diagnostic, isError } from '../../core/diagnostics.ts';
 import { isHeldChange, type PlanStep } from '../../core/documents/plan.ts';
 import { groupBy } from '../../core/graph.ts';
 import { forbids, isPolicyError, type Violation } from '../../core/policies/findings.ts';
+import { isUrn, outermostUse, withoutKeys } from '../../core/steps/address.ts';
 import { escapeText } from '../text.ts';
 import type { Detail, Line } from './view.ts';
 
@@ -14,6 +15,8 @@ interface Stopped {
 
 /** Without `-v`, a line names this many steps. */
 const NAMED = 50;
+const SHORT_LIST = 6;
+const FEWEST_COUNTED = 3;
 /** Without `-v`, this many reasons for a hold get a line. Each kept resource can be a reason of its own. */
 const HOLD_REASONS = 5;
 /** A report with up to this many steps fits on a screen. */
@@ -25,10 +28,19 @@ function linesOf(
 ): readonly Line[] {
   return [...groupBy(named, ([heading]) => heading)].map(([heading, rows]) => {
     const addresses = [...new Set(rows.map(([, address]) => address))];
-    const shown = verbose ? addresses : addresses.slice(0, NAMED);
-    const more = shown.length < addresses.length ? ` and ${addresses.length - shown.length} more` : '';
-    return { warning: escapeText(`${heading}: ${shown.join(', ')}${more}`) };
+    return { warning: escapeText(`${heading}: ${verbose ? addresses.join(', ') : addressList(addresses)}`) };
   });
+}
+
+/** A long list counts the steps of each module's use and of each loop. */
+export function addressList(addresses: readonly string[]): string {
+  const outerOf = (address: string) => outermostUse(address) ?? (isUrn(address) ? address : withoutKeys(address));
+  const counted = () =>
+    [...groupBy(addresses, outerOf)].flatMap(([outer, group]) =>
+      group.length < FEWEST_COUNTED ? group : `${outer} (${group.length} steps)`,
+    );
+  const names = addresses.length <= SHORT_LIST ? addresses : counted();
+  return names.slice(0, NAMED).join(', ') + (names.length > NAMED ? ` and ${names.length - NAMED} more` : '');
 }
 
 /** A line for each policy. */

@@ -1,4 +1,5 @@
 import { type Plan, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
+import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
 import { urnResource } from './resources.ts';
@@ -18,12 +19,29 @@ export function undeclaredSection({
   const entries = undeclared.map((item) => {
     const removal = isPruning || left.has(item) ? [] : ['its removal is a step above'];
     const text = escapeText([...undeclaredDetails(item), ...removal].join(', '));
-    return entry(escapeText(item.urn), { text, status: 'doubtful', rule: 'undeclared', resource: item.urn });
+    return entry(escapeText(item.urn), {
+      text,
+      status: 'doubtful',
+      rule: 'undeclared',
+      resource: item.urn,
+      isRepeat: !left.has(item),
+    });
   });
   const verb = command === 'destroy' ? 'Destroy' : 'Plan';
   const owned = left.size === undeclared.length ? 'these' : 'those without a step';
   const note = isPruning ? undefined : `The stack still owns ${owned}. ${verb} with --prune to delete them.`;
   return { layout: 'names', title: 'No longer declared', ink: 'warning', separator: ', ', entries, note };
+}
+
+/** See `View.labels`. */
+export function formerAddresses({
+  undeclared,
+  stacks,
+}: Pick<Plan, 'undeclared' | 'stacks'>): ReadonlyMap<string, string> {
+  const prefixOf = (stack: string) => (stacks.length > 1 ? stackPrefix(stack) : '');
+  return new Map(
+    undeclared.flatMap(({ urn, stack, step }) => (step ? [[escapeText(urn), escapeText(prefixOf(stack) + step)]] : [])),
+  );
 }
 
 /** Without those that `--prune` gave a step. */

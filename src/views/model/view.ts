@@ -39,6 +39,14 @@ export interface Entry {
   readonly source: SourcePosition | null;
   /** The key of the resource that it is about. */
   readonly resource?: string | undefined;
+  /** A sentence after the diagnostics. */
+  readonly sequel?: string | undefined;
+  /** Set if a short report may count it among the other steps of its module, as in "<tally> 5 resources". */
+  readonly tally?: string | undefined;
+  /** The words of its hold, if it is held only because another resource stays. */
+  readonly keptBy?: string | undefined;
+  /** Another entry has the same fact, so a short report leaves this one out. */
+  readonly isRepeat?: boolean | undefined;
 }
 
 /** A step or an owned resource, as the tree and the drawings show it. Only `kind` and `path` are escaped. */
@@ -62,9 +70,11 @@ export interface StepEntry extends Entry {
 }
 
 export interface EntrySection {
-  readonly layout: 'list' | 'names' | 'outcomes' | 'checks' | 'history' | 'table' | 'verbatim';
+  readonly layout: 'list' | 'names' | 'outcomes' | 'folds' | 'checks' | 'history' | 'table' | 'verbatim';
   readonly title: string;
   readonly entries: readonly Entry[];
+  /** For the heading, if some entries stand for several. */
+  readonly count?: number;
   readonly ink?: Ink;
   /** The headings of a table. */
   readonly columns?: readonly string[];
@@ -94,6 +104,8 @@ export interface View {
   readonly sections: readonly Section[];
   /** A function, because most formats don't need them. */
   readonly resources: () => readonly Resource[];
+  /** For the URN of a prune step: the address of the step that once declared the resource. A person knows that. */
+  readonly labels?: ReadonlyMap<string, string>;
   /** About the whole run. */
   readonly diagnostics: readonly Diagnostic[];
   readonly summary: string | null;
@@ -108,8 +120,8 @@ export function view({ sections = [], resources = () => [], ...parts }: Partial<
 
 export function entry(name: string, parts: Partial<Entry> = {}): Entry {
   const { text = '', sign = '', ink = 'info', status = 'ok', rule = status } = parts;
-  const { details = [], remarks = [], diagnostics = [], source = null, resource, briefs } = parts;
-  return { name, text, briefs, sign, ink, status, rule, details, remarks, diagnostics, source, resource };
+  const { details = [], remarks = [], diagnostics = [], source = null } = parts;
+  return { ...parts, name, text, sign, ink, status, rule, details, remarks, diagnostics, source };
 }
 
 export function list(title: string, ink: Ink, entries: readonly Entry[]): EntrySection {

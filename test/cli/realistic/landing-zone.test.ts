@@ -81,6 +81,34 @@ it('works as typed', SLOW, async () => {
   await follow(cloud, undefined, []);
 });
 
+it('retires a team, and reports a failed step, in 50 lines each', SLOW, async () => {
+  const cloud = await openRealisticCloud();
+  cloud.useFixture(NAME);
+  const applied = async (...flags: string[]) => {
+    const planned = await cloud.run(['plan', ...flags]);
+    const digest = /^Digest: (\w{64})/m.exec(planned.stdout)?.[1] ?? '';
+    return { plan: planned.stdout, report: (await cloud.run(['apply', '--confirm', digest])).stdout };
+  };
+  const teams = cloud.readText(DATA);
+  await applied('--all');
+  await cloud.outOfBand('POST', '/_emulator/knobs', { billingProjectCap: 10 });
+  cloud.writeText(DATA, `${teams}  search: { team: search, budget: 100, services: [bigquery], protect: false }\n`);
+  const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'No.' } };
+  const action = { kind: 'respond', status: 400, body } as const;
+  cloud.emulator.addFault({ method: 'POST', path: '/v3/projects$', nth: 1, action });
+  const { report } = await applied('--all');
+  expect(report.match(/error\[/g)).toHaveLength(1);
+  expect(report.split('\n').length).toBeLessThanOrEqual(50);
+
+  await applied('--all');
+  cloud.writeText(DATA, teams);
+  const { plan } = await applied('--stack', 'teams-prod', '--prune');
+  expect(plan).toContain('- projects[search]: delete 11 resources');
+  expect(plan).toContain('delete project acme-search-prod');
+  expect(plan.match(/group:search@acme.example loses/g)).toHaveLength(4);
+  expect(plan.split('\n').length).toBeLessThanOrEqual(50);
+});
+
 it('is built, extended and taken down on the realistic emulator', SLOW, async () => {
   const cloud = await openRealisticCloud({ holdsPolls: true });
   const section = (heading: string) => follow(cloud, heading, ['--emulator']);

@@ -12,12 +12,13 @@ import { verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { doneWords, isAbsentAdoption, isNotStarted, type OutcomeClass, outcomeClass } from '../outcome.ts';
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { withPlaceNames } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
-import { countDoubts, doubtAbout, isRoutineNote, staysForOthers } from '../step.ts';
+import { countDoubts, doubtAbout, isRoutineNote, keptBy, staysForOthers } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
-import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { formerAddresses, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import {
   type Detail,
   type Entry,
@@ -54,7 +55,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
     title: heading,
     entries: steps.filter((step) => outcomeClass(step) === wanted).map((step) => outcomeEntry(step, options)),
   });
-  return view({
+  const whole = view({
     title: escapeText(`${title}, execution ${report.execution_id}`),
     dangers,
     sections: [
@@ -68,6 +69,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...outputChangeSections(report),
     ],
     resources: () => [...steps.map(stepResource), ...undeclaredResources(report)],
+    labels: formerAddresses(report),
     diagnostics: report.diagnostics,
     summary:
       verdictLine(`Result: ${outcomeCounts(report)}.`, report.gaps) +
@@ -86,6 +88,7 @@ export function applyView(report: ApplyReport, options: ApplyOptions): View {
       ...deferredLines(report, options),
     ],
   });
+  return withPlaceNames(whole, report.place_names);
 }
 
 /** The warnings of the steps that have ended well, and whose resources are not in effect. */
@@ -171,6 +174,8 @@ function outcomeEntry(step: AppliedStep, { verbose }: Detail): Entry {
     ),
     source: step.source,
     resource: step.address,
+    tally: step.outcome === 'deleted' ? 'deleted' : undefined,
+    keptBy: keptBy(step),
   });
 }
 
@@ -198,9 +203,11 @@ function reasonLines(step: AppliedStep): readonly string[] {
   return running ? [...held, `operation: ${escapeText(step.operation ?? '')}`] : held;
 }
 
-/** Without the resources that the run deleted, which the report lists as done. */
+/** Without the resources that are gone after the run. */
 function stillUndeclared({ steps, undeclared }: ApplyReport): ApplyReport['undeclared'] {
-  const gone = new Set(steps.filter(({ outcome }) => outcome === 'deleted').map(({ urn }) => urn));
+  const gone = new Set(
+    steps.filter(({ outcome }) => outcome === 'deleted' || outcome === 'absent').map(({ urn }) => urn),
+  );
   return undeclared.filter(({ urn }) => !gone.has(urn));
 }
 

@@ -13,18 +13,20 @@ import { UNSCOPED } from '../../../core/log/facts.ts';
 import { stackName } from '../../../core/log/fold.ts';
 import { policyErrorsOf } from '../../../core/policies/findings.ts';
 import { reasonText } from '../../../core/steps/hold.ts';
+import { omit } from '../../../core/values/value.ts';
 import { count, escapeText, nonZero } from '../../text.ts';
 import { type Verdict, verdictLine } from '../all-clear.ts';
 import { otherStacksSentence, stepDangerLines, withoutQuoted } from '../dangers.ts';
 import { spellingCount } from '../diff.ts';
 import { keptLines, keptSections } from '../kept.ts';
 import { outputChangeSections, outputCounts, outputsSection } from '../outputs.ts';
+import { withPlaceNames } from '../place-names.ts';
 import { preflightSummary } from '../preflight.ts';
 import { stepResource } from '../resources.ts';
 import { deferredNames, deferredSection, deferredSentence, stackLines, unlistedOutputs } from '../stacks.ts';
-import { countDoubts, doubtAbout, isRoutineNote, staysForOthers, stepEntry } from '../step.ts';
+import { countDoubts, doubtAbout, isRoutineNote, NO_MEMBER, staysForOthers, stepEntry } from '../step.ts';
 import { forbiddenLines, heldLines, stoppedLines } from '../stopped-steps.ts';
-import { undeclaredResources, undeclaredSection } from '../undeclared.ts';
+import { formerAddresses, undeclaredResources, undeclaredSection } from '../undeclared.ts';
 import { FOREIGN_TEMPLATE_POINTER } from '../values.ts';
 import { type Detail, type Line, type StepEntry, type View, view } from '../view.ts';
 import { targetWords } from '../words.ts';
@@ -69,7 +71,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
   const entries = withoutQuoted(shown, dangers)
     .map((step) => stepEntry(step, options))
     .map((item) => (options.verbose ? item : withoutRoutineNotes(item)));
-  return view({
+  const whole = view({
     title: titleLine(plan),
     dangers,
     sections: [
@@ -81,6 +83,7 @@ export function planView(plan: Plan, options: PlanOptions): View {
       ...outputChangeSections(plan),
     ],
     resources: () => [...plan.steps.map(stepResource), ...undeclaredResources(plan)],
+    labels: formerAddresses(plan),
     diagnostics: plan.diagnostics,
     summary: `Plan: ${changeCounts(plan)}.${otherStacksSentence(plan.steps, 'changes')}${deferredSentence(plan)}`,
     closing: [
@@ -93,11 +96,13 @@ export function planView(plan: Plan, options: PlanOptions): View {
       ...spellingCount(plan.steps),
       ...stacklessLines(plan),
       ...heldLines(plan.steps, entries.length, options),
+      ...(hasWork(plan) ? protectionLines(plan) : []),
       ...stoppedLines(plan.steps, entries.length, options),
       ...forbiddenLines(plan.steps, options),
       ...nextStepLines(plan, options),
     ],
   });
+  return withPlaceNames(whole, plan.place_names);
 }
 
 /** Unchanged steps are only counted. */
@@ -221,7 +226,7 @@ function nextStepLines(plan: Plan, options: PlanOptions): readonly Line[] {
 function idleVerdict(plan: Plan): Verdict | string {
   if (plan.undeclared.length > 0 && plan.command !== 'destroy')
     return 'An apply would leave the undeclared resources in place, and no step needs a change.';
-  const doubts = nonZero(countDoubts(plan.steps)).join(', ');
+  const doubts = nonZero(omit(countDoubts(plan.steps), [NO_MEMBER])).join(', ');
   const leftAlone = leftAloneText(plan);
   if (doubts !== '') return `An apply would change nothing. See the warnings above: ${doubts}.${leftAlone}`;
   const { nothing, partly } = verbWording(plan);
@@ -284,11 +289,14 @@ function idleLines(plan: Plan): readonly string[] {
   const reasons = held.length === 0 ? [] : [`${count(held.length, 'step')} held (${why})`];
   if (plan.summary.blocked > 0) reasons.push(`${count(plan.summary.blocked, 'step')} blocked, see above`);
   if (hasDeferred(plan)) reasons.push(`${deferredNames(plan)} deferred, see above`);
-  const isProtected = held.some(({ hold }) =>
-    hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected',
-  );
-  const release = isProtected ? ['To delete a protected resource, first apply protect: false to its step.'] : [];
-  return [...reasons.map((reason) => `An apply would change nothing: ${reason}.`), ...release];
+  return [...reasons.map((reason) => `An apply would change nothing: ${reason}.`), ...protectionLines(plan)];
+}
+
+function protectionLines({ steps }: Plan): readonly string[] {
+  const isProtected = steps
+    .filter(isHeldChange)
+    .some(({ hold }) => (hold?.reason === 'retained' ? hold.isProtected : hold?.reason === 'protected'));
+  return isProtected ? ['To delete a protected resource, first apply protect: false to its step.'] : [];
 }
 
 function noDigestLines(plan: Plan): readonly string[] {

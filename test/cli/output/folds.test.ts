@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { BLOCK_REASONS } from '../../../src/core/codes/block-reasons.ts';
+import { type Cloud, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
+import { google, type Step } from '../../support/e2e/playbooks.ts';
+import { applySteps, openProject, PROJECT } from '../../support/e2e/resources.ts';
+
+const topic = (id: string, needs: string[] = [], labels = {}): Step => ({
+  ...google(id, 'pubsub.topics.ensure', { name: `${PROJECT}/topics/${id}-topic`, labels }),
+  depends_on: needs,
+});
+const write = (cloud: Cloud, ...steps: Step[]) => cloud.write({ defaults: { stack: 'shop' }, steps });
+const timesIn = (text: string, word: string) => text.split(word).length - 1;
+
+describe('a failed step', () => {
+  /** `first` and `last` change. `idle` lies between them, and `aside` has nothing to do either. */
+  async function failing() {
+    const cloud = await openProject();
+    const steps = (labels: object) => [
+      topic('first', [], labels),
+      topic('idle', ['first']),
+      topic('aside', ['first']),
+      topic('last', ['idle'], labels),
+    ];
+    write(cloud, ...steps({}));
+    expectExit(await cloud.converge(), 0);
+    write(cloud, ...steps({ round: 'two' }));
+    const body = { error: { code: 400, status: 'INVALID_ARGUMENT', message: 'No.' } };
+    cloud.emulator.addFault({ method: 'PATCH', path: 'first-topic', action: { kind: 'respond', status: 400, body } });
+    return cloud;
+  }
+
+  test('blocks the steps with work behind it, and no unchanged one', async () => {
+    const cloud = await failing();
+    const { report } = await cloud.converge();
+    const outcomes = Object.fromEntries(report.steps.map(({ address, outcome }) => [address, outcome]));
+    expect(outcomes).toEqual({ first: 'failed', idle: 'noop', aside: 'noop', last: 'blocked' });
+    expect(stepAt(report, 'last').diagnostics).toMatchObject([{ code: 'BLOCKED', reason: 'dependency' }]);
+    expect(cloud.requests.filter((one) => /^PATCH.*last-topic/.test(one))).toEqual([]);
+  });
+
+  test('is one error with the steps that it stopped, and -v has each of them', async () => {
+    const cloud = await failing();
+    const apply = ['apply', 'playbook.yaml', '--confirm', (await cloud.plan()).plan.digest ?? ''];
+    const { stdout } = await cloud.run(apply);
+    expect(timesIn(stdout, 'error[')).toBe(1);
+    expect(stdout).toContain('Not done (2)');
+    expect(stdout).toContain('It blocks 1 step [BLOCKED]: last');
+    expect((await cloud.run([...apply, '-v'])).stdout).toContain('error[BLOCKED]: The step is blocked (dependency)');
+  });
+});
+
+test('explain tells each reason for a block', async () => {
+  const cloud = await openCloudInside();
+  const { stdout } = await cloud.run(['explain', 'BLOCKED']);
+  for (const [reason, { explanation }] of Object.entries(BLOCK_REASONS))
+    expect(stdout).toContain(`${reason}\n  ${explanation}`);
+  expect((await cloud.run(['explain', 'log_storage'])).stdout).toContain('infra log copy');
+});
+
+describe('a prune', () => {
+  const MODULE = `apiVersion: infra/v1
+metadata: { name: queues }
+inputs: { team: { type: string } }
+workflow:
+  - step: topics
+    loop: { in: [a, b, c], iterator: id }
+    action: google.pubsub.topics.ensure
+    input: { name: "${PROJECT}/topics/{{ workload.team }}-{{ iter.id }}" }
+`;
+  const teams = (names: string[]) =>
+    ({
+      step: 'teams',
+      use: './queues.yaml',
+      loop: { in: names, iterator: 'team' },
+      with: { team: '{{ iter.team }}' },
+    }) as unknown as Step;
+
+  test("is one entry for a module's element, and its dangers name each resource", async () => {
+    const cloud = await openProject();
+    cloud.writeText('queues.yaml', MODULE);
+    write(cloud, teams(['red', 'blue']));
+    expectExit(await cloud.converge(), 0);
+    write(cloud, teams(['red']));
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
+    expect(stdout).toContain('- teams[blue]: delete 3 resources');
+    for (const id of ['a', 'b', 'c']) expect(timesIn(stdout, `topics/blue-${id}`)).toBe(1);
+    expect((await cloud.run(['plan', 'playbook.yaml', '--prune', '-v'])).stdout).toContain(
+      `google:pubsub:topics:${PROJECT}/topics/blue-a`,
+    );
+  });
+
+  test('names a single resource twice, under the step that declared it', async () => {
+    const cloud = await openProject();
+    await applySteps(cloud, [topic('kept'), topic('old')]);
+    await applySteps(cloud, [topic('kept')]);
+    const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--prune']);
+    expect(stdout).toMatch(/^- old: delete /m);
+    expect(timesIn(stdout, 'old-topic')).toBe(2);
+  });
+});
+
+test('a move names each folder beside its number', async () => {
+  const cloud = await openCloudInside();
+  const folder = (name: string) =>
+    google(name, 'cloudresourcemanager.folders.ensure', { parent: ORG, display_name: name });
+  const project = (parent: string) =>
+    google('shop', 'cloudresourcemanager.projects.ensure', {
+      project_id: 'acme-shop',
+      parent: `{{ steps.${parent}.resource.name }}`,
+    });
+  write(cloud, folder('dev'), folder('prod'), project('dev'));
+  expectExit(await cloud.converge(), 0);
+  write(cloud, folder('dev'), folder('prod'), project('prod'));
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/moves from folders\/\d+ \(dev\) to folders\/\d+ \(prod\)/);
+});
