@@ -1,0 +1,68 @@
+// The manual's site in a real Chromium. Each request is answered from the built files, so no network is reached.
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { chromium, type Page } from 'playwright-core';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { ROOT } from '../support/cli-process.ts';
+
+const ORIGIN = 'http://127.0.0.1';
+
+await execa(process.execPath, ['scripts/site.mjs'], { cwd: ROOT });
+const browser = await chromium.launch({ executablePath: (await execa('which', ['chromium'])).stdout });
+afterAll(() => browser.close());
+
+/** The test fails if the page throws, or asks for anything but the site's own files. */
+async function open(path: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const problems: string[] = [];
+  page.on('pageerror', (error) => problems.push(error.message));
+  await page.route('**/*', (route) => {
+    const url = new URL(route.request().url());
+    const file = join(ROOT, '.site/html', url.pathname.replace(/\/$/, '/index.html'));
+    if (url.origin === ORIGIN && existsSync(file)) return route.fulfill({ path: file });
+    if (url.pathname !== '/favicon.ico') problems.push(url.href);
+    return route.abort();
+  });
+  onTestFinished(async () => {
+    await page.close();
+    expect(problems).toEqual([]);
+  });
+  await page.goto(ORIGIN + path);
+  return page;
+}
+
+it('shows a template as it is written', async () => {
+  const page = await open('/docs/concepts.html');
+  expect(await page.locator('main').textContent()).toContain('{{ steps.orders.resource.name }}');
+});
+
+it('leads from the sidebar to a guide', async () => {
+  const page = await open('/');
+  await page.locator('.VPSidebar').getByText('Run', { exact: true }).click();
+  await page.locator('.VPSidebar').getByText('Handling drift').click();
+  await page.waitForURL('**/docs/guides/drift.html');
+});
+
+it("has a kind's example, inputs, immutable fields, results and Terraform type", async () => {
+  const page = await open('/docs/kinds/google.storage.buckets.html');
+  const text = await page.locator('main').textContent();
+  const parts = ['action: google.storage.buckets.ensure', 'storageClass', 'selfLink', 'google_storage_bucket'];
+  for (const part of parts) expect(text).toContain(part);
+  expect(text).toMatch(/needs a replacement: .*location/);
+});
+
+it.each([
+  ['google_sql_database_instance', 'kinds/google.sqladmin.instances'],
+  ['DIGEST_STALE', 'reference/errors'],
+  ['rename a step', 'guides/moving'],
+  ['rotate a service account key', 'reference/secrets'],
+])('finds %s among the first three results', async (words, path) => {
+  const page = await open('/');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.locator('#localsearch-input').fill(words);
+  const results = page.locator('.VPLocalSearchBox a.result');
+  await results.first().waitFor();
+  const links = await results.evaluateAll((all) => all.slice(0, 3).map((one) => one.getAttribute('href')));
+  expect(links.join(' ')).toContain(path);
+});
