@@ -145,7 +145,6 @@ export const EMULATOR_EXCEPTIONS: Readonly<Record<string, string>> = {
   'dataproc.workflowTemplates': 'the recorder replaced the id in the create',
   'discoveryengine.userStores': 'a create answers 404 instead of 200',
   'eventarc.getGoogleChannelConfig': 'the create is not emulated',
-  'firestore.databases.collectionGroups.fields': 'a create answers 404 instead of 200',
   'firestore.databases.documents': 'a read answers 200 instead of 404',
   'iam.policies': 'Google answers the create with an operation',
   'logging.buckets.links': 'Google answers the create with an operation',
