@@ -49,6 +49,7 @@ const ANCHOR_OR_ALIAS = /(^|[\s[{,])[&*][^\s&*"',\]}]/;
 const LOOP = /\bloop["']?\s*:/;
 /** The keys `use:` and `action:`, whose values decide which of a step's inputs are secret. */
 const NAMES_TOOL = /\b(use|action)["']?\s*:/;
+const TOOL = /\b(use|action)["']?\s*:\s*[^\s,]*/g;
 const STARTS_WITH_KEY = /^[\s-]*[\w$@][\w./$@-]*:(\s|$)/;
 
 /**
@@ -82,6 +83,20 @@ function isNearSecret(lines: readonly string[], line: number, isParsed: boolean)
   // In invalid YAML, a stray line may be the rest of the value on the line above, so check that line too.
   const above = isParsed ? '' : (lines.slice(0, line - 1).findLast((one) => depthOf(one) !== null) ?? '');
   return reachesOutside || hasSign([above, ...scope].join('\n'));
+}
+
+/**
+ * Judges one member of a flow map as `isNearSecret` judges a line of a block map. `member` has its keys and its value,
+ * as in `input: settings: tier: small`. The `lines` are valid YAML.
+ */
+export function isHarmlessMember(lines: readonly string[], line: number, member: string): boolean {
+  const path = [...outerIndexes(lines, line - 1), line - 1];
+  const [root = 0, step = root] = path;
+  const outer = path.slice(0, -1).map((index) => lines[index] ?? '');
+  if (!lines[root]?.startsWith('workflow:') || !isBlockMember(outer)) return false;
+  const entry = linesOfValue(lines, step).join('\n');
+  const scope = [...outer, member, ...(entry.match(TOOL) ?? [])].join('\n');
+  return !(LOOP.test(scope) || NAMELESS_VALUE.test(scope) || ANCHOR_OR_ALIAS.test(entry) || hasSign(scope));
 }
 
 /**

@@ -3,7 +3,7 @@
 // public are shown.
 import type { Diagnostic } from '../diagnostics.ts';
 import { isCredentialText } from './credential-texts.ts';
-import { mayHoldSecret, outerIndexes } from './line-scope.ts';
+import { isHarmlessMember, mayHoldSecret, outerIndexes } from './line-scope.ts';
 import { isNamedLikeSecret } from './secret-places.ts';
 
 /** A quoted line, split at the position of the error's caret. The texts are not yet escaped for output. */
@@ -41,6 +41,8 @@ interface WrittenValue {
   readonly text: string;
   /** The part of the line before the value. */
   readonly before: string;
+  /** For a member of a flow map: the keys that lead to it within the line, with its own. */
+  readonly keys?: readonly string[] | undefined;
 }
 
 interface Piece {
@@ -61,16 +63,22 @@ export function sourceLine(
   const line = lines[at.line - 1]?.trimEnd() ?? '';
   if (line === '' || line.length > LONGEST_LINE) return null;
   const isPlaybook = ROOT_KEYS.every((key) => key.test(text));
-  const isWhole = isPlaybook && !meansSecret(hint) && !mayHoldSecret(text, at.line, !SYNTAX_ERRORS.includes(code));
+  const [isJudged, isParsed] = [isPlaybook && !meansSecret(hint), !SYNTAX_ERRORS.includes(code)];
+  const isWhole = isJudged && !mayHoldSecret(text, at.line, isParsed);
   if (isWhole) return cutAt([kept(line)], at.column - 1);
   if (isInsideText(lines)) return null;
   const outer = outerLines(lines).join('\n');
   const isStructure = ({ key, text: value, before }: WrittenValue) =>
     isPlaybook && PUBLIC_KEYS.test(key) && /^[\w./-]+$/.test(value) && !OPENS_DATA.test(`${outer}\n${before}`);
+  const isHarmless = ({ keys, text: value }: WrittenValue) =>
+    isJudged &&
+    isParsed &&
+    keys !== undefined &&
+    isHarmlessMember(text.split('\n'), at.line, [...keys, value].join(': '));
   const isPublic = (value: WrittenValue) =>
     !isNamedLikeSecret(value.key) &&
     !isCredentialText(value.text) &&
-    (isStructure(value) || quotes(detail, value.text));
+    (isStructure(value) || isHarmless(value) || quotes(detail, value.text));
   return cutAt(piecesOf(line, isPublic), at.column - 1);
 }
 
@@ -107,19 +115,23 @@ function piecesOf(line: string, isPublic: (value: WrittenValue) => boolean): rea
   const [start = '', , firstKey = ''] = BLOCK_START.exec(line) ?? [];
   const rest = line.slice(start.length);
   let key = nameOf(firstKey);
-  const value = (written: string, at: number) => {
+  const value = (written: string, at: number, keys?: readonly string[]) => {
     const text = written.replace(/^["']|["',]+$/g, '');
-    return valuePieces(written, isPublic({ key, text, before: start + rest.slice(0, at) }));
+    return valuePieces(written, isPublic({ key, text, before: start + rest.slice(0, at), keys }));
   };
   const isFlow = /^(\[|\{(?!\{))/.test(rest);
   if (!isFlow) return [kept(start), ...value(rest.replace(/\s+#.*/, ''), 0)];
   const pieces = [kept(start)];
+  const open: { readonly key: string; readonly bracket: string }[] = [];
+  const memberKeys = () => (open.at(-1)?.bracket === '{' ? [...open.map((one) => one.key), key] : undefined);
   for (const { 0: written, index, groups = {} } of rest.matchAll(FLOW_TOKEN)) {
     // Hide the whole rest of the line: an unquoted secret may contain commas and colons, and a comment may contain
     // anything.
     if (isNamedLikeSecret(key) || /(^|\s)#/.test(written)) return [...pieces, ...valuePieces(rest.slice(index), false)];
-    pieces.push(...(groups['value'] === undefined ? [kept(written)] : value(written, index)));
+    pieces.push(...(groups['value'] === undefined ? [kept(written)] : value(written, index, memberKeys())));
     if (groups['key'] !== undefined) key = nameOf(written);
+    if (written === '{' || written === '[') open.push({ key, bracket: written });
+    if (written === '}' || written === ']') key = open.pop()?.key ?? key;
   }
   return pieces;
 }

@@ -274,6 +274,7 @@ class StackLoader {
       workloads: all.flatMap((one) => one.fullSource.workloads),
     };
     const secretAt = all.find(({ source }) => source.secretAt !== undefined)?.source.secretAt;
+    const isPublic = (set: string) => all.every(({ source }) => source.sets.includes(set));
     const options = this.#options;
     // A flag is idle only if it is so in all stacks.
     const notices = all.flatMap((one) => one.notices).filter(({ code }) => code !== 'FLAG_UNUSED');
@@ -289,7 +290,7 @@ class StackLoader {
       playbook,
       options,
       fullSource,
-      source: secretAt === undefined ? fullSource : withoutTexts(fullSource, secretAt),
+      source: secretAt === undefined ? fullSource : withoutTexts(fullSource, secretAt, isPublic),
       typedSource: NO_SOURCE,
       notices: [...new Map(notices.map((one) => [JSON.stringify(one), one])).values(), ...idle],
     };

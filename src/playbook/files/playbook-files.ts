@@ -8,7 +8,7 @@ import { sha256Hex } from '../../core/values/value.ts';
 import { Findings } from '../yaml/findings.ts';
 import { readYaml } from '../yaml/read.ts';
 import { MAX_BYTES, readBytes, TOO_LARGE } from './read-bytes.ts';
-import { type SecretPlace, spelledSecret } from './storable.ts';
+import { isPublicSet, type SecretPlace, spelledSecret } from './storable.ts';
 
 export interface TextFile {
   readonly path: string;
@@ -122,12 +122,16 @@ export function storableSource(source: PlanSource, playbook: Playbook, tokens: R
   const files = [...source.files, ...modules].flatMap((file) => [file, ...Object.values(file.data ?? {}).flat()]);
   const texts = [...files, ...source.workloads].map(({ path, text }) => ({ path, text: text ?? '' }));
   const secretAt = spelledSecret({ files: texts, sets: source.sets }, playbook, tokens);
-  return secretAt === null ? source : withoutTexts(source, secretAt);
+  return secretAt === null ? source : withoutTexts(source, secretAt, (set) => isPublicSet(set, playbook, tokens));
 }
 
-export function withoutTexts(source: PlanSource, secretAt: SecretPlace): PlanSource {
+export function withoutTexts(
+  source: PlanSource,
+  secretAt: SecretPlace,
+  isPublic: (set: string) => boolean,
+): PlanSource {
   const files = source.files.map(({ path, fullPath }) => ({ path, fullPath, text: null }));
   // Keys and paths stay, so that a hint can repeat the command.
-  const sets = source.sets.map((set) => `${set.split('=', 1)[0]}=...`);
+  const sets = source.sets.map((set) => (isPublic(set) ? set : `${set.split('=', 1)[0]}=...`));
   return { files, sets, workloads: source.workloads.map(({ path }) => ({ path, text: null })), secretAt };
 }

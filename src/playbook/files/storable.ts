@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { eachLeaf } from '../../core/paths.ts';
+import { isCredentialText } from '../../core/secrets/credential-texts.ts';
 import { containsSecret, isSensitiveKey, REDACTED } from '../../core/secrets/redaction.ts';
 import { isNamedLikeSecret, isPublicText } from '../../core/secrets/secret-places.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
@@ -50,10 +51,24 @@ export function spelledSecret(
     const index = withToken.text.split('\n').findIndex((line) => containsSecret(line, tokens));
     return placeIn(withToken, Math.max(index, 0) + 1);
   }
-  const setsAsYaml = ofSets.map((set) => ({ ...set, text: set.text.replace(/^.*?([^.[\]=]+)=/, '$1: ') }));
-  const suspects = [...files, ...setsAsYaml].flatMap(suspectMembers);
+  const suspects = [...files, ...sets.map(asYaml)].flatMap(suspectMembers);
   const suspect = suspects.length === 0 ? undefined : suspects.find(secretAmong(suspects, playbook));
   return suspect === undefined ? writtenSecret(playbook) : { path: suspect.path, line: suspect.line };
+}
+
+/** Whether a command may repeat this `--set`, although the run has a secret written out somewhere. */
+export function isPublicSet(set: string, playbook: Playbook, tokens: ReadonlySet<string>): boolean {
+  const value = set.slice(set.indexOf('=') + 1);
+  if (containsSecret(set, tokens) || isCredentialText(value) || suspectMembers(asYaml(set)).length > 0) return false;
+  if (writtenSecret(playbook) === null) return true;
+  // The written secret may be this value. It is not if the plan shows the value, and no secret has it.
+  const secrets = playbook.steps.flatMap((step) => [...(step.secrets?.values() ?? [])]);
+  const isInSecret = secrets.some((secret) => JSON.stringify(secret.reveal() ?? '').includes(value));
+  return !isInSecret && [...shownMembers(playbook)].some((text) => text.split(/[^\w.-]/).includes(value));
+}
+
+function asYaml(set: string): Source {
+  return { path: `--set ${set.split('=', 1)[0]}`, text: set.replace(/^.*?([^.[\]=]+)=/, '$1: '), isSet: true };
 }
 
 function placeIn({ path, isSet }: Source, line: number): SecretPlace {

@@ -114,3 +114,22 @@ test('a move names each folder beside its number', async () => {
   const { stdout } = await cloud.run(['plan', 'playbook.yaml']);
   expect(stdout.replace(/\s+/g, ' ')).toMatch(/moves from folders\/\d+ \(dev\) to folders\/\d+ \(prod\)/);
 });
+
+test('a printed command repeats a harmless --set beside a written secret, and no secret one', async () => {
+  const cloud = await openProject();
+  const secret = `${PROJECT}/secrets/key`;
+  cloud.write({
+    defaults: { stack: 'shop' },
+    steps: [
+      google('key', 'secretmanager.secrets.ensure', {
+        name: secret,
+        replication: { automatic: {} },
+        labels: { tag: '{{ workload.tag }}' },
+      }),
+      google('value', 'secretmanager.secrets.versions.ensure', { secret, data: '{{ workload.word }}' }),
+    ],
+  });
+  const { stdout } = await cloud.run(['plan', 'playbook.yaml', '--set', 'tag=v2', '--set', 'word=open-sesame']);
+  expect(stdout).toContain('--set tag=v2 --set word=... ');
+  expect(stdout).not.toContain('open-sesame');
+});
