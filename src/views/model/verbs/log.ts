@@ -11,14 +11,16 @@ export function historyView(
   title: string | null,
   rows: readonly HistoryEntry[],
   diagnostics: readonly Diagnostic[],
+  changes: ReadonlyMap<ProviderFact, readonly string[]> = new Map(),
 ): View {
-  const sections = [{ layout: 'history', title: 'Rows', entries: rows.map(rowEntry) }] as const;
+  const entries = rows.map((row) => rowEntry(row, (row.item.kind === 'fact' && changes.get(row.item.fact)) || []));
+  const sections = [{ layout: 'history', title: 'Rows', entries }] as const;
   const facts = () => rows.flatMap(({ item }) => (item.kind === 'fact' ? item.fact : []));
   const resources = () => facts().map(({ urn, desired, resource_id }) => urnResource(urn, desired, resource_id));
   return view({ title: title && escapeText(title), sections, resources, diagnostics });
 }
 
-function rowEntry(row: HistoryEntry): Entry {
+function rowEntry(row: HistoryEntry, changes: readonly string[]): Entry {
   const [what = '', ...details] = historyPhrases(row).map(escapeText);
   const text = row.actor === null ? what : `${what}  by ${escapeText(row.actor)}`;
   const { item } = row;
@@ -26,7 +28,7 @@ function rowEntry(row: HistoryEntry): Entry {
   return entry(escapeText(row.recordedAt ?? '(no time)'), {
     sign: String(row.sequence ?? '-'),
     text,
-    details,
+    details: [...changes, ...details],
     rule,
     ink: ROW_INKS[rule] ?? 'info',
     resource: item.kind === 'fact' ? item.fact.urn : undefined,

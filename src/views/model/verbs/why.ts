@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostics.ts';
 import type { HistoryEntry } from '../../../core/documents/reports.ts';
+import { changesByFact } from '../fact-changes.ts';
 import type { View } from '../view.ts';
 import { historyView } from './log.ts';
 
@@ -16,7 +17,7 @@ export interface WhyReport {
 }
 
 export function whyView({ subject, stack, entries, mayBeRenamed, ownedCommand, diagnostics }: WhyReport): View {
-  if (entries.length > 0) return historyView(subject, entries, diagnostics);
+  if (entries.length > 0) return historyView(subject, entries, diagnostics, changesByFact(entries));
   const unknown = `The log knows nothing about ${subject}${stack === null ? '' : ` in the stack ${stack}`}. \`${ownedCommand}\` lists the owned resources.`;
   const renames = mayBeRenamed ? ' To follow a renamed step, why needs an infra.yaml that lists its playbook.' : '';
   return historyView(unknown + renames, entries, diagnostics);

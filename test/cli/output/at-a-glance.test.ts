@@ -133,3 +133,11 @@ test('a printed command repeats a harmless --set beside a written secret, and no
   expect(stdout).toContain('--set tag=v2 --set word=... ');
   expect(stdout).not.toContain('open-sesame');
 });
+
+test('why says which values an apply changed', async () => {
+  const cloud = await openProject();
+  await applySteps(cloud, [topic('orders', [], { team: 'shop' })]);
+  await applySteps(cloud, [topic('orders', [], { team: 'search', tier: 'gold' })]);
+  const { stdout } = await cloud.run(['why', 'orders']);
+  expect(stdout).toMatch(/labels.team: shop → search\n +labels.tier: \(not declared\) → gold/);
+});
