@@ -116,12 +116,16 @@ function batchesOf(runs: readonly StepRun[]): readonly PlannedBatch[] {
   return batches;
 }
 
+/** An id that says nothing to a person, such as `folders/1012`. */
+const NUMBERED = /^\w+\/\d+$/;
+const NAME_KEYS = ['project_id', 'display_name', 'shortName'];
+
 function placeNames({ owned }: OwnershipModel): Readonly<Record<string, string>> {
   const names: Record<string, string> = {};
-  for (const { resourceType, resourceId, lastDesired } of owned.values()) {
-    if (resourceId === null || (resourceType !== 'folder' && resourceType !== 'project')) continue;
-    const name = ['project_id', 'display_name', 'name'].map((key) => textAt(objectOf(lastDesired), key)).find(Boolean);
-    if (name !== undefined && !resourceId.endsWith(name)) names[resourceId] = name;
+  for (const { resourceId, lastDesired } of owned.values()) {
+    if (resourceId === null || !NUMBERED.test(resourceId)) continue;
+    const name = NAME_KEYS.map((key) => textAt(objectOf(lastDesired), key)).find(Boolean);
+    if (name !== undefined) names[resourceId] = name;
   }
   return names;
 }

@@ -1,8 +1,8 @@
 import { escapeText } from '../text.ts';
 import type { Entry, Section, View } from './view.ts';
 
-/** A word that may be an id, with the quote that closes it. */
-const WORD = /(?<![\w/.-])[\w/-]+(?![\w/-])"?/g;
+/** A whole id such as `folders/1012`, with the quote that closes it. */
+const WORD = /(?<![\w/.-])\w+\/\d+(?![\w/-])"?/g;
 
 /** Puts the name of each folder and project beside its number: `folders/1012 (dev)`. */
 export function withPlaceNames(shown: View, names: Readonly<Record<string, string>> = {}): View {

@@ -1,4 +1,4 @@
-import { type Plan, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
+import { isPending, type Plan, type UndeclaredEntry, unprunedIn } from '../../core/documents/plan.ts';
 import { stackPrefix } from '../../core/steps/address.ts';
 import { isJsonObject } from '../../core/values/value.ts';
 import { escapeText } from '../text.ts';
@@ -16,6 +16,7 @@ export function undeclaredSection({
   const left = new Set(unprunedIn({ undeclared, steps }));
   const isPruning =
     steps.some(({ address, urn, words }) => address === urn && words?.noun !== 'grant') || left.size === 0;
+  const going = new Set(steps.filter(isPending).map(({ address }) => address));
   const entries = undeclared.map((item) => {
     const removal = isPruning || left.has(item) ? [] : ['its removal is a step above'];
     const text = escapeText([...undeclaredDetails(item), ...removal].join(', '));
@@ -24,7 +25,7 @@ export function undeclaredSection({
       status: 'doubtful',
       rule: 'undeclared',
       resource: item.urn,
-      isRepeat: !left.has(item),
+      isRepeat: going.has(item.urn),
     });
   });
   const verb = command === 'destroy' ? 'Destroy' : 'Plan';

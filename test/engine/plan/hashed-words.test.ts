@@ -109,6 +109,7 @@ test('the placeholders of planned requests are those of the releases', () => {
     '<any that a removal has left with this entry>',
     '<X>',
     '<public address of X>',
+    '<id of X>',
     '<bytes of X GiB>',
   ]);
 });

@@ -61,7 +61,8 @@ describe('lists', () => {
     { networkInterfaces: [{ name: 'nic0', accessConfigs: [{ name: 'a' }, { name: 'b' }] }] },
   ])('sends no part of %j to a machine, whose methods take one element', async (declared) => {
     const live = { status: 'TERMINATED', networkInterfaces: [{ name: 'nic0' }] };
-    expect(await merging('compute.instances', declared, live)).toMatchObject({ sent: [], codes: ['UNSUPPORTED'] });
+    const codes = ['UNSUPPORTED', 'OUT_OF_SERVICE'];
+    expect(await merging('compute.instances', declared, live)).toMatchObject({ sent: [], codes });
   });
 
   it('gives each container its own image when a sidecar comes first', async () => {
