@@ -28,6 +28,12 @@ it.each([
     { searchEngineConfig: {} },
     { solutionType: 'SOLUTION_TYPE_SEARCH' },
   ],
+  [
+    'osconfig.patchDeployments',
+    `${PROJECT}/patchDeployments/a`,
+    { recurringSchedule: { weekly: { dayOfWeek: 'MONDAY' } } },
+    { recurringSchedule: { frequency: 'WEEKLY' } },
+  ],
   ['alloydb.backups', `${LOCATION}/backups/a`, { clusterName: 'c' }, { type: 'ON_DEMAND' }],
   [
     'redis.clusters',
@@ -202,10 +208,9 @@ it('owns a new cluster whose default pool it could not remove', async () => {
   const cloud = await openStrict();
   declare(cloud, withoutDefaultPool);
   cloud.emulator.addFault({ method: 'DELETE', action: { kind: 'lroError', error: { code: 9, message: 'no' } } });
-  expect(stepAt((await cloud.converge()).report, 'it')).toMatchObject({
-    outcome: 'failed',
-    provider_fact: { origin: 'created' },
-  });
+  expect(stepAt((await cloud.converge()).report, 'it').outcome).toBe('failed');
+  expect(JSON.stringify(cloud.rows.slice(-2))).toContain('"origin":"created"');
+  expect(stepAt((await cloud.plan()).plan, 'it')).toMatchObject({ change: 'none', record: null });
 });
 
 it('pauses a new queue', async () => {

@@ -38,7 +38,10 @@ const key = refine('cloudkms.keyRings.cryptoKeys', {
   dangers: { rotationPeriod: protects() },
   deletion: { alsoDeletes: 'access to all data that it encrypted', holdsData: true },
   replacement: { reservesName: true },
-  extend: (built) => withDestruction(withRevisions(built)),
+  extend: (built) => ({
+    ...withDestruction(withRevisions(built)),
+    write: async (operation, writing) => (await import('./key-write.ts')).writeKey(built, operation, writing),
+  }),
 });
 
 const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
@@ -52,7 +55,10 @@ const version = refine('cloudkms.keyRings.cryptoKeys.cryptoKeyVersions', {
       hint: 'Change the step\'s "revision" instead.',
     }),
   },
-  extend: (built) => withDestruction(withNamedCreate(built)),
+  extend: (built) => ({
+    ...withDestruction(withNamedCreate(built)),
+    write: async (operation, writing) => (await import('./key-write.ts')).writeVersion(built, operation, writing),
+  }),
 });
 
 export const refinement = [ring, key, version];

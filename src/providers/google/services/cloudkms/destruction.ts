@@ -55,13 +55,6 @@ export function withDestruction(built: BuiltKind): BuiltKind {
       const deletes = isVersion(observation.id ?? '') ? [] : versions.map(deleteOf);
       return [...destructionOf(observation, versions), ...deletes, ...built.requests(context)];
     },
-    write: async (operation, writing) => {
-      if (operation.change !== 'delete') return built.write(operation, writing);
-      const { deleteVersions } = await import('./key-write.ts');
-      const deleted = await deleteVersions(operation, writing);
-      const hasOwnRequest = deleted.kind === 'done' && !isVersion(operation.observation?.id ?? '');
-      return hasOwnRequest ? built.write(operation, writing) : deleted;
-    },
   };
 }
 

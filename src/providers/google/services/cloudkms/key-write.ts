@@ -10,15 +10,38 @@ import type { OperationReader } from '../../transport/operations.ts';
 import { sendWhenFree } from '../../writes/busy.ts';
 import { operationReader } from '../../writes/operation-reader.ts';
 import { done, failed, partlyDone, stale, unfinished } from '../../writes/results.ts';
-import { freshReads } from '../../writes/writing.ts';
+import { freshReads, patientReads } from '../../writes/writing.ts';
 import { deleteOf, destructionOf, hasMaterial, plannedVersions, versionsIn } from './destruction.ts';
 import { rotationOf } from './rotation.ts';
-import { numberOf } from './versions.ts';
+import { lastNumber, listVersions, namedVersion, notNext, numberOf } from './versions.ts';
 
 const atOnce: OperationReader = (_, body) => ({ kind: 'ok', body });
 
+export async function writeKey(built: BuiltKind, operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+  if (operation.change === 'update') return updateKey(built, operation, writing);
+  const emptied = operation.change === 'delete' ? await deleteVersions(operation, writing) : null;
+  return emptied === null || emptied.kind === 'done' ? built.write(operation, writing) : emptied;
+}
+
+export async function writeVersion(
+  built: BuiltKind,
+  operation: WriteOperation,
+  writing: Writing,
+): Promise<WriteResult> {
+  if (operation.change === 'delete') return deleteVersions(operation, writing);
+  const named = operation.change === 'create' ? namedVersion(operation.desired) : null;
+  if (named === null) return built.write(operation, writing);
+  const versions = await listVersions(named.key, patientReads(writing));
+  if (versions.kind === 'failed') return failed(operation, versions.why);
+  // The first version usually comes with its key.
+  if (versions.value.some((version) => numberOf(version) === named.number))
+    return built.write({ ...operation, isBuiltInPart: true }, writing);
+  const last = lastNumber(versions.value);
+  return named.number === last + 1 ? built.write(operation, writing) : failed(operation, notNext(named.number, last));
+}
+
 /** Updates the fields first, so that a new version follows a new `versionTemplate`. */
-export async function updateKey(built: BuiltKind, operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+async function updateKey(built: BuiltKind, operation: WriteOperation, writing: Writing): Promise<WriteResult> {
   const { observation } = operation;
   const updated = await built.write(operation, writing);
   if (observation === null) return updated;
@@ -52,7 +75,7 @@ export async function updateKey(built: BuiltKind, operation: WriteOperation, wri
 }
 
 /** Destroys and deletes the versions of a key, or one version. */
-export async function deleteVersions(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
+async function deleteVersions(operation: WriteOperation, writing: Writing): Promise<WriteResult> {
   const { observation } = operation;
   const id = observation?.id ?? '';
   const listed = await versionsIn(id, freshReads(writing));

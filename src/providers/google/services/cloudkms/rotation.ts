@@ -56,11 +56,6 @@ export function withRevisions(built: BuiltKind): BuiltKind {
       const further = [create ?? [], promote?.('(known after apply: version)') ?? []].flat();
       return [...built.requests(context), ...further];
     },
-    write: async (operation, writing) => {
-      if (operation.change !== 'update') return built.write(operation, writing);
-      const { updateKey } = await import('./key-write.ts');
-      return updateKey(built, operation, writing);
-    },
   };
 }
 

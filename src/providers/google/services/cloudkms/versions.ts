@@ -6,7 +6,6 @@ import type { BuiltKind } from '../../generic/model/refine.ts';
 import { type ListAnswer, mapAnswer, type Reads } from '../../reads/reads.ts';
 import { encodeName } from '../../tables/names.ts';
 import type { ApiRequest } from '../../transport/client.ts';
-import { failed } from '../../writes/results.ts';
 
 export function kmsRequest(method: ApiRequest['method'], name: string, verb = '', body?: JsonObject): ApiRequest {
   return { service: 'cloudkms.googleapis.com', method, path: `v1/${encodeName(name)}${verb}`, ...(body && { body }) };
@@ -23,7 +22,7 @@ export async function listVersions(key: string, reads: Reads): Promise<ListAnswe
 export const lastNumber = (versions: readonly JsonObject[]) => Math.max(0, ...versions.map(numberOf));
 
 /** Null unless the step names its version. */
-function namedVersion(desired: ValueObject): { key: string; number: number } | null {
+export function namedVersion(desired: ValueObject): { key: string; number: number } | null {
   const [, key, number] = /^(.+)\/cryptoKeyVersions\/(\d+)$/.exec(textAt(displayObject(desired), 'name')) ?? [];
   return key === undefined ? null : { key, number: Number(number) };
 }
@@ -47,24 +46,10 @@ export function withNamedCreate(built: BuiltKind): BuiltKind {
       const last = lastNumber(versions.value);
       return named.number === last + 1 ? { kind: 'absent' } : { ...seen, uncreatable: notNext(named.number, last) };
     },
-    write: async (operation, writing) => {
-      const named = operation.change === 'create' ? namedVersion(operation.desired) : null;
-      if (named === null) return built.write(operation, writing);
-      const { patientReads } = await import('../../writes/writing.ts');
-      const versions = await listVersions(named.key, patientReads(writing));
-      if (versions.kind === 'failed') return failed(operation, versions.why);
-      const last = lastNumber(versions.value);
-      // The first version usually comes with its key.
-      if (versions.value.some((version) => numberOf(version) === named.number))
-        return built.write({ ...operation, isBuiltInPart: true }, writing);
-      return named.number === last + 1
-        ? built.write(operation, writing)
-        : failed(operation, notNext(named.number, last));
-    },
   };
 }
 
-function notNext(wanted: number, last: number) {
+export function notNext(wanted: number, last: number) {
   return diagnostic('NOT_FOUND', `Version ${wanted} does not exist, and the key's next version would be ${last + 1}.`, {
     hint: 'To make a version, write the key as "parent" in place of "name", and revision: 1 beside "input".',
   });
