@@ -6,7 +6,7 @@ export const FLAG_GROUPS: Readonly<Record<string, readonly FlagName[]>> = {
   Options: [
     'confirm', 'stack', 'all', 'stacks', 'sets', 'workloads', 'targets', 'prune', 'revert', 'emulator', 'offline', 'format', 'out', 'verbose',
     'write', 'strict', 'baseline', 'grants', 'who', 'unmanaged', 'planDestroy',
-    'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live',
+    'provider', 'from', 'folder', 'kinds', 'leaveOut', 'fromTerraform', 'live', 'short',
     'project', 'ci', 'previews', 'repositoryId', 'parent', 'billingAccount', 'location', 'branch', 'source', 'issuer', 'yes', 'name',
     'rollbackInterrupted', 'abandon', 'limit', 'head', 'at', 'force',
     'port', 'state', 'seed', 'latencyMs', 'realistic', 'services', 'apiVersion', 'check', 'full',

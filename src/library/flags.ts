@@ -166,6 +166,7 @@ export const FLAGS = {
     '--from-terraform <file>',
     'take the resources of a .tfstate, or of terraform show -json (a state or a plan); - is stdin',
   ),
+  short: toggle('--short', "write the manual's form of a playbook (infra/v1) instead of NoETL's"),
   live: toggle('--live', 'with --from-terraform: read the values from the cloud, and plan the result'),
 
   // init, ci

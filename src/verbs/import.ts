@@ -28,6 +28,8 @@ export interface ImportRequest extends InventoryRequest {
   readonly leaveOut: readonly string[] | null;
   /** `--unmanaged`: writes only the resources that no stack owns, as short steps. */
   readonly unmanaged?: UnmanagedQuery | undefined;
+  /** `--short`: writes `infra/v1`. Scripts of the first releases expect NoETL's form without it. */
+  readonly hasShortSteps?: boolean;
   /** Adds the run's flags to the commands in the playbook's comment. */
   readonly completeCommands?: (line: Hint) => string;
 }
@@ -63,14 +65,15 @@ export async function runImport(request: ImportRequest): Promise<ImportResult> {
   const { warnings = [], notSearched = [] } = drafted;
   if (steps.length === 0) throw new DiagnosticError([nothingIn(drafted.found, request, notSearched), ...warnings]);
   const names = nameSteps(steps);
+  const hasShortSteps = request.hasShortSteps === true || unmanaged !== undefined;
   const gaps = [...partialListLines(notSearched), ...warnings.map(({ detail }) => detail)];
   const comment = [...header(drafted.found, request), ...gaps.flatMap((line) => ['', line])];
   const text = writePlaybook({
     comment: comment.map((line) => request.completeCommands?.(line) ?? hintText(line)),
     name: `import-${scope.replaceAll(/[^A-Za-z0-9]+/g, '-')}`,
     defaults: defaultsOf(request, drafted.found),
-    hasShortSteps: unmanaged !== undefined,
-    sections: sectionsOf(steps, (draft) => stepOf(unmanaged === undefined ? { provider } : {}, draft, names)),
+    hasShortSteps,
+    sections: sectionsOf(steps, (draft) => stepOf(hasShortSteps ? {} : { provider }, draft, names)),
   });
   refuseTooLarge(scope, steps, text);
   return { provider, scope, text, steps: steps.length, leftOut, notSearched, warnings };

@@ -16,11 +16,12 @@ export const command: CommandSpec = {
     'leaveOut',
     'fromTerraform',
     'live',
+    'short',
     ...OUTPUT_FLAGS,
     'out',
   ],
   examples: [
-    'infra import --from organizations/123456789012 --credential reader --out org.yaml',
+    'infra import --from organizations/123456789012 --credential reader --short --out org.yaml',
     'infra import --from projects/acme-dns-prod --credential reader --stack prod > dns.yaml',
     'infra import --from projects/acme-logs --kind storage.buckets --credential reader',
     'infra import --from projects/acme-shop --unmanaged --credential reader --stack prod > found.yaml',

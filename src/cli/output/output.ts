@@ -126,11 +126,12 @@ export class Output implements Listener {
   }
 
   async result(report: Diagnosed, renderers: Renderers): Promise<void> {
-    const { host, format } = this.#settings;
+    const { host, format, files, isPlaybook } = this.#settings;
     const result = { ...renderers, diagnostics: report.diagnostics };
     this.progress.stop();
     for (const diagnostic of report.diagnostics) this.stream({ type: 'diagnostic', diagnostic });
-    if (format !== 'ndjson') host.stdout.write(await this.#render(result, format, host.stdout));
+    const isInFileOnly = isPlaybook && format === 'human' && files.some((file) => file.format === 'human');
+    if (format !== 'ndjson' && !isInFileOnly) host.stdout.write(await this.#render(result, format, host.stdout));
     // Nobody may be reading a result that goes to a program or a file, so its problems go to stderr too.
     if (format !== 'human' || !(host.stdout.isTTY || host.areStreamsMerged)) {
       const repeated = format === 'human' ? ['warning'] : ['warning', 'error'];

@@ -39,6 +39,7 @@ async function fromScope(call: Call): Promise<ImportReport> {
       stack,
       identity,
       unmanaged,
+      hasShortSteps: call.flags.short,
       completeCommands: (line) => completeCommands(call, line),
       auth: auth === null ? null : authText(auth),
       endpoint: endpoint === null ? null : endpointText(endpoint),

@@ -66,20 +66,29 @@ it('an imported playbook has nothing to do; adopting it owns it all', async () =
   expect(cloud.writes).toEqual([]);
 });
 
-it('--out writes the playbook to a file, --format json wraps it', async () => {
+it('--out writes the playbook only to a file, --format json wraps it', async () => {
   const cloud = await withWorld();
   const human = await cloud.run(['import', '--folder', '10', ...reading(cloud), '--out', 'shared.yaml']);
   expectExit(human, 0);
-  expect(cloud.readText('shared.yaml')).toBe(human.stdout);
+  expect(human.stdout).toBe('');
   const json = JSON.parse(
     (await cloud.run(['import', '--from', 'folders/10', ...reading(cloud), '--format', 'json'])).stdout,
   );
   expect(json).toMatchObject({
     command: 'import',
     scope: 'folders/10',
-    playbook: human.stdout,
+    playbook: cloud.readText('shared.yaml'),
     left_out: expect.any(Array),
   });
+});
+
+it("--short writes the manual's form, whose plan changes nothing", async () => {
+  const cloud = await withWorld();
+  expectExit(await cloud.run(['import', '--folder', '10', ...reading(cloud), '--short', '--out', 'short.yaml']), 0);
+  expect(cloud.readText('short.yaml')).toMatch(/^apiVersion: infra\/v1\n.*- step: \w+\n {4}action: google\./ms);
+  const planned = await cloud.run(['plan', 'short.yaml', '--format', 'json']);
+  expectExit(planned, 0);
+  expect(JSON.parse(planned.stdout).summary).toMatchObject({ create: 0, update: 0, blocked: 0, unknown: 0 });
 });
 
 it('inventory lists a scope whole, or fails', async () => {
