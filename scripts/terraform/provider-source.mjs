@@ -13,6 +13,7 @@ const readYaml = (...path) =>
  * Gives `factsOf(type, path)`. Each fact may be missing:
  * `usual` is the provider's own default, `sendsZero` whether it sends `0` and `false` (`maySendZero`: under some condition),
  * `field` the API's path from the attribute's block, `mapKey` the attribute that holds a map's keys, and `service` the API.
+ * `isRewritten`: the provider's own code may change a generated attribute on its way.
  */
 export function readSource(checkout) {
   const byType = new Map([...generatedTypes(checkout), ...handwrittenTypes(checkout)]);
@@ -83,6 +84,7 @@ function* propertyFacts(properties, { encoder, path = [], flattened = [], isRewr
       sendsZero: isAsGiven && property.send_empty_value === true,
       field: isAsGiven ? field.join('.') : undefined,
       mapKey: property.key_name,
+      isRewritten: !isAsGiven,
     };
     yield [own.join('.'), facts];
   }

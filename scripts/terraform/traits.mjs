@@ -27,6 +27,7 @@ const TRAITS = {
   sensitive: ({ sensitive }) => sensitive,
   meantWhenZero: (one) => canBeZero(one) && isMeantWhenZero(one),
   sentWhenZero: (one) => canBeZero(one) && !isMeantWhenZero(one) && isSentWhenZero(one),
+  mayKeepZero: (one) => canBeZero(one) && one.isRewritten === true,
   field: (one) => (one.required || one.optional) && isRenamed(one) && one.field,
   mapKey: ({ mapKey }) => mapKey,
   preset: ({ usual, key }) => key !== 'deletion_policy' && /^[\w./-]+$/.test(usual || '') && String(usual),

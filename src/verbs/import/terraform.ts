@@ -52,13 +52,15 @@ type Combined = Translation & { readonly provider: string };
 /** Writes the playbook of a Terraform state or plan. Steps that fail the checks of `infra plan` are listed instead. */
 export async function importTerraform(request: TerraformImport): Promise<TerraformResult> {
   const { translation, order } = await acceptedTranslation(request);
-  const { provider, steps, resources, leftOut } = translation;
+  const { provider, resources, leftOut } = translation;
   const holds = holdsOf(translation, order.needs, request.valuesFrom === 'cloud');
   const partial = new Map(
-    steps.filter(({ key, lacks }) => lacks?.length && !holds.has(key)).map((one) => [one.key, one]),
+    translation.steps.filter(({ key, lacks }) => lacks?.length && !holds.has(key)).map((one) => [one.key, one]),
   );
   const standing = (resource: TerraformResource) => standingOf(resource, holds, partial);
-  const removed = removedBlocks(resources, standing);
+  const mayLeave = (resource: TerraformResource) => ['whole', 'partial'].includes(standing(resource));
+  const removed = removedBlocks(resources, mayLeave);
+  const steps = withStayingNotes(translation, mayLeave);
   const textWith = (loops: Layout['loops']) =>
     playbookText(
       request,
@@ -150,16 +152,20 @@ function standingOf({ steps }: TerraformResource, holds: Edges, partial: Readonl
 }
 
 /** A `removed` block takes no instance key, so one instance that is held or left out keeps the others in Terraform too. */
-function removedBlocks(
-  resources: readonly TerraformResource[],
-  standing: (one: TerraformResource) => Standing,
-): string {
+function removedBlocks(resources: readonly TerraformResource[], mayLeave: (one: TerraformResource) => boolean): string {
   return [...groupBy(resources, ({ block }) => block)]
-    .filter(([, instances]) => instances.every((one) => ['whole', 'partial'].includes(standing(one))))
+    .filter(([, instances]) => instances.every(mayLeave))
     .map(([block]) => `removed {\n  from = ${block}\n  lifecycle { destroy = false }\n}\n`)
     .join('');
 }
 
+function withStayingNotes({ steps, resources }: Translation, mayLeave: (one: TerraformResource) => boolean) {
+  const staying = new Set(resources.filter((one) => !mayLeave(one)).map(({ block }) => block));
+  const keys = new Set(resources.filter((one) => mayLeave(one) && staying.has(one.block)).flatMap((one) => one.steps));
+  return steps.map((step) => (keys.has(step.key) ? { ...step, notes: [...step.notes, STAYS] } : step));
+}
+
+const STAYS = 'Terraform still manages this resource too, because another instance of its block is held or left out.';
 const HELD =
   'A held step is planned, and never applied or adopted. Mend what its comment says, then delete its dry_run.';
 const PARTIAL =

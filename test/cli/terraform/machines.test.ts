@@ -21,12 +21,13 @@ const machine = (values: object = {}) =>
   });
 
 test('a machine makes its boot disk, and keeps no ephemeral address', async () => {
-  const { playbook, held } = await translate(state(machine()));
+  const { playbook, held, text } = await translate(state(machine()));
   const initializeParams = { diskName: 'x', sourceImage: image, diskSizeGb: 20, diskType: `${ZONE}/diskTypes/pd-ssd` };
   const items = [
     { key: 'team', value: 'shop' },
     { key: 'startup-script', value: 'echo hi' },
   ];
+  expect(text).toContain('# Left to Google: networkInterfaces.accessConfigs.natIP.');
   expect(playbook.workflow[1]).toHaveProperty('create_only', ['networkInterfaces.networkIP']);
   expect(playbook.workflow[1]?.input).toEqual({
     name: `${ZONE}/instances/x`,

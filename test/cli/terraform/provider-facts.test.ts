@@ -56,7 +56,7 @@ test.each([
   [
     'compute_instance_group_manager',
     { zone, version: [{ target_size: [{ fixed: 0, percent: 20 }] }] },
-    { versions: [{ targetSize: { percent: 20 } }] },
+    { versions: [{ targetSize: { percent: 20 } }], statefulPolicy: { preservedState: {} } },
   ],
 ])('a zero of %s that stands for no value is dropped', async (type, values, fields) => {
   expect(await fieldsOf(type, values)).toEqual(fields);

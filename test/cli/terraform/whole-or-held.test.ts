@@ -102,6 +102,17 @@ test.each([
     },
     { reconcileConnections: false, propagatedConnectionLimit: 0 },
   ],
+  ['network_connectivity_hub', { id: `${P}/locations/global/hubs/x`, export_psc: false }, {}],
+  [
+    'cloudbuild_trigger',
+    { id: `${P}/triggers/0b1c`, location: 'global', filename: 'ci.yaml' },
+    { filename: 'ci.yaml' },
+  ],
+  [
+    'database_migration_service_connection_profile',
+    { id: `${P}/locations/${region}/connectionProfiles/x`, postgresql: [{ ssl: [{ type: 'REQUIRED' }] }] },
+    { postgresql: { ssl: { type: 'REQUIRED' } } },
+  ],
   ['compute_forwarding_rule', { region, recreate_closed_psc: true }, {}],
   [
     'compute_router_nat',
@@ -118,6 +129,8 @@ test.each([
 
 test.each([
   ['compute_vpn_gateway', `regions/${region}/targetVpnGateways`, 'compute.targetVpnGateways'],
+  ['bigquery_connection', 'locations/eu/connections', 'bigqueryconnection.connections'],
+  ['cloudbuildv2_connection', `locations/${region}/connections`, 'cloudbuild.connections'],
   ['brand_new_thing', 'global/backendBuckets', 'compute.backendBuckets'],
 ])('the id of %s gives its kind', async (type, collection, kind) => {
   const { playbook } = await translate(state(resource(`${type}.x`, { id: `${P}/${collection}/x` })));
@@ -184,6 +197,7 @@ test('a loss holds the step and its dependants, and keeps their blocks in Terraf
   );
   expect(held).toEqual(['all_lossy', 'reader', 'late', 'guess', 'app']);
   expect(text).toMatch(/# Held: novelty .*\n {2}- step: all_lossy/);
+  expect(text).toMatch(/# Terraform still manages this resource too.*\n {2}- step: all_fine/);
   expect(removed).toEqual(['google_folder.top', 'google_pubsub_subscription.other']);
 
   const cloud = await openCloudInside({ seed: { projects: [{ projectId: project, parent: ORG }] } });

@@ -74,7 +74,7 @@ const COMPUTED =
 const SWITCHES = {
   /** These change what Terraform makes or deletes: see `terraform/switches.ts`. */
   effect: [
-    /^(deletion_(policy|protection)|force_(destroy|delete)|skip_delete|\w+_(on|before)_destroy\w*|disable_dependent_services)$/,
+    /^(deletion_(policy|protection)|force_(destroy|delete|update)|skip_delete|\w+_(on|before)_destroy\w*|disable_dependent_services)$/,
     /^(auto_create_network|delete_default_routes_on_create|remove_default_node_pool|unique_writer_identity)$/,
     /^(autogenerate_revision_name|graceful_decommission_timeout|send_\w+_if_empty)$/,
   ],
@@ -89,6 +89,11 @@ export function switchRole(key: string): keyof typeof SWITCHES | null {
   return (['effect', 'manner'] as const).find((role) => SWITCHES[role].some((pattern) => pattern.test(key))) ?? null;
 }
 
+/** An etag only guards a write, and `kind: dns#dnsKeySpec` only names its block's type. */
+export function isBookkeeping(key: string, value: Attribute | undefined): boolean {
+  return key === 'etag' || (key === 'kind' && String(value).includes('#'));
+}
+
 export function isSensitive(value: Attribute | undefined): boolean {
   return value instanceof Withheld && value.why === WHY.sensitive;
 }
@@ -97,8 +102,8 @@ export function isSensitive(value: Attribute | undefined): boolean {
 export class Attributes {
   readonly values: Block;
   readonly omissions: { readonly why: string; readonly detail: string }[] = [];
-  /** The paths of attributes whose fields Google alone sets. */
-  readonly reported = new Set<string>();
+  /** The paths of attributes whose fields Google sets, each with whether a create may set it too. */
+  readonly reported = new Map<string, boolean>();
   readonly #used = new Set<string>();
 
   readonly #expressions: Json;
@@ -203,6 +208,10 @@ export class Attributes {
   takeRest(): Block {
     return Object.fromEntries(this.unused.map((key) => [key, this.take(key)]));
   }
+}
+
+export function leftToGoogle(path: string): string {
+  return `Left to Google: ${path}. Add it if you chose it.`;
 }
 
 export function isZero(value: Attribute): boolean {

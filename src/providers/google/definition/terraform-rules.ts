@@ -17,6 +17,8 @@ export interface TypeRule {
   readonly computed?: readonly string[];
   /** The dotted paths of attributes that `reshape` may drop, because others repeat or override them. */
   readonly implied?: readonly string[];
+  /** Rewrites the attributes before anything reads them, also by the state's other resources. */
+  readonly prepare?: (values: Block, instances: readonly Instance[]) => Block;
   /** Rewrites blocks by their attribute's name; '' is the resource itself. */
   readonly reshape?: Readonly<Record<string, (block: Block, resource: Block) => Block>>;
   /** The attribute that holds the API's whole body as JSON. */

@@ -20,6 +20,11 @@ export interface SmallService extends ServiceRules {
   readonly terraform?: TerraformRules;
 }
 
+const PARAMETER_VERSION = {
+  rename: { parameter_data: 'payload.data' },
+  explained: { notes: ['payload.data takes the text in base64.'] },
+};
+
 /** Google refuses the delete while these collections have items, unless the request has the option `force`. */
 const unlessForced = (...contents: readonly string[]): RefusedDelete => ({ contents, option: 'force' });
 
@@ -66,6 +71,11 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   },
   assuredworkloads: { regionalHost: '*-assuredworkloads' },
   backupdr: {
+    terraform: {
+      types: {
+        backup_dr_backup_vault: { optionFor: { ignore_inactive_datasources: 'force' } },
+      },
+    },
     product: 'Backup and DR',
     kinds: {
       backupVaults: { deletion: { holdsData: true, refused: unlessForced('dataSources') } },
@@ -92,9 +102,9 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
   bigqueryconnection: {
     product: 'BigQuery',
     preflight: { permissionPrefix: 'bigquery', isOn: 'in new projects' },
-    terraform: { types: { bigquery_connection: { kind: 'bigqueryconnection.connections' } } },
   },
   bigquerydatapolicy: {
+    terraform: { types: { bigquery_datapolicy_data_policy: { version: 'v1' } } },
     product: 'BigQuery',
     kinds: { dataPolicies: { dangers: { grantees: allowsEach() } } },
     preflight: { permissionPrefix: 'bigquery' },
@@ -297,6 +307,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     kinds: { instances: { deletion: { holdsData: true } } },
   },
   metastore: {
+    terraform: { types: { dataproc_metastore_service: { version: 'v1' } } },
     product: 'Dataproc Metastore',
     kinds: {
       services: { deletion: { holdsData: true, guard: 'deletionProtection' } },
@@ -383,7 +394,15 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   parallelstore: { product: 'Parallelstore', kinds: { instances: { deletion: { holdsData: true } } } },
-  parametermanager: { regionalHost: 'parametermanager.*.rep' },
+  parametermanager: {
+    regionalHost: 'parametermanager.*.rep',
+    terraform: {
+      types: {
+        parameter_manager_parameter_version: PARAMETER_VERSION,
+        parameter_manager_regional_parameter_version: PARAMETER_VERSION,
+      },
+    },
+  },
   pubsublite: {
     product: 'Pub/Sub Lite',
     regionalHost: '*-pubsublite',

@@ -8,6 +8,7 @@ import {
   type Attributes,
   type Block,
   isBlock,
+  isBookkeeping,
   isEmpty,
   isZero,
   itemsOf,
@@ -16,8 +17,8 @@ import {
   unlessUntranslatable,
   WHY,
 } from '../definition/terraform-attributes.ts';
+import { argumentsOf } from './definitions.ts';
 import { folded, repeatsName } from './locate.ts';
-import { argumentsOf } from './provider-types.ts';
 import { hasTrait, isPreset, traitsOf } from './traits.ts';
 import { TYPES, WRITTEN_TYPES } from './types.ts';
 
@@ -60,7 +61,8 @@ export function accounted(type: string, attributes: Attributes, translate: Trans
 
 /** The values that differ from the provider's for an unset attribute. `switches.ts` accounts for the switches. */
 export function settingsOf(type: string, values: Block): Setting[] {
-  const { implied = [] } = TYPES.get(type) ?? WRITTEN_TYPES.get(type) ?? {};
+  const rule = TYPES.get(type) ?? {};
+  const implied = [rule.computed, rule.implied, WRITTEN_TYPES.get(type)?.implied].flatMap((paths) => paths ?? []);
   const own = argumentsOf(type).filter(({ name }) => switchRole(name) === null);
   return inBlock(values, own, { path: [], keys: [], value: values }).filter(
     (one) => !implied.some((path) => isWithin(one, path)),
@@ -80,11 +82,12 @@ export function settingsOf(type: string, values: Block): Setting[] {
   function inAttribute({ type: form, members }: Argument, attribute: Setting): Setting[] {
     const { path, keys, value } = attribute;
     const at = (key: string | number, item: Attribute) => ({ path, keys: [...keys, String(key)], value: item });
+    if (isBookkeeping(path.at(-1) ?? '', value)) return [];
     if (isZero(value)) return hasTrait('meantWhenZero', type, path) ? [attribute] : [];
     if (isEmpty(value) || isPreset(type, path, value)) return [];
-    if (isBlock(value) && form !== 'block')
+    if (isBlock(value) && form === 'map')
       return Object.entries(value).flatMap(([key, item]) => (isGeneratedLabel(key) ? [] : at(key, item)));
-    if (isBlock(value)) return inBlock(value, members, attribute);
+    if (isBlock(value) && form === 'block') return inBlock(value, members, attribute);
     if (!Array.isArray(value)) return [attribute];
     return itemsOf(value).flatMap((item, index) => {
       if (form !== 'block') return at(index, item);

@@ -1,15 +1,18 @@
 import { REDACTED } from '../../../core/secrets/redaction.ts';
 import { isJsonObject, type Json, type JsonObject, mapMembers, objectOf } from '../../../core/values/value.ts';
+import { argumentAt } from '../../kit/terraform/arguments.ts';
 import {
   type Attribute,
   type Attributes,
   type Block,
   blocksOf,
   isBlock,
+  isBookkeeping,
   isEmpty,
   isSensitive,
   isZero,
   itemsOf,
+  leftToGoogle,
   parsed,
   type TranslatedStep,
   Untranslatable,
@@ -23,6 +26,7 @@ import { isReported } from '../generic/model/reported.ts';
 import { keepsFalse } from '../inventory/generic-steps.ts';
 import { singular } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
+import { argumentsOf, isGenerated } from './definitions.ts';
 import { folded, type Located, locate, repeatsName } from './locate.ts';
 import { respelled } from './spellings.ts';
 import { hasTrait, isPreset, traitAt } from './traits.ts';
@@ -78,8 +82,9 @@ export function stepAt(located: Located, type: string, attributes: Attributes): 
   return {
     action: `${api.name}.ensure`,
     input: { ...input, ...fields, ...Object.fromEntries(own) },
-    tool: isEmpty(options) ? {} : { options },
+    tool: { ...(!isEmpty(options) && { options }), ...(rule.version && { version: rule.version }) },
     createOnly,
+    notes: [...attributes.reported].filter(([, mayBeChosen]) => mayBeChosen).map(([path]) => leftToGoogle(path)),
   };
 }
 
@@ -124,7 +129,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
 
   function ofBlock(stored: Block, parent: Field, path: Path): JsonObject {
     const settable = Object.entries(stored).filter(
-      ([key]) => key !== 'etag' && !isKindMark(key, stored[key]) && !hasTrait('computed', type, [...path, key]),
+      ([key]) => !isBookkeeping(key, stored[key]) && !isComputed(type, [...path, key]),
     );
     const given = Object.fromEntries(settable);
     const block = ruleAt(rule.reshape, path.at(-1) ?? '')?.(given, attributes.values) ?? given;
@@ -153,13 +158,16 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   function isDeclared(block: Block, value: Attribute, field: Field, parent: Field, path: Path): boolean {
     const isSent = field.isDeclarable && !hasTrait('mayBeComputed', type, path);
     if ((field.isOutputOnly && !isSent) || (attributes.isStored && isReported(field))) {
-      attributes.reported.add(path.join('.'));
+      const mayBeChosen = !field.isOutputOnly && !isEmpty(value) && hasTrait('mayBeComputed', type, path);
+      attributes.reported.set(path.join('.'), mayBeChosen);
       if (field.isOutputOnly && isLostSetting(value, path)) omit(WHY.noField, path);
       return false;
     }
     if (!isZero(value)) return !isEmpty(value);
     if (isMeant(block, field, path)) return true;
-    if (mayBeMeant(block, value, field, parent)) omit(WHY.zero, path);
+    // Generated code sends no zero, unless the attribute's definition says so.
+    const mayBeSent = !isGenerated(type) || hasTrait('mayKeepZero', type, path);
+    if (mayBeSent && mayBeMeant(block, value, field, parent)) omit(WHY.zero, path);
     return false;
   }
 
@@ -228,7 +236,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   /** Terraform writes a map of objects as blocks that carry their key. */
   function ofKeyedBlocks(items: readonly Attribute[], field: Field, path: Path): Json {
     const blocks = blocksOf(items);
-    const key = [traitAt('mapKey', type, path) ?? 'id', 'name'].find((one) =>
+    const key = [traitAt('mapKey', type, path) ?? 'id', 'name', `${singular(path.at(-1) ?? '')}_name`].find((one) =>
       blocks.every((block) => typeof block[one] === 'string'),
     );
     if (key === undefined || blocks.length < items.length) return omit(WHY.noField, path);
@@ -265,6 +273,11 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
   }
 }
 
+/** A trait names only an attribute's own block, which may be settable in another place. */
+function isComputed(type: string, path: Path): boolean {
+  return hasTrait('computed', type, path) && argumentAt(argumentsOf(type), path) === undefined;
+}
+
 /** Terraform holds the value of a free-form field as JSON text. Null for any other value or field. */
 function jsonIn(value: Attribute, field: Field): Json {
   const isFreeForm = field.type === 'any' || (field.type === 'map' && field.at('*').type === 'any');
@@ -297,9 +310,4 @@ function fieldNamed(key: string, parent: Field): string[] | null {
     parent.keys.find((one) => folded(one) === wanted) ??
     parent.keys.find((one) => folded(singular(one)) === wanted && parent.at(one).type === 'list');
   return found === undefined ? null : [found];
-}
-
-/** `kind: dns#dnsKeySpec` only names the block's type. */
-function isKindMark(key: string, value: Attribute | undefined): boolean {
-  return key === 'kind' && String(value).includes('#');
 }

@@ -5,8 +5,9 @@ import { Attributes, unlessUntranslatable } from '../definition/terraform-attrib
 import { policyResource, takesGrants } from '../iam/requests.ts';
 import { containerOfGrants, grantActionOf, IAM_TYPE } from '../services/iam/terraform-grants.ts';
 import { showPattern } from '../tables/names.ts';
+import { ARGUMENTS, argumentsOf } from './definitions.ts';
 import { candidatesOf, grantedName, kindsOf } from './locate.ts';
-import { ARGUMENTS, argumentsOf, collectionsOf } from './provider-types.ts';
+import { collectionsOf } from './provider-types.ts';
 
 interface GrantForm {
   readonly authoritative?: string;

@@ -32,7 +32,7 @@ import { freshGrants } from './refresh-grants.ts';
 import { grantedResource, isGeneric } from './steps.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
-import { declaredOfLive, isUnaskedIn, meansFalse, movedPaths, withoutDocumentedDefaults } from './unasked.ts';
+import { declaredOfLive, isUnaskedIn, meansFalse, movedPaths } from './unasked.ts';
 import { unconverted, withUnread } from './unread.ts';
 import { attributesOf } from './values.ts';
 import { leafName } from './variables.ts';
@@ -64,8 +64,8 @@ class LiveReader {
   }
 
   async read(instance: Instance): Promise<LiveResource | Untranslatable> {
-    const { secrets } = this.#request.document;
-    const stored = attributesOf(instance, { configuration: this.#configuration, secrets, referenceTo: () => null });
+    const { document } = this.#request;
+    const stored = attributesOf(instance, { configuration: this.#configuration, document, referenceTo: () => null });
     const hide = (input: JsonObject) => this.#withoutSensitive(input, instance);
     const type = typeOf(instance);
     try {
@@ -92,11 +92,11 @@ class LiveReader {
       { live: own, stored: storedFields, shown: body, field: asked.schema },
       isUnaskedIn(type, collection),
     );
-    const declared = declaredOfLive(all.fields, collection, {
+    const { fields, createOnly } = declaredOfLive(type, collection, {
+      live: all.fields,
+      offline: storedFields,
       reserved: this.#declared,
-      stored: offline.createOnly ?? [],
     });
-    const fields = withoutDocumentedDefaults(declared.fields, type, collection);
     const list = new Resource(collection, omit(located.input, ['name']));
     const byKey = this.#hasNamesake(type, stored) ? null : withoutName({ list, name }, fields);
     const { input, modifiers } = writtenAs(byKey ?? { name, ...fields });
@@ -111,7 +111,8 @@ class LiveReader {
         ...Object.fromEntries(Object.entries(offline.input).filter(([key]) => ownInputs.includes(key))),
       },
       tool: { ...modifiers, ...(!isEmpty(options) && { options }), ...(version && { version }) },
-      createOnly: [...movedPaths(declared.fields, body, collection), ...declared.createOnly],
+      createOnly: [...movedPaths(fields, body, collection), ...createOnly],
+      notes: offline.notes ?? [],
       lacks: [
         ...all.missing.map((path) => `Left out: ${path}, which the state has and Google does not show.`),
         ...unconverted(type, stored, { ...all.fields, name }).map(

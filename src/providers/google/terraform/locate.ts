@@ -4,6 +4,7 @@ import { type Attribute, type Attributes, LATE, Untranslatable, WHY } from '../d
 import { type ApiKind, type Collection, kindNames, mayOmitName } from '../generic/model/collections.ts';
 import { idsIn, kindsOfPath, relativeName, showPattern, singular } from '../tables/names.ts';
 import { serviceNames, tableOf, versionsOf } from '../tables/tables.ts';
+import { definitionOf } from './definitions.ts';
 import { IDS_AS_NAMES, SERVICES, TYPES } from './types.ts';
 
 // Finds the kind and the name of a Terraform resource in the API tables.
@@ -22,9 +23,29 @@ export const folded = (word: string) => word.replaceAll('_', '').toLowerCase();
 export const snakeCase = (word: string) => word.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 /** The kinds that a type spells: `kms_crypto_key` is a service, then the last words of `keyRings.cryptoKeys`. */
-export const kindsOf = once((type: string): readonly ApiKind[] =>
+const namedKinds = once((type: string): readonly ApiKind[] =>
   [TYPES.get(type)?.kind ?? spelledKinds(type)].flat().flatMap((name) => GENERIC_KINDS.named(name)?.api ?? []),
 );
+
+/** The kinds whose facts come from the type's definition in the provider. */
+export const definedKinds = once((type: string): readonly ApiKind[] => {
+  const { service, source } = definitionOf(type);
+  const names = serviceNames().includes(service) ? GENERIC_KINDS.kindsOf(service) : [];
+  const kinds = names.flatMap((kind) => GENERIC_KINDS.named(kind)?.api ?? []);
+  return kinds.filter((api) => api.collections().some(({ facts }) => facts.from?.includes(source)));
+});
+
+export function kindsOf(type: string): readonly ApiKind[] {
+  const named = namedKinds(type);
+  if (named.length > 0 || TYPES.get(type)?.kind !== undefined) return named;
+  return definedKinds(type).filter((api) => !api.collections().some((one) => mayBeSettingOf(one, type)));
+}
+
+/** The type goes on after the collection's noun: `app_engine_service_split_traffic`. */
+function mayBeSettingOf({ word }: Collection, type: string): boolean {
+  const noun = folded(singular(word));
+  return folded(type).includes(noun) && !folded(type).endsWith(noun);
+}
 
 /** The services that a type starts with, each with the type's other words. */
 function servicesOf(type: string): { readonly service: string; readonly rest: string }[] {
@@ -117,10 +138,9 @@ function nameIn(id: string): string {
 }
 
 /** A type such as `compute_network_peering_routes_config` has the id of the resource that it is a setting of. */
-function isSettingOf({ word }: Collection, name: string, type: string, { values }: Attributes): boolean {
-  const noun = folded(singular(word));
+function isSettingOf(collection: Collection, name: string, type: string, { values }: Attributes): boolean {
   const isOwnName = String(values['name']).split('/').at(-1) === name.split('/').at(-1);
-  return folded(type).includes(noun) && !folded(type).endsWith(noun) && !isOwnName;
+  return mayBeSettingOf(collection, type) && !isOwnName;
 }
 
 function byId(type: string, attributes: Attributes): Located | null {
@@ -155,7 +175,7 @@ function byNaturalKey(found: Located, attributes: Attributes): Located {
 /** Whether the attribute only says where the resource is, as its `name` or `parent` does: `pool`, `dataset_id`. */
 export function repeatsName(key: string, value: Attribute, input: JsonObject): boolean {
   if (typeof value !== 'string' || value === '') return false;
-  if (key === 'project_number') return true;
+  if (key === 'project_number' || (key === 'parent' && /^projects\/[^/]+$/.test(value))) return true;
   const name = `/${input['name'] ?? input['parent'] ?? input['resource'] ?? input['secret']}/`.replace(
     /\/projects\/[^/]+/,
     '',

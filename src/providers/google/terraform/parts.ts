@@ -29,13 +29,15 @@ export function withoutParts(all: readonly Translated[], parts: readonly Instanc
   });
 }
 
-/** A part's type is mostly its holder's, followed by the field: `compute_security_policy_rule`. Null: it is no part. */
-function fieldTest(type: string, holder: string): ((key: string) => boolean) | null {
+type FieldTest = (key: string, value: Json) => boolean;
+
+/** A part's type is mostly its holder's, followed by a list's name: `compute_security_policy_rule`. Null: it is no part. */
+function fieldTest(type: string, holder: string): FieldTest | null {
   const known = PARTS.get(type.replace(/^google_/, ''));
   if (known !== undefined) return holder === `google_${known.holder}` ? (key) => known.fields.includes(key) : null;
   if (!type.startsWith(`${holder}_`)) return null;
   const noun = folded(type.slice(holder.length).replace(/_attachment$/, ''));
-  return (key) => [key, singular(key)].some((word) => folded(word).endsWith(singular(noun)) || folded(word) === noun);
+  return (key, value) => Array.isArray(value) && [key, singular(key)].map(folded).includes(noun);
 }
 
 function liesIn({ values }: Instance, holder: Instance, { input }: TranslatedStep): boolean {
@@ -49,11 +51,12 @@ function liesIn({ values }: Instance, holder: Instance, { input }: TranslatedSte
 }
 
 /** The rest of the list is not enforced, or an apply would remove the part. */
-function withoutPart(step: TranslatedStep, part: Instance, isOwnField: (key: string) => boolean): TranslatedStep {
+function withoutPart(step: TranslatedStep, part: Instance, isOwnField: FieldTest): TranslatedStep {
   const shared: string[] = [];
   const strip = (fields: JsonObject, path: readonly string[]): JsonObject => {
     const members = Object.entries(fields).flatMap(([key, value]): [string, Json][] => {
-      if (!isOwnField(key)) return [[key, isJsonObject(value) && path.length === 0 ? strip(value, [key]) : value]];
+      if (!isOwnField(key, value))
+        return [[key, isJsonObject(value) && path.length === 0 ? strip(value, [key]) : value]];
       const rest = Array.isArray(value) ? value.filter((element) => !isElementOf(part, element)) : [];
       shared.push([...path, key].join('.'));
       return rest.length === 0 ? [] : [[key, rest]];

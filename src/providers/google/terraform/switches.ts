@@ -48,8 +48,8 @@ const CARRIED: ReadonlyMap<string, Carry> = new Map([
 /** These make Terraform delete a resource with its contents. */
 const FORCES = ['force_destroy=true', 'force_delete=true', 'deletion_policy=FORCE'];
 
-/** Without a counterpart of these, a delete is only more careful. So they hold no step. */
-const DELETES_MORE = /^(force_(destroy|delete)|disable_dependent_services|delete_\w+_on_destroy)=true$/;
+/** Without a counterpart of these, a write is only more careful. So they hold no step. */
+const ONLY_BOLDER = /^(force_(destroy|delete|update)|disable_dependent_services|delete_\w+_on_destroy)=true$/;
 
 /** Many APIs have the option `force` on their delete. */
 function forcing(setting: string, { action = '' }: Partial<TranslatedStep> = {}): Carry | undefined {
@@ -105,7 +105,7 @@ export function withSwitches(
     const shown = setting.replace('=', ' = ');
     const note = `Left as it is: Terraform's ${shown}, which has no counterpart.`;
     if (carry !== undefined) carries.push(carry);
-    else if (isLive || DELETES_MORE.test(setting))
+    else if (isLive || ONLY_BOLDER.test(setting))
       carries.push((step) => ({ ...step, lacks: [...(step.lacks ?? []), note] }));
     else attributes.omit(WHY.noSwitch, shown);
   }

@@ -11,6 +11,7 @@ import {
   Attributes,
   type Block,
   LATE,
+  leftToGoogle,
   type TranslatedStep,
   Untranslatable,
   WHY,
@@ -122,7 +123,7 @@ function translateAll(
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
     const drafts = found === undefined ? stepsOf(type, attributes, grants) : liveSteps(type, found, attributes, grants);
     const steps = withSwitches(type, drafts, attributes, found !== undefined)
-      .map((step) => ({ ...step, input: TYPES.get(type)?.ownInput?.(step.input, instances, instance) ?? step.input }))
+      .map((step) => withInput(step, TYPES.get(type)?.ownInput?.(step.input, instances, instance) ?? step.input))
       .map((step) => variables.fill({ ...step, input: found?.hide(step.input) ?? step.input }, instance, attributes))
       .map((step) => withCreateOnly(step, type, types))
       .filter(({ suffix }) => {
@@ -141,7 +142,7 @@ function translateAll(
       if (isPolicy) return read(target.instance).values;
       return plannedValue(translate(target.instance), target.attribute, key, instance.type);
     };
-    return attributesOf(instance, { configuration, secrets, referenceTo });
+    return attributesOf(instance, { configuration, document, referenceTo });
   }
 
   function written(resource: Translated): TranslationStep[] {
@@ -162,6 +163,13 @@ function withCreateOnly(step: TranslatedStep, type: string, types: readonly stri
   const { by, paths = [] } = TYPES.get(type)?.addedTo ?? {};
   const shared = types.some((other) => by?.test(other)) ? paths : [];
   return { ...step, createOnly: [...(step.createOnly ?? []), ...shared] };
+}
+
+/** A value that Google has probably chosen may still be somebody's choice, so a comment names it when it goes. */
+function withInput(step: TranslatedStep, input: JsonObject): TranslatedStep {
+  const isDropped = (keys: readonly string[]) => !hasValueAt(input, keys) && hasValueAt(input, keys.slice(0, -1));
+  const notes = (step.createOnly ?? []).filter((path) => isDropped(path.split('.'))).map(leftToGoogle);
+  return { ...step, input, notes: [...(step.notes ?? []), ...notes] };
 }
 
 function withCreateOnlyKey(step: TranslatedStep): TranslatedStep {

@@ -30,28 +30,39 @@ export interface Declared {
 }
 
 /**
- * The part of a live resource that a person would declare. `reserved` has the IP addresses of other resources. Google's
- * usual choices stay only for a create, and only at the paths in `stored`, which the offline import keeps.
+ * The part of a live resource that a person would declare: no default and none of Google's usual choices, unless the
+ * offline step has the field too. `reserved` has the IP addresses of other resources.
  */
 export function declaredOfLive(
-  live: JsonObject,
+  type: string,
   collection: Collection,
-  { reserved, stored }: { readonly reserved: ReadonlySet<Json>; readonly stored: readonly string[] },
+  { live, offline, reserved }: { live: JsonObject; offline: JsonObject; reserved: ReadonlySet<Json> },
 ): Declared {
   const { isChosen, isDefault } = rulesOf(collection);
-  const createOnly = new Set<string>();
+  const isDocumented = isDocumentedDefault(type);
+  const [stored, createOnly] = [new Set(pathsIn(offline)), new Set<string>()];
   // People plan their internal addresses, but leave the range of a peering to Google.
   const isPlanned = (value: Json) =>
     collection.kind === 'addresses'
       ? live['addressType'] === 'INTERNAL' && live['purpose'] !== 'VPC_PEERING'
       : reserved.has(value);
   const fields = without(live, new Field(collection), (value, field) => {
-    if (isDefault(value, field)) return true;
-    if (!isChosen(field) || isPlanned(value)) return false;
-    if (stored.includes(field.path)) createOnly.add(field.path);
-    return !stored.includes(field.path);
+    const isGoogles = isChosen(field) && !isPlanned(value);
+    if (!stored.has(field.path)) return isGoogles || isDefault(value, field);
+    if (isGoogles) createOnly.add(field.path);
+    return false;
   });
-  return { fields: objectOf(fields), createOnly: [...createOnly] };
+  const isDropped = (value: Json, field: Field) => !stored.has(field.path) && isDocumented(value, field);
+  return { fields: withoutDefaults(fields, collection, isDropped), createOnly: [...createOnly] };
+}
+
+/** The dotted paths of all members, without list positions. */
+function pathsIn(value: Json, prefix = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => pathsIn(item, prefix));
+  return Object.entries(objectOf(value)).flatMap(([key, member]) => [
+    prefix + key,
+    ...pathsIn(member, `${prefix}${key}.`),
+  ]);
 }
 
 /** Whether a resource of this type may get the value although nobody asks for it. */
@@ -92,9 +103,8 @@ function isDocumentedDefault(type: string): (value: Json, field: Field) => boole
   };
 }
 
-/** Drops the defaults that Google documents for a Terraform type. An object that has no other member keeps them: being there may be its meaning. */
-export function withoutDocumentedDefaults(fields: JsonObject, type: string, collection: Collection): JsonObject {
-  const isDefault = isDocumentedDefault(type);
+/** An object that has no other member keeps its defaults: being there may be its meaning. */
+function withoutDefaults(fields: Json, collection: Collection, isDefault: (value: Json, field: Field) => boolean) {
   const strip = (value: Json, field: Field): Json => {
     if (Array.isArray(value)) return value.map((item) => strip(item, field.item));
     if (!isJsonObject(value)) return value;

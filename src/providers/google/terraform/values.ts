@@ -1,6 +1,6 @@
 import type { Json } from '../../../core/values/value.ts';
 import type { Configuration, Target } from '../../kit/terraform/configuration.ts';
-import type { Instance, Secrets } from '../../kit/terraform/document.ts';
+import type { Instance, TerraformDocument } from '../../kit/terraform/document.ts';
 import { memberOrNull } from '../../kit/terraform/json.ts';
 import { isGeneratedLabel } from '../definition/generated-labels.ts';
 import {
@@ -14,10 +14,11 @@ import {
   WHY,
   Withheld,
 } from '../definition/terraform-attributes.ts';
+import { TYPES } from './types.ts';
 
 export interface ValueSources {
   readonly configuration: Configuration;
-  readonly secrets: Secrets;
+  readonly document: TerraformDocument;
   /** The value of the attribute `key` if it refers to the target. Null if unknown. */
   referenceTo(target: Target, key: string): Attribute;
 }
@@ -28,10 +29,12 @@ const UNSET = new Withheld(WHY.unknown, 'is not in the plan; set it in the provi
 const PROVIDER_SETTINGS = ['project', 'region', 'zone'];
 
 /** A resource's attributes, with sensitive values withheld and a plan's unknown values resolved where possible. */
-export function attributesOf(instance: Instance, { configuration, secrets, referenceTo }: ValueSources): Attributes {
+export function attributesOf(instance: Instance, { configuration, document, referenceTo }: ValueSources): Attributes {
+  const { secrets, instances } = document;
   const inferred: string[] = [];
   const stored = withPartsOfId(instance.type, withDefaultLabels(read([])));
-  const attributes = new Attributes(stored, configuration.expressionsOf(instance));
+  const { prepare } = TYPES.get(instance.type.replace(/^google_/, '')) ?? {};
+  const attributes = new Attributes(prepare?.(stored, instances) ?? stored, configuration.expressionsOf(instance));
   for (const path of inferred) attributes.omit(WHY.inferred, path);
   return attributes;
 
@@ -112,6 +115,8 @@ const ID_FORMS: readonly (readonly [type: RegExp, id: RegExp])[] = [
   [/^google_sql_user$/, /^(?<name>[^/]+)\/(?<host>.*)\/(?<instance>[^/]+)$/],
   [/^google_project_service$/, /^(?<project>[^/]+)\/(?<service>[^/]+)$/],
   [/^google_compute_(project_metadata|shared_vpc_host_project)$/, /^(?<project>[^/]+)$/],
+  [/^google_compute_router_peer$/, /^projects\/(?<project>[^/]+)\/regions\/(?<region>[^/]+)\//],
+  [/^google_compute_router_interface$/, /^(?<region>[^/]+)\/(?<router>[^/]+)\/(?<name>[^/]+)$/],
   [/^google_compute_router_nat$/, /^(?<project>[^/]+)\/(?<region>[^/]+)\/(?<router>[^/]+)\/(?<name>[^/]+)$/],
 ];
 

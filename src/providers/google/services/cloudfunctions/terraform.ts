@@ -3,7 +3,7 @@ import { DEFAULT_ACCOUNT, type TerraformRules } from '../../definition/terraform
 export const terraform: TerraformRules = {
   prefixes: ['cloudfunctions2'],
   types: {
-    cloudfunctions_function: { needsLive: true, version: 'v1' },
+    cloudfunctions_function: { needsLive: true, version: 'v1', implied: ['trigger_http'] },
   },
   unasked: {
     cloudfunctions: {

@@ -107,6 +107,7 @@ export const TEMPLATE: TypeRule = {
       Object.entries(IN_INITIAL_PARAMS).map(([key, field]) => [`disk.${key}`, `initializeParams.${field}`]),
     ),
     name_prefix: 'name',
+    'disk.size': 'diskSizeGb',
     no_metadata: 'properties.metadata',
     no_tags: 'properties.tags',
   },
@@ -114,7 +115,12 @@ export const TEMPLATE: TypeRule = {
     ...SHARED_SHAPES,
     '': ({ region: _region, ...template }) => withMetadataItems(template),
     // An existing disk has no parameters for its create.
-    disk: (disk) => withFeatures(isEmpty(disk['source']) ? disk : withoutUsual('disk_type', 'pd-standard')(disk)),
+    disk: (disk) =>
+      withFeatures(
+        isEmpty(disk['source'])
+          ? { ...disk, size: disk['disk_size_gb'] ?? null }
+          : withoutUsual('disk_type', 'pd-standard')(disk),
+      ),
   },
   implied: ['region', 'network_interface.subnetwork_project'],
 };

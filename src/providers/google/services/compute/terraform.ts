@@ -27,12 +27,14 @@ const ALSO_REGIONAL: Readonly<Record<string, TypeRule>> = {
       stateful_disk: 'statefulPolicy.preservedState.disks',
       stateful_internal_ip: 'statefulPolicy.preservedState.internalIPs',
       stateful_external_ip: 'statefulPolicy.preservedState.externalIPs',
+      preserved_state: 'statefulPolicy.preservedState',
       delete_rule: 'autoDelete',
     },
     implied: ['update_policy.max_surge_fixed', 'update_policy.max_unavailable_fixed', 'version.target_size.fixed'],
     reshape: {
       '': (group) => ({
         ...group,
+        preserved_state: [{}],
         stateful_disk: keyedBy('device_name', group['stateful_disk']),
         stateful_internal_ip: keyedBy('interface_name', group['stateful_internal_ip']),
         stateful_external_ip: keyedBy('interface_name', group['stateful_external_ip']),
@@ -133,7 +135,7 @@ export const terraform: TerraformRules = {
     compute_backend_bucket: { reshape: { cdn_policy: withoutUnusedTtls } },
     compute_vpn_tunnel: { reshape: { '': withInterfaces } },
     compute_image: { rename: KEY },
-    compute_snapshot: { rename: KEY, computed: ['zone'], implied: ['zone'] },
+    compute_snapshot: { rename: KEY, computed: ['zone'] },
     compute_target_ssl_proxy: { rename: { backend_service: 'service' } },
     compute_node_group: { options: { initialNodeCount: '{initial_size}' } },
     compute_instance: MACHINE,

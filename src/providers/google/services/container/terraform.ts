@@ -1,7 +1,7 @@
 import { type JsonObject, objectOf, omit } from '../../../../core/values/value.ts';
 import type { Instance } from '../../../kit/terraform/document.ts';
 import { objectsIn } from '../../../kit/terraform/json.ts';
-import { type Block, blockOf, isEmpty, itemsOf, Withheld } from '../../definition/terraform-attributes.ts';
+import { type Block, blockOf, isEmpty, itemsOf, mapBlocks, Withheld } from '../../definition/terraform-attributes.ts';
 import { keyedBy, type LiveRead, named, type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 const CLUSTERS = 'projects/{project}/locations/{location}/clusters';
@@ -94,6 +94,7 @@ export const terraform: TerraformRules = {
     }),
     container_node_pool: named('container.clusters.nodePools', `${CLUSTERS}/{cluster}/nodePools/{name}`, {
       rename: NODE_NAMES,
+      prepare: inItsCluster,
       explained: { notes: ['autoscaling needs enabled: true, which Terraform adds by itself.'] },
       reshape: { ...NODE_SHAPES, '': withCount },
       implied: ['initial_node_count'],
@@ -138,6 +139,13 @@ function withCount({ node_count: count, name_prefix: _prefix, ...pool }: Block):
 function withoutInheritedAccess(network: Block, cluster: Block): Block {
   const isPrivate = blockOf(cluster['private_cluster_config'])?.['enable_private_nodes'] === true;
   return isPrivate ? network : withoutUsual('enable_private_nodes', false)(network);
+}
+
+function inItsCluster(pool: Block, instances: readonly Instance[]): Block {
+  const cluster = instances.find(({ values }) => String(pool['id']).startsWith(`${values['id']}/nodePools/`));
+  if (cluster === undefined) return pool;
+  const networks = mapBlocks(pool['network_config'], (network) => withoutInheritedAccess(network, cluster.values));
+  return { ...pool, network_config: networks };
 }
 
 /** Terraform holds this boolean as `TRUE` or `FALSE`. */

@@ -18,6 +18,7 @@ export const terraform: TerraformRules = {
       'iam.workloadIdentityPools.providers',
       `${POOL}/providers/{workload_identity_pool_provider_id}`,
     ),
+    iam_deny_policy: named('iam.policies.denypolicies', 'policies/{parent}/denypolicies/{name}'),
     service_account_key: { kind: 'iam.serviceAccounts.keys', holdsSecret: true },
   },
   restricting: /^attribute_condition$/,

@@ -1,4 +1,4 @@
-import { type Block, isEmpty, itemsOf } from '../../definition/terraform-attributes.ts';
+import { type Block, isEmpty, itemsOf, mapBlocks } from '../../definition/terraform-attributes.ts';
 import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
@@ -6,10 +6,21 @@ export const terraform: TerraformRules = {
     memorystore_instance: {
       rename: { desired_psc_auto_connections: 'pscAutoConnections' },
       // The provider never sends this `false`.
-      reshape: { '': (instance) => withEndpoints(withoutUsual('deletion_protection_enabled', false)(instance)) },
+      reshape: {
+        '': (instance) => withBackupMode(withEndpoints(withoutUsual('deletion_protection_enabled', false)(instance))),
+      },
     },
   },
+  parts: {
+    memorystore_instance_desired_user_created_endpoints: { holder: 'memorystore_instance', fields: ['endpoints'] },
+  },
 };
+
+/** The block's being there turns the backups on. */
+function withBackupMode({ automated_backup_config: backups, ...instance }: Block): Block {
+  const given = mapBlocks(backups, (config) => ({ ...config, automated_backup_mode: 'ENABLED' }));
+  return { ...instance, automated_backup_config: given.length > 0 ? given : { automated_backup_mode: 'DISABLED' } };
+}
 
 /** Terraform keeps the wanted endpoints apart from those that Google reports. */
 function withEndpoints({ desired_auto_created_endpoints: wanted, ...instance }: Block): Block {

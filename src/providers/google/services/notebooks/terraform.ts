@@ -1,6 +1,5 @@
 import { type TerraformRules, withoutUsual } from '../../definition/terraform-rules.ts';
 
 export const terraform: TerraformRules = {
-  prefixes: ['workbench'],
   types: { workbench_instance: { reshape: { '': withoutUsual('desired_state', 'ACTIVE') } } },
 };

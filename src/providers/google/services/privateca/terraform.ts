@@ -14,7 +14,7 @@ export const terraform: TerraformRules = {
     },
     privateca_certificate_template: { reshape: X509 },
   },
-  meantWhenZero: (path) => /(^|\.)caOptions\.(isCa|maxIssuerPathLength)$/.test(path),
+  meantWhenZero: (path) => /(^|\.)(caOptions\.(isCa|maxIssuerPathLength)|(base|extended)KeyUsage\.\w+)$/.test(path),
 };
 
 /** Terraform enables a new authority, unless it is told otherwise. Google leaves it staged. */

@@ -42,6 +42,7 @@ export const terraform: TerraformRules = {
   types: {
     cloud_run_service: named('run.services', 'projects/{project}/locations/{location}/services/{name}', {
       needsLive: true,
+      implied: ['metadata.annotations', 'template.metadata.annotations', 'traffic.latest_revision'],
       explained: FIRST_API,
     }),
   },

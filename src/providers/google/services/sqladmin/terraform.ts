@@ -1,7 +1,13 @@
-import { blocksOf } from '../../definition/terraform-attributes.ts';
+import { type Block, blocksOf } from '../../definition/terraform-attributes.ts';
 import { named, type TerraformRules } from '../../definition/terraform-rules.ts';
 
 const SQL_INSTANCE = 'projects/{project}/instances/{instance}';
+
+/** The external server's settings are one object in the API. */
+function withSource({ region = null, database_version: version = null, host = null, port, ...source }: Block): Block {
+  const hostPort = typeof host === 'string' && typeof port === 'number' ? `${host}:${port}` : host;
+  return { region, database_version: version, on_premises_configuration: { ...source, host_port: hostPort } };
+}
 
 export const terraform: TerraformRules = {
   prefixes: ['sql'],
@@ -16,6 +22,10 @@ export const terraform: TerraformRules = {
           read_pool_auto_scale_config: blocksOf(scaling).filter(({ enabled }) => enabled),
         }),
       },
+    },
+    sql_source_representation_instance: {
+      kind: 'sqladmin.instances',
+      reshape: { '': withSource },
     },
     sql_database: named('sqladmin.instances.databases', `${SQL_INSTANCE}/databases/{name}`),
     sql_user: named('sqladmin.instances.users', `${SQL_INSTANCE}/users/{name}`),

@@ -25,7 +25,6 @@ export const terraform: TerraformRules = {
     }),
     storage_bucket_object: named('storage.buckets.objects', 'b/{bucket}/o/{name}', {
       computed: ['detect_md5hash', 'source_md5hash'],
-      implied: ['detect_md5hash', 'source_md5hash'],
       ownInputs: ['content'],
     }),
     storage_notification: within('storage.buckets.notificationConfigs', 'b/{bucket}'),
