@@ -87,8 +87,6 @@ const STATES: Readonly<Record<string, States>> = {
       return new ApiError('ABORTED', text, [], 'invalidState');
     },
   },
-  // A perimeter has no state.
-  'accesscontextmanager.servicePerimeters': { ...GENERIC, failed: () => ({}) },
   // Redis has no state FAILED.
   'redis.instances': {
     creating: { state: 'CREATING' },
@@ -100,7 +98,7 @@ const STATES: Readonly<Record<string, States>> = {
 };
 
 /** Their other collections have no field for a failure. */
-const STATELESS = /^(cloudidentity|compute|sqladmin|cloudresourcemanager|iam)$/;
+const STATELESS = /^(accesscontextmanager|cloudidentity|compute|sqladmin|cloudresourcemanager|iam)$/;
 
 export function statesOf(request: StoreRequest): States | undefined {
   return ownEntry(STATES, kindOf(request)) ?? (STATELESS.test(request.service) ? undefined : GENERIC);
