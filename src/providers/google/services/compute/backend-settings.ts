@@ -1,25 +1,31 @@
 // Settings of a backend service or bucket that Google refuses beside others.
 
 import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/values/value.ts';
-import type { Refusal } from '../../generic/model/refine.ts';
+import type { Completion, Refusal } from '../../generic/model/refine.ts';
 
-const followsOrigin = ({ cacheMode }: JsonObject) => cacheMode === 'USE_ORIGIN_HEADERS';
+function unusedTtls({ cacheMode }: JsonObject): readonly string[] {
+  if (cacheMode === 'USE_ORIGIN_HEADERS') return ['clientTtl', 'defaultTtl', 'maxTtl'];
+  return cacheMode === 'FORCE_CACHE_ALL' ? ['maxTtl'] : [];
+}
 
-export const UNUSED_TTLS = {
-  'cdnPolicy.clientTtl': followsOrigin,
-  'cdnPolicy.defaultTtl': followsOrigin,
-  'cdnPolicy.maxTtl': (policy: JsonObject) => followsOrigin(policy) || policy['cacheMode'] === 'FORCE_CACHE_ALL',
+/** A patch would keep the TTLs of the former cache mode. */
+export const withoutUnusedTtls: Completion = (request) => {
+  const body = objectOf(request.body);
+  const policy = objectOf(body['cdnPolicy']);
+  const cleared = unusedTtls(policy).map((ttl) => [ttl, null]);
+  if (cleared.length === 0) return request;
+  return { ...request, body: { ...body, cdnPolicy: { ...Object.fromEntries(cleared), ...policy } } };
 };
 
 export function whyTtlIsRefused({ cdnPolicy }: JsonObject): Refusal | null {
   const policy = objectOf(cdnPolicy);
-  const isDeclared = (path: string) => Number(policy[path.replace('cdnPolicy.', '')]) > 0;
-  const [path] = Object.entries(UNUSED_TTLS).find(([one, isUnused]) => isDeclared(one) && isUnused(policy)) ?? [];
-  if (path === undefined) return null;
-  return { detail: `Google refuses ${path} in the cache mode ${policy['cacheMode']}.`, hint: `Remove ${path}.` };
+  const ttl = unusedTtls(policy).find((one) => Number(policy[one]) > 0);
+  if (ttl === undefined) return null;
+  const detail = `Google refuses cdnPolicy.${ttl} in the cache mode ${policy['cacheMode']}.`;
+  return { detail, hint: `Remove cdnPolicy.${ttl}.` };
 }
 
-export const isEndpointGroup = (backend: JsonObject) => textAt(backend, 'group').includes('/networkEndpointGroups/');
+const isEndpointGroup = (backend: JsonObject) => textAt(backend, 'group').includes('/networkEndpointGroups/');
 
 const CAPACITY = /^(capacityScaler|max(Connections|Rate|Utilization)\w*)$/;
 

@@ -12,7 +12,7 @@ import { protects, restricts } from '../../../kit/dangers.ts';
 import { formatProblem, type LinkProblem, problem } from '../../../kit/inputs.ts';
 import { withFields } from '../../generic/model/common-rules.ts';
 import { type Refusal, refine } from '../../generic/model/refine.ts';
-import { isEndpointGroup, UNUSED_TTLS, whyLimitIsRefused, whyTtlIsRefused } from './backend-settings.ts';
+import { whyLimitIsRefused, whyTtlIsRefused, withoutUnusedTtls } from './backend-settings.ts';
 import { usersAmong } from './users.ts';
 
 const PROTOCOLS = ['tcp', 'ssl', 'http', 'https', 'http2', 'grpc', 'grpcTls'];
@@ -59,6 +59,7 @@ const limits = (...names: string[]) => names.map((name) => `backends.max${name}`
 
 const backendService = refine('compute.backendServices', {
   create: { refusal: (service, name) => whyTtlIsRefused(service) ?? whyLimitIsRefused(service, name) },
+  requests: { complete: { update: withoutUnusedTtls } },
   changes: { knownInDepth: true, fixed: ['network'] },
   compare: {
     same: {
@@ -73,7 +74,6 @@ const backendService = refine('compute.backendServices', {
     ordered: ['localityLbPolicies'],
   },
   choices: {
-    ruledOut: { ...UNUSED_TTLS, 'backends.maxUtilization': isEndpointGroup },
     alternatives: [
       ['localityLbPolicy', 'localityLbPolicies'],
       limits(
@@ -97,7 +97,7 @@ const backendService = refine('compute.backendServices', {
 
 const backendBucket = refine('compute.backendBuckets', {
   create: { refusal: whyTtlIsRefused },
-  choices: { ruledOut: UNUSED_TTLS },
+  requests: { complete: { update: withoutUnusedTtls } },
   changes: { knownInDepth: true },
   lists: { sets: ['customResponseHeaders'] },
   dangers: { edgeSecurityPolicy: protects() },

@@ -191,12 +191,16 @@ it.each([
 });
 
 it('locks only kinds that exist, by a collection in their names', () => {
+  // The owner's lock may be one of the provider's facts.
+  const lockOf = (kind: string) => GENERIC_KINDS.named(kind)?.api.collections()[0]?.rules.lock;
   const wrong = GENERIC_KINDS.refinements.flatMap(({ kind, lock }) => {
     if (lock === undefined) return [];
     const hasScope = (pattern: string) => ['run', 'parent'].includes(lock.per) || pattern.includes(`${lock.per}/*`);
     const collections = GENERIC_KINDS.named(kind)?.api.collections() ?? [];
     const isOwner = (other: string) => other.split('.')[0] === kind.split('.')[0] && other.endsWith(`.${lock.with}`);
-    const hasOwner = GENERIC_KINDS.refinements.some((other) => isOwner(other.kind) && other.lock?.per === lock.per);
+    const hasOwner = GENERIC_KINDS.refinements.some(
+      (other) => isOwner(other.kind) && lockOf(other.kind)?.per === lock.per,
+    );
     const exists = collections.some((one) => `${one.service}.${one.kind}` === kind && hasScope(one.pattern));
     return exists && (lock.with === undefined || hasOwner) ? [] : kind;
   });
