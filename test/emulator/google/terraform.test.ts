@@ -213,3 +213,48 @@ test('a Cloud SQL instance with Private Service Connect has a service attachment
     '/regions/us-central1/serviceAttachments/',
   );
 });
+
+test.each([
+  [
+    'instanceGroups',
+    'addInstances',
+    'listInstances',
+    'removeInstances',
+    'instances',
+    { instance: `${LINK}/zones/z/instances/vm` },
+  ],
+  [
+    'networkEndpointGroups',
+    'attachNetworkEndpoints',
+    'listNetworkEndpoints',
+    'detachNetworkEndpoints',
+    'networkEndpoints',
+    { ipAddress: '10.0.0.2', port: 80 },
+  ],
+  [
+    'instanceGroupManagers',
+    'createInstances',
+    'listPerInstanceConfigs',
+    'deletePerInstanceConfigs',
+    'instances',
+    { name: 'vm' },
+  ],
+])('the members of %s are added, listed and removed', async (collection, add, list, remove, field, member) => {
+  const zone = (await open())('compute', `compute/v1/${P}/zones/z`);
+  await zone(`POST ${collection}`, { name: 'g' });
+  expect(await zone(`POST ${collection}/g/${add}`, { [field]: [member] })).toMatchObject({ status: 'DONE' });
+  const [item] = (await zone(`POST ${collection}/g/${list}`)).items;
+  expect(item.networkEndpoint ?? item).toMatchObject(member);
+  await zone(`POST ${collection}/g/${remove}`, 'name' in member ? { names: ['vm'] } : { [field]: [member] });
+  expect(await zone(`POST ${collection}/g/${list}`)).toEqual({});
+  expect(await zone(`POST ${collection}/absent/${list}`)).toEqual(status(404));
+});
+
+test("a project's default accounts can be read", async () => {
+  const api = await open();
+  const { defaultServiceAccount } = await api('compute', 'compute/v1')(`GET ${P}`);
+  const accounts = api('iam', 'v1/projects/-/serviceAccounts');
+  for (const email of [defaultServiceAccount, 'acme-web@appspot.gserviceaccount.com'])
+    expect(await accounts(`GET ${email}`)).toMatchObject({ name: `${P}/serviceAccounts/${email}`, email });
+  expect(await accounts('GET 1-compute@developer.gserviceaccount.com')).toEqual(status(403));
+});

@@ -1,7 +1,7 @@
-import { objectAt, stringAt } from '../../json.ts';
+import { type JsonObject, objectAt, stringAt } from '../../json.ts';
 import { markDeleted } from '../iam/identities.ts';
-import { type Habits, type Host, ownerNumber } from './request.ts';
-import { create } from './resources.ts';
+import { DEFAULT_ACCOUNT, type Habits, type Host, idOf, ownerNumber, type StoreRequest } from './request.ts';
+import { create, read } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
 import { BIGQUERY } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
@@ -48,12 +48,21 @@ const ATTESTED: Habits = { methods: { listAttestationRules: () => ({}) } };
 
 const GUARDED_POLICY: Habits = { ...LONG, guard: 'etag', defaults: (_, { world }) => ({ uid: world.nextUuid() }) };
 
+/** A project's default accounts exist without a create. */
+function readAccount(request: StoreRequest): JsonObject {
+  const { world, name, id: email = '' } = request;
+  const project = world.findProject(DEFAULT_ACCOUNT.exec(email)?.[1] ?? '');
+  if (project === undefined || project.projectId !== idOf(request, 'projects')) return read(request);
+  return { name, email, projectId: project.projectId, displayName: 'Default service account' };
+}
+
 const IAM: Host = {
   keepsZeros: [],
   givenParents: ['policies'],
   collections: {
     serviceAccounts: {
       items: 'accounts',
+      methods: { get: readAccount },
       legacyErrors: true,
       id: (_, { body, name }) => `${body['accountId']}@${name.split('/')[1]}.iam.gserviceaccount.com`,
       defaults: (_, { id, name, world }) => ({

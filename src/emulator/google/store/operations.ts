@@ -9,7 +9,7 @@ import type { LoggedWrite, Operation } from '../world/state.ts';
 import { kindOf, playsGoogle, type StoreRequest, stored, storeKey } from './request.ts';
 import { statesOf } from './states.ts';
 
-const SCOPE = /^(?:projects\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
+const SCOPE = /^(?:(?:projects|apps)\/[^/]+\/)?(?:(?:locations|regions|zones)\/[^/]+\/|global\/)?/;
 
 /** Makes a change, and answers its result or an operation, as the collection does for this kind of write. */
 export function answerWrite(request: StoreRequest, write: Write, change: () => JsonObject): Json {

@@ -110,11 +110,18 @@ export interface StoreRequest
 const PATH = /^(\/(?:[a-z]+\/)?(?:v\d\w*|beta)\/(?:admin\/)?)(.+?)(?::([a-z][A-Za-z]+))?$/;
 /** Compute and Storage write custom methods as one more segment. */
 const VERB_SEGMENT =
-  /^(?!patchDeployments|patchJobs)(?:iam|ddl|clone|resize|wait|start|stop|restart|testIamPermissions|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch|start|stop)[A-Z]\w+)$/;
+  /^(?!patchDeployments|patchJobs)(?:iam|ddl|clone|createInstances|resize|wait|start|stop|restart|testIamPermissions|(?:attach|detach|delete|list|set|get|add|remove|patch|update|expand|enable|disable|switch|start|stop)[A-Z]\w+)$/;
 
 /** These words of a path have no id after them. */
 export const LONE_WORD =
   /^(global|aggregated|agent|analytics|dataset|firewall|iap_tunnel|siteSearchEngine|traceConfig|(eventThreatDetection|securityHealthAnalytics)Settings)$/;
+
+/** The accounts that Compute and App Engine make in a project. The group has its number or id. */
+export const DEFAULT_ACCOUNT = /^([\w-]+?)(?:-compute@developer|@appspot)\.gserviceaccount\.com$/;
+
+function projectOfAccount(email: string): string | undefined {
+  return (DEFAULT_ACCOUNT.exec(email) ?? /@([^.]+)\./.exec(email))?.[1];
+}
 
 export function parsePath(path: string, world: World): ResourcePath | undefined {
   const [, root, rest, colonVerb] = PATH.exec(path) ?? [];
@@ -124,7 +131,7 @@ export function parsePath(path: string, world: World): ResourcePath | undefined 
     .split('/')
     .map((segment) => escapeId(decodeSegment(segment)));
   if (segments[0] === 'projects' && segments[1] !== undefined) {
-    const project = segments[1] === '-' ? /@([^.]+)\./.exec(segments[3] ?? '')?.[1] : segments[1];
+    const project = segments[1] === '-' ? projectOfAccount(segments[3] ?? '') : segments[1];
     segments[1] = world.findProject(project ?? '')?.projectId ?? segments[1];
   }
   // Collections and ids alternate, except for the lone words, and the type of a DNS record.

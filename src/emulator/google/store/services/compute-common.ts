@@ -80,7 +80,10 @@ export function refuseInUse(live: JsonObject, request: StoreRequest): void {
     const uncounted = (key: string, value: Json) => (/^linked(VpnTunnel|Interconnect)/.test(key) ? null : value);
     return hasAddress || JSON.stringify(other, uncounted).includes(`"${link}"`);
   };
-  const user = storedBelow(request, '').find(([name, other]) => name !== request.name && uses(other));
+  // A group does not hold its members.
+  const user = storedBelow(request, '').find(
+    ([name, other]) => name !== request.name && !name.includes('/members/') && uses(other),
+  );
   if (user === undefined) return;
   const message = `The resource '${request.name}' is already being used by '${user[0]}'.`;
   throw new ApiError('FAILED_PRECONDITION', message, [], 'resourceInUseByAnotherResource');

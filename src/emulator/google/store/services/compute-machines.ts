@@ -14,6 +14,7 @@ import {
   respelled,
   setLabels,
 } from './compute-common.ts';
+import { GROUP_INSTANCES, INSTANCE_CONFIGS } from './compute-members.ts';
 
 type Setters = NonNullable<Habits['setters']>;
 type Setter = Setters[string];
@@ -214,6 +215,7 @@ export const GROUP_MANAGERS: Habits = {
   ...PLAIN,
   guard: 'fingerprint',
   fixed: ['baseInstanceName'],
+  methods: INSTANCE_CONFIGS,
   defaults: ({ statefulPolicy }, request) => ({
     instanceGroup: linkTo(request, groupOf(request).name),
     distributionPolicy: distributionPolicy(request),
@@ -244,7 +246,7 @@ export const MACHINE_KINDS: Readonly<Record<string, Habits>> = {
   disks: DISKS,
   instances: INSTANCES,
   instanceGroupManagers: GROUP_MANAGERS,
-  instanceGroups: { setters: { setNamedPorts } },
+  instanceGroups: { methods: GROUP_INSTANCES, setters: { setNamedPorts } },
   instanceTemplates: {
     rewrites: (template, request) =>
       respelled({ ...template, properties: withDeviceNames(objectAt(template, 'properties') ?? {}) }, request),

@@ -1,7 +1,7 @@
 import { type Json, type JsonObject, nonEmpty, objectAt, objectsAt, stringAt, stringsAt } from '../../../json.ts';
 import { invalidArgument, precondition } from '../../wire/errors.ts';
 import { answerWrite } from '../operations.ts';
-import { type Habits, isStrict, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
+import { type Habits, isStrict, ownerNumber, type StoreRequest, stored, storedBelow, storeKey } from '../request.ts';
 import { checkGuard } from '../resources.ts';
 
 const NO_METADATA = { kind: 'compute#metadata', fingerprint: 'AAAAAAAAAAA=' };
@@ -30,7 +30,11 @@ function projectMethod(request: StoreRequest): Json | undefined {
     throw invalidArgument(`Invalid resource usage: ''${request.name}' is not a shared VPC host project.'.`);
   switch (verb) {
     case undefined:
-      return { ...project, attached: undefined };
+      return {
+        ...project,
+        attached: undefined,
+        defaultServiceAccount: `${ownerNumber(request.world, request.name)}-compute@developer.gserviceaccount.com`,
+      };
     case 'setCommonInstanceMetadata': {
       checkGuard('fingerprint', body, objectAt(project, 'commonInstanceMetadata') ?? {});
       const items = nonEmpty(objectsAt(body, 'items'));

@@ -7,6 +7,7 @@ import { BALANCER_KINDS } from './compute-balancers.ts';
 import { familyImage, PLACES, publicImage } from './compute-catalog.ts';
 import { refuseInUse, respelled, setLabels } from './compute-common.ts';
 import { MACHINE_KINDS } from './compute-machines.ts';
+import { NETWORK_ENDPOINTS } from './compute-members.ts';
 import { COMPUTE_PROJECTS } from './compute-projects.ts';
 import { ROUTERS } from './compute-routers.ts';
 import { refuseWithDnsPolicy } from './dns.ts';
@@ -95,6 +96,7 @@ export const COMPUTE: Host = {
   collections: {
     ...BALANCER_KINDS,
     ...MACHINE_KINDS,
+    networkEndpointGroups: { methods: NETWORK_ENDPOINTS },
     regions: PLACES,
     zones: PLACES,
     reservations: {
