@@ -93,6 +93,7 @@ test("a cluster without a subnet gets its network's automatic one, and enums in 
 
 test.each([
   ['POSTGRES_15', {}, 'ENTERPRISE'],
+  ['postgres_17', {}, 'ENTERPRISE_PLUS'],
   ['POSTGRES_16', {}, 'ENTERPRISE_PLUS'],
   ['MYSQL_8_0', { tier: 'db-f1-micro' }, 'ENTERPRISE'],
   ['MYSQL_8_0', { tier: 'db-perf-optimized-N-2' }, 'ENTERPRISE_PLUS'],

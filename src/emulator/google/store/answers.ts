@@ -101,7 +101,7 @@ const ENUMS: Readonly<Record<string, Answers>> = {
   ),
   'container.nodePools': inUpperCase('config.imageType'),
   'sqladmin.instances': inUpperCase(
-    'settings.activationPolicy settings.availabilityType settings.dataDiskType settings.edition',
+    'databaseVersion settings.activationPolicy settings.availabilityType settings.dataDiskType settings.edition',
   ),
   'storage.b': inUpperCase('storageClass'),
 };

@@ -73,7 +73,7 @@ function editionOf(instance: JsonObject): string {
   const tier = valueAt(instance, 'settings.tier');
   const isPlus = tier
     ? /^db-(perf-optimized|memory-optimized|c4a)-/.test(String(tier))
-    : /^(POSTGRES_(1[6-9]|[2-9]\d)|MYSQL_(8_4|9))/.test(String(instance['databaseVersion']));
+    : /^(POSTGRES_(1[6-9]|[2-9]\d)|MYSQL_(8_4|9))/i.test(String(instance['databaseVersion']));
   return isPlus ? 'ENTERPRISE_PLUS' : 'ENTERPRISE';
 }
 
