@@ -74,6 +74,8 @@ describe('new content from a step', () => {
       rawDisk: { source: 'https://storage.googleapis.com/acme-src/app.zip' },
     });
     const cloud = await deployed(image);
+    expect(cloud.writes.slice(-2)).toEqual([expect.stringMatching(/upload/), expect.stringMatching(/images/)]);
+    expect(await planned(cloud, [bucket, zip('one'), image])).not.toContain('OLDER_SOURCE');
     expect(await planned(cloud, [bucket, zip('two'), image])).toEqual(expect.arrayContaining(['none', 'OLDER_SOURCE']));
   });
 });

@@ -62,7 +62,8 @@ export class SpelledNames {
     if (collections.length > 0) return collections.map(([, collection]) => `projects/${project}/${collection}/${id}`);
     const name = relativeName(text);
     return this.#byText.flatMap(([pattern, ...templates]) => {
-      const found = pattern.exec(name)?.[0];
+      // A relative name has lost the host, by which a bucket object's link is known.
+      const found = (pattern.exec(name) ?? pattern.exec(text))?.[0];
       return found === undefined ? [] : templates.map((template) => found.replace(pattern, template));
     });
   }
