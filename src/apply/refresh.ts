@@ -2,6 +2,7 @@ import { departureFrom } from '../core/changes/as-planned.ts';
 import { blockedBy, DiagnosticError, diagnostic } from '../core/diagnostics.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { isKnown, type ValueObject } from '../core/values/value.ts';
+import { isPartOfNew } from '../plan/decide/built-in-parts.ts';
 import { compareWithLive } from '../plan/decide/decide.ts';
 import { changedEarlyRead, dropLateLabels, noteLateWarnings } from '../plan/decide/late-results.ts';
 import { clearObstacles } from '../plan/deletion/obstacles.ts';
@@ -62,20 +63,28 @@ export async function refresh(execution: Execution, run: StepRun): Promise<StepE
     if (now.change === 'none' && (isShared || !isAbsentByList(run)))
       return await recordAlreadyDone(execution, run, now);
     if (now.observation?.kind === 'unreadable') return ended('failed', ...now.diagnostics);
-    const difference = differenceFromPlan(execution, run, now);
+    const isNewPart = cameWithContainer(run, now);
+    const difference = isNewPart ? null : differenceFromPlan(execution, run, now);
     if (difference !== null) {
       const detail = `the plan wanted to ${run.change} this resource, but a read just before the write shows that ${difference}. It was not touched.`;
       const stale = diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
       return ended('refused', stale, ...now.diagnostics);
     }
     run.desired = now.desired;
-    run.observation = now.observation;
+    if (!isNewPart) run.observation = now.observation;
     run.observedAt = now.observedAt;
   }
   if (run.urn === null || !isKnown(run.desired))
     return ended('blocked', blockedBy('unknown_value', 'a value that it needs is still not known.'));
   const forbidden = forbiddenWrite(execution.ports.policies, run);
   return forbidden.length > 0 ? ended('refused', ...forbidden) : null;
+}
+
+/** Such a part exists as soon as its container does. Its planned create reads it, and sets the declared fields. */
+function cameWithContainer(run: StepRun, now: StepRun): boolean {
+  if (run.change !== 'create' || now.change !== 'update') return false;
+  const containers = run.dependencies.filter(({ address }) => run.item.declaration.needs.includes(address));
+  return isPartOfNew(run, containers);
 }
 
 /** The plan could not tell who owns a resource whose name it did not know. */

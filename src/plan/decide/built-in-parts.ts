@@ -5,14 +5,20 @@ import type { DecidedStep } from '../step-run.ts';
 
 /** Whether the step's resource is a built-in part of a resource that one of its dependencies creates. */
 export function comesWithContainer(run: DecidedStep): boolean {
-  const { catalogue, spec, step } = run.item;
+  const { catalogue, spec } = run.item;
   if (run.kind !== 'ensure' || catalogue.traitsOf(spec.resourceType).mayBeBuiltInPart !== true) return false;
+  return isPartOfNew(run, run.dependencies);
+}
+
+/** Whether one of `others` creates a resource that has the step's as a built-in part or as a singleton. */
+export function isPartOfNew(run: DecidedStep, others: readonly DecidedStep[]): boolean {
+  const { catalogue, step } = run.item;
   const placed = ({ item, urn }: DecidedStep, desired: ValueObject) => ({
     ...item.spec,
     urn: urn ?? '',
     lastDesired: displayObject(desired),
   });
-  return run.dependencies.some((other) => {
+  return others.some((other) => {
     if (other.item.step.provider !== step.provider || !CHANGE_TRAITS[other.change].makesResource) return false;
     const results = (address: string) => (address === other.address ? expectedResult(other) : undefined);
     const desired = resolveReferences(step, run.desired, results) as ValueObject;
