@@ -600,7 +600,9 @@ function publishLive(run: Deciding): void {
   const { live, change } = run;
   const isAsDeclared = change === 'none' || run.failedExecution === run.address;
   if (live === null || (change === 'blocked' && !isAsDeclared) || change === 'delete') return;
-  if (isAsDeclared || change === 'adopt') run.publish(live.resource);
+  // A resource in progress may get further members, such as its address, while the apply waits for it.
+  const isComplete = change !== 'none' || live.readiness?.kind !== 'in_progress';
+  if (isAsDeclared || change === 'adopt') run.publish(live.resource, isComplete);
   else {
     const { identifiers = ['name', 'id'] } = run.item.catalogue;
     const fields = Object.entries(isJsonObject(live.resource) ? live.resource : {});

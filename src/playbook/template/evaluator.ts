@@ -211,12 +211,17 @@ export function member(expression: Expression, scope: Scope): Operand {
   return base instanceof Missing ? base : withPaidHint(follow(known(base), path, null, null), scope.budget);
 }
 
+/** These operators refuse `false`, and an error would also end the rest of an `until`. `not in` is the negation. */
+const FALSE_IF_LACKING: readonly string[] = ['<', '<=', '>', '>=', 'in', 'not in'];
+
 function binary(expression: Of<'binary'>, scope: Scope): Operand {
   const { operator } = expression;
   const left = evaluate(expression.left, scope);
   if (operator === 'and' || operator === 'or')
     return choose(left, scope, (holds) => (holds === (operator === 'or') ? left : evaluate(expression.right, scope)));
   const right = evaluate(expression.right, scope);
+  if (FALSE_IF_LACKING.includes(operator) && (left instanceof Lacking || right instanceof Lacking))
+    return operator === 'not in';
   if (operator === '~') return concatenate([defined(left), defined(right)], scope.budget);
   if (operator === '+' && Array.isArray(left) && Array.isArray(right)) {
     scope.budget.steps(left.length + right.length);

@@ -8,7 +8,7 @@ const AT = `${P}/locations/europe-west1`;
 const MINUTE = 60_000;
 
 function open(knobs = {}) {
-  const services = ['run', 'redis', 'pubsub', 'compute'].map((name) => `${name}.googleapis.com`);
+  const services = ['run', 'redis', 'pubsub', 'compute', 'firestore'].map((name) => `${name}.googleapis.com`);
   const project = { projectId: 'acme-shop', parent: ORG, services };
   const billingAccountName = 'billingAccounts/0A1B2C-3D4E5F-6A7B8C';
   return openRealisticCloud({ knobs, seed: { projects: [{ ...project, billingAccountName }] } });
@@ -33,6 +33,10 @@ const migrate = (token: string, tag = token, tool = {}) =>
 
 const drift = (cloud: RealisticCloud) => cloud.run(['drift', '--stack', 'shop', 'playbook.yaml']);
 const flat = ({ stdout }: { readonly stdout: string }) => stdout.replace(/\s+/g, ' ');
+
+function respond(cloud: RealisticCloud, path: string, body: object, status = 200) {
+  cloud.emulator.addFault({ method: 'GET', path, action: { kind: 'respond', status, body } });
+}
 
 async function applyAsText(cloud: RealisticCloud) {
   const { plan } = await cloud.plan();
@@ -95,6 +99,26 @@ describe('a resource in progress', () => {
     expect(applied.minutes).toBeGreaterThan(60);
   });
 
+  it('is awaited for a step that reads a member which it still lacks', async () => {
+    const cloud = await open(SLOW);
+    write(cloud, cache({ timeout: '45m' }));
+    expectExit(await cloud.converge(), 7);
+    const live = Object(await cloud.outOfBand('GET', `/v1/${AT}/instances/cache`, undefined, 'redis'));
+    // The plan and the apply's own plan see no host.
+    const action = { kind: 'respond', status: 200, body: { ...live, host: undefined } } as const;
+    const hideHost = () => cloud.emulator.addFault({ method: 'GET', path: '/instances/cache', nth: 1, action });
+    hideHost();
+    write(cloud, cache(), topic('events', { host: "{{ steps.cache.resource.host | replace('.', '-') }}" }));
+    const { plan } = await cloud.plan();
+    expect(stepAt(plan, 'events').change).toBe('create');
+    hideHost();
+    const applied = await cloud.apply(plan.digest);
+    expectExit(applied, 0);
+    expect(stepAt(applied.report, 'events').resource).toMatchObject({
+      labels: { host: live.host.replaceAll('.', '-') },
+    });
+  });
+
   it('is named by recover', async () => {
     const cloud = await open(SLOW);
     write(cloud, cache({ timeout: '5s' }));
@@ -116,6 +140,39 @@ it('reports a state that no rule knows, and does not wait for it', async () => {
   expectExit(applied, 0);
   expect(applied.minutes).toBeLessThan(1);
   expect(flat(applied)).toContain('events: Its state is PONDERING.');
+});
+
+describe('a Firestore TTL', () => {
+  const name = `${P}/databases/main/collectionGroups/carts/fields/expires`;
+  const database = { name: `${P}/databases/main`, locationId: 'eur3', type: 'FIRESTORE_NATIVE' };
+  const steps = [
+    google('db', 'firestore.databases.ensure', database),
+    google('ttl', 'firestore.databases.collectionGroups.fields.ensure', { name, ttlConfig: {} }),
+  ];
+
+  it('is sent in the apply that waits for its database, and has a state of its own', async () => {
+    const cloud = await open();
+    write(cloud, ...steps);
+    const applied = await cloud.converge();
+    expectExit(applied, 0);
+    expect(stepAt(applied.report, 'ttl').resource).toMatchObject({ ttlConfig: { state: 'ACTIVE' } });
+    for (const [state, code] of Object.entries({ CREATING: 'NOT_READY', NEEDS_REPAIR: 'FAILED_STATE' })) {
+      cloud.emulator.clearFaults();
+      respond(cloud, '/fields/expires', { name, ttlConfig: { state } });
+      expect(codesOf(stepAt((await cloud.plan()).plan, 'ttl').diagnostics)).toEqual([code]);
+    }
+  });
+});
+
+it.each([
+  [{ lifecycleState: 'UPDATING' }, 'NOT_READY'],
+  [{ pscConnectionStatus: 'PENDING' }, 'ACTION_NEEDED'],
+  [{ state: 'JOB_STATE_PAUSED' }, 'OUT_OF_SERVICE'],
+])('names a resource with %j', async (state, code) => {
+  const cloud = await open();
+  write(cloud, topic('events'));
+  respond(cloud, '/topics/events', { name: `${P}/topics/events`, ...state });
+  expect(codesOf(stepAt((await cloud.plan()).plan, 'events').diagnostics)).toContain(code);
 });
 
 it('goes on past a certificate that waits for its DNS record, and names it', async () => {
@@ -198,6 +255,25 @@ describe('a job with runExecutionToken', () => {
     expect(stepAt((await cloud.plan()).plan, 'web').change).toBe('blocked');
   });
 
+  it('deploys nothing while a server error hides the execution', async () => {
+    const cloud = await withFailedMigration();
+    const job = Object(await cloud.outOfBand('GET', `/v2/${AT}/jobs/migrate`, undefined, 'run'));
+    const latestCreatedExecution = { name: 'migrate-by-hand', completionStatus: 'EXECUTION_SUCCEEDED' };
+    respond(cloud, '/executions/', { error: { code: 503, status: 'UNAVAILABLE', message: 'Later.' } }, 503);
+    respond(cloud, '/jobs/migrate', { ...job, terminalCondition: undefined, latestCreatedExecution });
+    write(cloud, migrate('2', '2', { timeout: '1m' }), needing('migrate', web('2')));
+    expectExit(await cloud.converge(), 7);
+    expect(cloud.writes).toEqual([]);
+  });
+
+  it('awaits an execution that has not started', async () => {
+    const cloud = await open();
+    respond(cloud, '/executions/', { taskCount: 1, conditions: [{ type: 'Started', state: 'CONDITION_PENDING' }] });
+    write(cloud, migrate('1', '1', { timeout: '2m' }), needing('migrate', web('1')));
+    const { report } = await cloud.converge();
+    expect(report.steps.map(({ outcome }) => outcome)).toEqual(['pending', 'blocked']);
+  });
+
   it('goes back to a token that has run, and does not run it again', async () => {
     const cloud = await withFailedMigration();
     write(cloud, ...release('1'));
@@ -273,6 +349,19 @@ describe('until', () => {
     await openGate(cloud);
     expectExit(await cloud.converge(), 0);
     expect(flat(await cloud.run(['plan', 'playbook.yaml']))).toContain('everything is as');
+  });
+
+  it.each([
+    ['resource.size > 1', ['NOT_READY']],
+    ['resource.size > 1 or resource.name', []],
+    ["'a' in resource.zones or resource.name", []],
+    ["'a' not in resource.zones", []],
+  ])('takes a comparison with a missing member as false: %s', async (condition, codes) => {
+    const cloud = await open();
+    respond(cloud, '/topics/gate', { name: `${P}/topics/gate` });
+    write(cloud, gate({ until: condition }));
+    const found = codesOf(stepAt((await cloud.plan()).plan, 'gate').diagnostics);
+    expect(found.filter((code) => code === 'NOT_READY')).toEqual(codes);
   });
 
   it('is covered by the digest', async () => {

@@ -4,9 +4,18 @@ import { type JsonObject, listOf, objectOf, textAt } from '../../../../core/valu
 import type { Resource } from '../model/resource.ts';
 import { AILING, classOf, FAILED, HALTED } from './states.ts';
 
-const STATE_PATHS = ['state', 'status', 'status.state', 'managed.status', 'managed.state'];
+const STATE_PATHS = [
+  'state',
+  'status',
+  'status.state',
+  'managed.status',
+  'managed.state',
+  'lifecycleState',
+  'ttlConfig.state',
+  'pscConnectionStatus',
+];
 /** The top-level fields of those paths, and of a key's state. Most kinds have none. */
-const STATE_FIELDS = ['state', 'status', 'managed', 'primary'];
+const STATE_FIELDS = [...new Set(STATE_PATHS.map((path) => path.replace(/\..*/, ''))), 'primary'];
 /** The fields by which a step stops its resource itself. */
 const HALTING_FIELDS = ['state', 'status', 'desiredState', 'paused', 'disabled', 'settings.activationPolicy'];
 const LOGS = "Look at the resource's logs.";

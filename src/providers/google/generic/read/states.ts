@@ -27,7 +27,7 @@ export const FAILED = /(^|_)(FAILED|ERROR|DEGRADED)(_|$)/;
 export const AILING =
   /(^|_)(FAILURE|INVALID|UNHEALTHY|UNAVAILABLE|UNUSABLE|BROKEN|CRASHED|EXPIRED|REVOKED|REJECTED|DEFUNCT|NEEDS_REPAIR|KEY_PROJECT)(_|$)/;
 export const HALTED =
-  /^(STATE_)?(STOPPED|TERMINATED|SUSPENDED|PAUSED|DISABLED|DESTROYED|DESTROY_SCHEDULED|HIBERNATED)$/;
+  /^((\w+_)?STATE_)?(STOPPED|TERMINATED|SUSPENDED|PAUSED|DISABLED|DESTROYED|DESTROY_SCHEDULED|HIBERNATED)$/;
 
 /** The class of a state that is neither failed nor ailing. Some APIs put a prefix before it: `JOB_STATE_RUNNING`. */
 export function classOf(state: string): StateClass | Extract<Readiness['kind'], 'unknown'> {

@@ -38,7 +38,9 @@ function readiness(name: string, answer: Answer<JsonObject>, job: JsonObject): R
     return { kind: 'unknown', reason: `Google no longer has the execution ${id}.`, hint };
   }
   if (answer.kind === 'ok' || progress === 'succeeded') return undefined;
-  return { kind: 'unknown', reason: `The execution ${id} can't be read. ${answer.why.detail}` };
+  // It may have failed, so the steps that need it wait for a read that works.
+  const kind = answer.why.retryable ? 'in_progress' : 'unknown';
+  return { kind, reason: `The execution ${id} can't be read. ${answer.why.detail}` };
 }
 
 function progressOf(execution: JsonObject): Progress {
@@ -49,8 +51,10 @@ function progressOf(execution: JsonObject): Progress {
   if (completed?.['state'] === 'CONDITION_SUCCEEDED') return 'succeeded';
   if (completed?.['state'] === 'CONDITION_FAILED') return 'failed';
   const hasStarted = completed !== undefined || 'startTime' in execution || count('runningCount') > 0;
-  if (!('completionTime' in execution) && (hasStarted || execution['reconciling'] === true)) return 'running';
-  return count('failedCount') + count('cancelledCount') > 0 ? 'failed' : 'succeeded';
+  const failures = count('failedCount') + count('cancelledCount');
+  const isDue = execution['reconciling'] === true || count('taskCount') > count('succeededCount') + failures;
+  if (!('completionTime' in execution) && (hasStarted || isDue)) return 'running';
+  return failures > 0 ? 'failed' : 'succeeded';
 }
 
 /** The job still tells how its newest execution stands. */
