@@ -34,7 +34,7 @@ const DELETED_STATES: Readonly<Record<string, readonly [field: string, value: un
 
 /** The lists of a resource whose elements are things of their own, with their type. */
 const PARTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'compute.routers': { nats: 'compute.nats' },
+  'compute.routers': { nats: 'compute.nats', interfaces: 'compute.interfaces', bgpPeers: 'compute.bgpPeers' },
   'compute.networks': { peerings: 'compute.peerings' },
   'compute.firewallPolicies': { rules: 'compute.rules', associations: 'compute.associations' },
   'compute.projects': { 'commonInstanceMetadata.items': 'compute.items' },
