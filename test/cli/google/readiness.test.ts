@@ -167,6 +167,8 @@ describe('a Firestore TTL', () => {
 it.each([
   [{ lifecycleState: 'UPDATING' }, 'NOT_READY'],
   [{ pscConnectionStatus: 'PENDING' }, 'ACTION_NEEDED'],
+  [{ operationalStatus: 'OS_UNPROVISIONED' }, 'ACTION_NEEDED'],
+  [{ hostState: 'HOST_MISMATCH' }, 'STATE_UNKNOWN'],
   [{ state: 'JOB_STATE_PAUSED' }, 'OUT_OF_SERVICE'],
 ])('names a resource with %j', async (state, code) => {
   const cloud = await open();

@@ -13,6 +13,10 @@ const STATE_PATHS = [
   'lifecycleState',
   'ttlConfig.state',
   'pscConnectionStatus',
+  'routeStatus',
+  'operationalStatus',
+  'healthState',
+  'hostState',
 ];
 /** The top-level fields of those paths, and of a key's state. Most kinds have none. */
 const STATE_FIELDS = [...new Set(STATE_PATHS.map((path) => path.replace(/\..*/, ''))), 'primary'];

@@ -36,7 +36,7 @@ export function classOf(state: string): StateClass | Extract<Readiness['kind'], 
       STATES[name].split(/\s+/).map((word) => [word, name] as const),
     ),
   );
-  const word = state.toUpperCase().replace(/^(\w+_)?STATE_/, '');
+  const word = state.toUpperCase().replace(/^((\w+_)?STATE|OS|HOST)_/, '');
   if (word.endsWith('UNSPECIFIED') || HALTED.test(word)) return 'ready';
   return classes.get(word) ?? 'unknown';
 }
