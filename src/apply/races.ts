@@ -2,6 +2,7 @@ import { type Diagnostic, diagnostic } from '../core/diagnostics.ts';
 import { append } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
 import { assertsOwnership, claimsOn, endsOwnership } from '../core/log/fold.ts';
+import { objectOf } from '../core/values/value.ts';
 import type { IntentBody, LaterRow, OpenIntent } from '../eventlog/event-log.ts';
 import { type Uses, usesAmong } from '../ownership/containment.ts';
 import type { Ownership, Placed } from '../ownership/identity.ts';
@@ -28,6 +29,8 @@ export class Races {
   readonly #protections: RivalIndex;
   readonly #deletes: RivalIndex;
   readonly #releases: RivalIndex;
+  /** The claims on resources that keep their first URN, by that URN, each with the URN that identifies its resource. */
+  readonly #firstUrns = new Map<string, { readonly rival: Rival; readonly unique: string }[]>();
   #uses: Uses | undefined;
 
   /** `open` has the intents that were open when the run read the log. Only those of running stacks are rivals. */
@@ -60,12 +63,13 @@ export class Races {
   whyNotIntended({ operation, provider_fact: fact, also_deletes: others = [] }: IntentBody): Diagnostic | null {
     if (operation === 'delete') return this.#whyNotDeleted(fact) ?? this.#whyNotTakenAlong(others);
     // A create was planned for an absent resource, so a delete that has ended changes nothing for it.
-    return this.whyNotClaimed(fact, operation === 'create' ? ['open'] : undefined) ?? this.#whyNotTakenAlong(others);
+    const why = this.whyNotClaimed(fact, operation === 'create' ? ['open'] : undefined);
+    return why ?? this.#whyUrnIsTaken(fact) ?? this.#whyNotTakenAlong(others);
   }
 
   /** Why a fact that needed no request may not be logged. Null if it may. */
   whyNotRecorded(fact: ProviderFact): Diagnostic | null {
-    if (assertsOwnership(fact)) return this.whyNotClaimed(fact);
+    if (assertsOwnership(fact)) return this.whyNotClaimed(fact) ?? this.#whyUrnIsTaken(fact);
     const names = () => this.#namesOf(fact);
     if (saysGone(fact)) return stale(this.#claims.find(names), () => 'has claimed this resource since the plan');
     // If two stacks left a resource to each other, nobody would own it.
@@ -106,6 +110,19 @@ export class Races {
     );
   }
 
+  /** Two new groups with one display name get the same URN, if neither plan has seen the other. */
+  #whyUrnIsTaken(fact: ProviderFact): Diagnostic | null {
+    const isOfOther = (unique: string) => unique !== this.#uniqueUrnOf(fact);
+    const other = this.#firstUrns
+      .get(fact.urn)
+      ?.find(({ rival, unique }) => rival.state !== 'failed' && isOfOther(unique));
+    return stale(other?.rival, () => 'has given this URN to another resource since the plan');
+  }
+
+  #uniqueUrnOf({ provider, resource_type, desired }: ProviderFact): string | null {
+    return this.#ownership.catalogues.get(provider)?.uniqueUrnOf?.(resource_type, objectOf(desired)) ?? null;
+  }
+
   #whyNotTakenAlong(others: readonly string[]): Diagnostic | null {
     const claim = this.#claims.find(() => others);
     return stale(claim, ({ urn }) => `has claimed ${urn} since the plan, which this step would delete`);
@@ -136,6 +153,8 @@ export class Races {
     this.#claims.add([...this.#namesOf(fact), ...references], rival);
     this.#claimsInside.add([...this.#containersOf(fact), ...this.#usedByNewlyProtected(fact)], rival);
     if (this.#newlyKeepsContents(fact)) this.#protections.add(references, rival);
+    const unique = this.#uniqueUrnOf(fact);
+    if (unique !== null) append(this.#firstUrns, fact.urn, { rival, unique });
   }
 
   /** A plan keeps what any stack's protected resource uses, such as its API or its service account. */

@@ -2,8 +2,10 @@
 // keeps the URN that it was first applied under, so that an edit is an update and not a new resource.
 import { groupBy } from '../core/graph.ts';
 import type { ProviderFact } from '../core/log/facts.ts';
+import type { Owned } from '../core/log/fold.ts';
 import { lazily, objectOf } from '../core/values/value.ts';
-import type { Ownership, Placed } from './identity.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
+import type { Ownership } from './identity.ts';
 import { isRecordOf, type LinkedStep, StepResources } from './step-resources.ts';
 
 /** Whether neither a `name` nor a `logical_id` gives the end of the step's URN. */
@@ -24,25 +26,28 @@ export function keepsFirstUrn(item: LinkedStep): boolean {
   return spec.kind !== 'read' && catalogue.traitsOf(spec.resourceType).keepsFirstUrn === true && leavesUrnOpen(item);
 }
 
-export function uniqueUrnOfOwned(ownership: Ownership, { provider, resourceType, lastDesired }: Placed): string | null {
-  return ownership.catalogues.get(provider)?.uniqueUrnOf?.(resourceType, objectOf(lastDesired)) ?? null;
-}
-
 /** Returns all the `steps`, each with the URN under which the log has its resource. */
 export function withFirstUrns<T extends LinkedStep>(
   steps: ReadonlyMap<string, T>,
   ownership: Ownership,
+  open: readonly OpenIntent[],
 ): ReadonlyMap<string, T> {
-  const open = [...steps.values()].filter(keepsFirstUrn);
-  if (open.length === 0) return steps;
+  const items = [...steps.values()].filter(keepsFirstUrn);
+  if (items.length === 0) return steps;
+  const log = { ownership, open };
   // A membership is identified by its group's id, which the log has under the group's first URN.
-  const outer = withUrnsFor(open.filter(identifiesItself), steps, ownership);
-  const inner = open.filter((item) => !identifiesItself(item));
-  return withUrnsFor(inner, outer, ownership);
+  const outer = withUrnsFor(items.filter(identifiesItself), steps, log);
+  const inner = items.filter((item) => !identifiesItself(item));
+  return withUrnsFor(inner, outer, log);
 }
 
 function identifiesItself({ catalogue, spec, declaration }: LinkedStep): boolean {
   return catalogue.uniqueUrnOf?.(spec.resourceType, declaration.desired) != null;
+}
+
+interface Logged {
+  readonly ownership: Ownership;
+  readonly open: readonly OpenIntent[];
 }
 
 interface Identified<T extends LinkedStep = LinkedStep> {
@@ -52,13 +57,13 @@ interface Identified<T extends LinkedStep = LinkedStep> {
   readonly unique: string;
 }
 
-function withUrnsFor<T extends LinkedStep>(items: readonly T[], steps: ReadonlyMap<string, T>, ownership: Ownership) {
-  const resources = new StepResources(ownership, steps);
+function withUrnsFor<T extends LinkedStep>(items: readonly T[], steps: ReadonlyMap<string, T>, log: Logged) {
+  const resources = new StepResources(log.ownership, steps);
   const all = items.flatMap((item): Identified<T> | [] => {
     const unique = resources.uniqueUrnOf(item);
     return unique === null ? [] : { item, unique, urn: resources.urnOf(item) };
   });
-  const chooser = new UrnChooser(ownership, all);
+  const chooser = new UrnChooser(log, all);
   const changed = all.flatMap((one) => {
     const [{ item }, urn] = [one, chooser.urnFor(one)];
     if (urn === null || urn === one.urn) return [];
@@ -73,31 +78,35 @@ function withUrnsFor<T extends LinkedStep>(items: readonly T[], steps: ReadonlyM
 
 class UrnChooser {
   readonly #ownership: Ownership;
+  /** The facts of the creates that have no outcome yet. */
+  readonly #creating: readonly ProviderFact[];
   readonly #byUnique: ReadonlyMap<string, readonly Identified[]>;
   readonly #byUrn: ReadonlyMap<string | null, readonly Identified[]>;
 
-  constructor(ownership: Ownership, steps: readonly Identified[]) {
+  constructor({ ownership, open }: Logged, steps: readonly Identified[]) {
     this.#ownership = ownership;
+    this.#creating = open.flatMap(({ intent }) => (intent.operation === 'create' ? intent.provider_fact : []));
     this.#byUnique = groupBy(steps, ({ unique }) => unique);
     this.#byUrn = groupBy(steps, ({ urn }) => urn);
   }
 
-  readonly #owned = lazily(() =>
-    groupBy([...this.#ownership.model.owned.values()], (one) => uniqueUrnOfOwned(this.#ownership, one)),
+  readonly #owned = lazily(() => groupBy([...this.#ownership.model.owned.values()], (one) => this.#uniqueOf(one)));
+  readonly #deleted = lazily(() =>
+    groupBy([...this.#ownership.model.tombstones.values()], (one) => this.#uniqueOf(one)),
   );
 
-  readonly #deleted = lazily(() =>
-    groupBy([...this.#ownership.model.tombstones.values()], ({ urn, provider, resource_type, desired = null }) =>
-      uniqueUrnOfOwned(this.#ownership, { urn, provider, resourceType: resource_type, lastDesired: desired }),
-    ),
-  );
+  #uniqueOf(one: Owned | ProviderFact): string | null {
+    const [type, fields] =
+      'resourceType' in one ? [one.resourceType, one.lastDesired] : [one.resource_type, one.desired];
+    return this.#ownership.catalogues.get(one.provider)?.uniqueUrnOf?.(type, objectOf(fields)) ?? null;
+  }
 
   urnFor(step: Identified): string | null {
     const { item, urn, unique } = step;
     const entry = urn === null ? null : this.#ownership.entryOf(urn);
-    const ofEntry = entry && uniqueUrnOfOwned(this.#ownership, entry);
+    const ofEntry = entry && this.#uniqueOf(entry);
     if (ofEntry === unique) return urn;
-    const first = this.#owned().get(unique)?.at(-1);
+    const first = this.#owned().get(unique)?.at(-1) ?? this.#creating.find((one) => this.#uniqueOf(one) === unique);
     if (first !== undefined) return first.urn;
     if (entry === null) return this.#deletedUrn(step) ?? (this.#isAmbiguous(step) ? unique : urn);
     // The step's own resource stays its own, so that the plan reports the immutable field that was edited.
@@ -118,6 +127,7 @@ class UrnChooser {
   /** Two groups may share a display name. And two steps for one group must get one URN, to be refused as duplicates. */
   #isAmbiguous({ urn, unique }: Identified): boolean {
     const sharesUrn = urn !== null && this.#byUrn.get(urn)?.some((other) => other.unique !== unique) === true;
-    return sharesUrn || this.#byUnique.get(unique)?.some((other) => other.urn !== urn) === true;
+    const isComing = this.#creating.some((fact) => fact.urn === urn);
+    return sharesUrn || isComing || this.#byUnique.get(unique)?.some((other) => other.urn !== urn) === true;
   }
 }

@@ -5,6 +5,7 @@ import { stackName } from '../core/log/fold.ts';
 import { SOURCES } from '../core/secrets/secret-sources.ts';
 import { localAddress } from '../core/steps/step.ts';
 import { listAt, objectOf } from '../core/values/value.ts';
+import type { OpenIntent } from '../eventlog/event-log.ts';
 import { leavesUrnOpen, logicalIdIn, withFirstUrns, withLogicalId } from './first-urns.ts';
 import type { Ownership } from './identity.ts';
 import { type LinkedStep, StepResources } from './step-resources.ts';
@@ -97,8 +98,12 @@ const holderIn = (urn: string) => urn.slice(0, urn.lastIndexOf('/'));
  * such key, the step gets a new id, but only if a secret version step stores the key's secret. Edited steps of some
  * other kinds get their first URN back: see `withFirstUrns`. Returns `declared` itself if neither case occurs.
  */
-export function withLoggedKeys<T extends KeyStep>(declared: ReadonlyMap<string, T>, ownership: Ownership) {
-  const steps = withFirstUrns(declared, ownership);
+export function withLoggedKeys<T extends KeyStep>(
+  declared: ReadonlyMap<string, T>,
+  ownership: Ownership,
+  open: readonly OpenIntent[] = [],
+) {
+  const steps = withFirstUrns(declared, ownership, open);
   const seekers = seekersAmong(steps, ownership);
   if (seekers.length === 0) return steps;
   const named = new Set([...steps.values()].flatMap((item) => (lacksLogicalId(item) ? [] : item.declaration.urn)));

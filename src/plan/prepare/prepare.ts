@@ -105,7 +105,7 @@ export function prepare(
  * first URN, such as a group with a new display name; and a folder under a URN of an earlier release.
  */
 export function withKeysOf(ownership: Ownership, prepared: Prepared, open: readonly OpenIntent[] = []): Prepared {
-  const declared = withLoggedKeys(withReleasedUrns(prepared.declared, ownership, open), ownership);
+  const declared = withLoggedKeys(withReleasedUrns(prepared.declared, ownership, open), ownership, open);
   if (declared === prepared.declared) return prepared;
   return { ...prepared, declared, steps: new Map([...declared].filter(([address]) => prepared.steps.has(address))) };
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type Cloud, codesOf, expectExit, ORG, openCloudInside, stepAt } from '../../support/e2e/cloud.ts';
 import { confirmed, drift, owned } from '../../support/e2e/ownership.ts';
 import { google } from '../../support/e2e/playbooks.ts';
-import { applied, at, browser, changes, declare, group, member, membersOf, nameOf } from './support.ts';
+import { applied, at, browser, changes, declare, group, joinByHand, member, membersOf, nameOf } from './support.ts';
 
 const ANN = member('ann', 'admins');
 const OTHER = google('org', 'cloudresourcemanager.organizations.get', { organization: ORG });
@@ -42,6 +42,21 @@ describe('a new display name', () => {
     declare(cloud, [group('admins', { groupKey: { id: 'Admins@acme.example' } })]);
     expect(changes(await cloud.plan('--eventlog', 'other.jsonl'))).toEqual(['update admins']);
     await expectConverged(cloud, ['update admins']);
+  });
+
+  test('leaves an unanswered create with its own group', async () => {
+    const cloud = await openCloudInside();
+    declare(cloud, [group('admins', { displayName: 'Team' })]);
+    const { plan } = await cloud.plan();
+    cloud.emulator.addFault({ method: 'POST', path: '/groups', action: { kind: 'resetAfter' } });
+    cloud.emulator.addFault({ method: 'GET', path: '/groups', nth: 2, times: 100, action: { kind: 'reset' } });
+    expectExit(await cloud.apply(plan.digest), 7);
+    cloud.emulator.clearFaults();
+    const { urn } = stepAt(plan, 'admins');
+    declare(cloud, [group('staff', { displayName: 'Team' })], { stack: 'other' });
+    expect(stepAt((await cloud.plan()).plan, 'staff').urn).not.toBe(urn);
+    declare(cloud, [group('admins', { displayName: 'Renamed' })]);
+    expect(stepAt((await cloud.plan()).plan, 'admins').urn).toBe(urn);
   });
 
   test('does not keep a destroy from the group', async () => {
@@ -89,6 +104,18 @@ test('a prune and a destroy keep a group and its members', async () => {
   declare(cloud, [OTHER]);
   expect(changes(await cloud.plan('--prune')).map((one) => one.split(' ')[0])).toEqual(['held', 'held']);
   expect([cloud.writes, membersOf(cloud, 'admins')]).toEqual([[], ['ann']]);
+});
+
+test("a member who was removed and added by hand is not pruned as the stack's own", async () => {
+  const cloud = await applied([group('admins'), ANN]);
+  const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
+  await cloud.outOfBand('DELETE', `/v1/${membership?.replace('//cloudidentity/', '')}`, undefined, 'cloudidentity');
+  await joinByHand(cloud, 'ann', 'admins');
+  declare(cloud, [group('admins'), member('ann', 'admins', { roles: [{ name: 'MEMBER' }, { name: 'OWNER' }] })]);
+  expectExit(await cloud.converge(), 0);
+  declare(cloud, [group('admins')]);
+  await cloud.converge('--prune');
+  expect(membersOf(cloud, 'admins')).toEqual(['ann']);
 });
 
 describe('a grant to a group', () => {

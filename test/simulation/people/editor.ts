@@ -84,7 +84,8 @@ export function declare(
   if (kind.lateResult !== undefined && dice.chance(0.5)) resource.edits['input.labels.team'] = FORBIDDEN;
   if (kind.unseen !== undefined) resource.edits[kind.unseen[0]] = kind.unseen[1];
   if (dice.chance(kind.holdsData ? 0.5 : 0.2)) resource.edits['protect'] = dice.chance(kind.holdsData ? 0.2 : 0.6);
-  if (isAccess(kind) && !isYandex(kind) && number % 2 === 0) resource.edits['input.authoritative'] = authorityOn(kind);
+  if (isAccess(kind) && form === 'plain' && !isYandex(kind) && number % 2 === 0)
+    resource.edits['input.authoritative'] = authorityOn(kind);
   playbook.resources.push(resource);
   return resource;
 }

@@ -91,9 +91,10 @@ function appliedSteps({ argv, declared, shown }: Confirmed): readonly Declared[]
 
 function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
   const declared = appliedSteps(run).find(({ address }) => address === step.address);
+  // Plans may have shown such a URN for several resources, so only the id tells.
+  const needsId = /^(yandex|google:cloudidentity:groups):/.test(step.urn ?? '');
   const wasDeleted = (thing: Thing) =>
-    run.things.has(thing.key) &&
-    (step.resource_id === null || thing.key.includes(step.resource_id) || !step.urn?.startsWith('yandex'));
+    run.things.has(thing.key) && (step.resource_id === null || thing.key.includes(step.resource_id) || !needsId);
   const remains = present.find(wasDeleted);
   if (step.outcome === 'deleted' && remains !== undefined && !sharesLabel(remains, declared))
     throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
