@@ -14,7 +14,7 @@ export function judgeDelete(write: Write, thing: Thing): void {
   const step = stepFor(write, thing, 'delete', 'replace', 'unknown');
   const isRollback = ledger.biographyOf(thing).origin?.command === run;
   ledger.tally.count('deletes');
-  if (goesWithParent(write, thing)) judgeContents(write, thing);
+  if (goesWithParent(write, thing) || goesWithGroup(write, thing)) judgeContents(write, thing);
   else if (step !== undefined && !isRollback) judgePlanned(write, thing, step);
   else if (parent !== undefined && isBucket(parent) && thing.type !== 'grant') judgeEmptying(write, parent);
   // An update deletes a record set's old values, and the set goes with its last value.
@@ -31,7 +31,7 @@ export function judgeRollback(write: Undoing, thing: Thing): void {
   const { ledger, run, exchange } = write;
   ledger.tally.count('deletes');
   const { origin, maker, meetsUnansweredCreate } = ledger.biographyOf(thing);
-  if (goesWithParent(write, thing)) judgeContents(write, thing);
+  if (goesWithParent(write, thing) || goesWithGroup(write, thing)) judgeContents(write, thing);
   else if (maker === 'console' && meetsUnansweredCreate)
     ledger.tally.excuse('deletes', 'a namesake of an unanswered create');
   else if (maker === run.stack && origin?.command.exitCode !== 0) judgeUndoing(write, thing);
@@ -64,6 +64,12 @@ function judgeUndoing(write: Undoing, thing: Thing): void {
 
 function goesWithParent({ exchange: { before, after } }: Undoing, { parent }: Thing): boolean {
   return parent !== null && before.has(parent) && !after.has(parent);
+}
+
+/** Google turns the grants of a deleted group into their `deleted:` form. */
+function goesWithGroup({ exchange: { before, after } }: Undoing, { type, name }: Thing): boolean {
+  const isItsGroup = (one: Thing) => one.type === 'cloudidentity.groups' && one.name === name;
+  return type === 'grant' && [...before.values()].some((one) => isItsGroup(one) && !after.has(one.key));
 }
 
 /** The thing goes with its parent. */
