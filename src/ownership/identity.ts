@@ -421,7 +421,10 @@ export function isRenamable({ fields }: Pick<Declaration, 'fields'>): boolean {
  * for a kind that can't be renamed, and while a value in `desired` is unknown.
  */
 export function placeOf(catalogue: OwnershipCatalogue, declaration: Declaration, desired: ValueObject): string | null {
-  return isRenamable(declaration) && isKnown(desired) ? catalogue.urnOf({ ...declaration, urn: null }, desired) : null;
+  if (!isRenamable(declaration) || !isKnown(desired)) return null;
+  // Groups may share a display name, so only the address places one.
+  const unique = catalogue.uniqueUrnOf?.(declaration.action.resourceType, desired);
+  return unique ?? catalogue.urnOf({ ...declaration, urn: null }, desired);
 }
 
 /**

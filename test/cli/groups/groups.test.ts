@@ -59,6 +59,15 @@ describe('a new display name', () => {
     expect(stepAt((await cloud.plan()).plan, 'admins').urn).toBe(urn);
   });
 
+  test('never leads a destroy to another group with that name', async () => {
+    const team = (name: string) => group(name, { displayName: 'Team' }, { protect: false });
+    const cloud = await applied([team('admins')]);
+    declare(cloud, [team('staff')]);
+    expect(
+      changes({ plan: JSON.parse((await cloud.run(['destroy', 'playbook.yaml', '--format', 'json'])).stdout) }),
+    ).toEqual([]);
+  });
+
   test('does not keep a destroy from the group', async () => {
     const cloud = await applied([group('admins', { displayName: 'Org admins' }, { protect: false }), ANN]);
     declare(cloud, [group('admins', { displayName: 'New' }, { protect: false }), ANN]);
