@@ -69,7 +69,7 @@ export async function readTerraform(text: string, path: string): Promise<Terrafo
 export async function offlineTranslator(provider: string, request: LiveImport): Promise<Translator> {
   if (provider === 'yandex')
     return (await import('../../providers/yandex/import/terraform.ts')).yandexTranslator(request);
-  return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request.document);
+  return (await import('../../providers/google/terraform/translate.ts')).googleTranslator(request);
 }
 
 /** By provider, for policies with these `resourceTypes`. Google's own types and kinds don't need Yandex's. */

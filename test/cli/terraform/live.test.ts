@@ -107,6 +107,15 @@ describe.each([
     expect(factsOf(empty)).toEqual(factsOf(cloud));
   });
 
+  test('is whole without --live, once its secrets are exposed', async () => {
+    const cloud = await openCloudInside({});
+    cloud.writeText('.config/infra/config.yaml', CONFIG);
+    cloud.writeText('tf.json', String(state));
+    const ended = await cloud.run(['import', '--from-terraform', 'tf.json', '--format', 'json'], SECRETS);
+    expect(ended.stdout).not.toContain('canary');
+    expect(JSON.parse(ended.stdout).held).toEqual([]);
+  });
+
   test('plans no change without --live either', async () => {
     const cloud = await standing();
     cloud.writeText(

@@ -137,6 +137,12 @@ test.each([
   expect(playbook.workflow[1]?.action).toBe(`google.${kind}.ensure`);
 });
 
+test('a type is never taken for the kind of another service that has such names', async () => {
+  const id = `${P}/locations/${region}/entryGroups/x`;
+  const { leftOut } = await translate(state(resource('data_catalog_entry_group.x', { id })));
+  expect(leftOut[WHY.noKind]).toHaveLength(1);
+});
+
 test("a dataset's stored readers are not enforced", async () => {
   const values = {
     project,

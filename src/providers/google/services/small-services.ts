@@ -240,6 +240,7 @@ export const SMALL_SERVICES: Readonly<Record<string, SmallService>> = {
     },
   },
   gkehub: {
+    terraform: { parts: { gke_hub_feature_membership: { holder: 'gke_hub_feature', fields: ['membershipSpecs'] } } },
     product: 'GKE Hub',
     kinds: { memberships: { deletion: { refused: unlessForced('bindings', 'rbacrolebindings') } } },
   },

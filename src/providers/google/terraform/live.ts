@@ -39,13 +39,12 @@ import { leafName } from './variables.ts';
 
 /** Takes each resource's identity from Terraform, and its values from Google. Throws ReadFailed. */
 export async function liveTranslator(request: LiveImport, reads: Reads): Promise<Translator> {
-  const { document, exposed } = request;
   const reader = new LiveReader(request, reads);
   const read = await mapSome(
-    document.instances.filter(isGoogleResource),
+    request.document.instances.filter(isGoogleResource),
     async (instance) => [instance, await reader.read(instance)] as const,
   );
-  return googleTranslator(document, { resources: new Map(read), exposed });
+  return googleTranslator(request, new Map(read));
 }
 
 class LiveReader {

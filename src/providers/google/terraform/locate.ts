@@ -118,18 +118,20 @@ export function candidatesOf(type: string, kinds = kindsOf(type)): Candidate[] {
   return all.filter(({ collection }) => collection.type !== undefined);
 }
 
-/** The one kind that has such a name: in the link's service, else in the type's, else in any. */
+/** The one kind that has such a name: in the link's service, else in the type's. A newer type may be of any service. */
 function kindsNaming(id: string, type: string): readonly ApiKind[] {
   const name = nameIn(id);
   const host = /\/\/(?:www\.googleapis\.com\/)?(\w+)[./]/.exec(id)?.[1];
-  const likely = host === undefined ? servicesOf(type).map(({ service }) => service) : [host];
+  const { service: own } = definitionOf(type);
+  const ofType = [...servicesOf(type).map(({ service }) => service), ...serviceNames().filter((one) => one === own)];
+  const likely = host === undefined ? [...new Set(ofType)] : [host];
   const kindsIn = (service: string) =>
     versionsOf(service)
       .flatMap((version) => Object.keys(tableOf(service, version).collections))
       .filter((path) => /[a-z]/.test(path) && idsIn(name, path) !== null)
       .flatMap((path) => GENERIC_KINDS.named(`${service}.${kindsOfPath(path)[0]}`)?.api ?? []);
   const near = likely.flatMap(kindsIn);
-  const found = near.length > 0 || !name.includes('/') ? near : serviceNames().flatMap(kindsIn);
+  const found = near.length > 0 || own !== '' || !name.includes('/') ? near : serviceNames().flatMap(kindsIn);
   return new Set(found.map((api) => api.name)).size === 1 ? found : [];
 }
 

@@ -4,7 +4,7 @@ import { append } from '../../../core/graph.ts';
 import { isAuthoritative } from '../../../core/steps/authority.ts';
 import { type Json, type JsonObject, memberOf } from '../../../core/values/value.ts';
 import { Configuration, type Target } from '../../kit/terraform/configuration.ts';
-import { type Instance, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
+import { type Instance, type LiveImport, readDocument, type TerraformDocument } from '../../kit/terraform/document.ts';
 import { originOf, resourceAt, stepKey } from '../../kit/terraform/origins.ts';
 import {
   type Attribute,
@@ -47,10 +47,8 @@ export interface LiveResource {
   hide(input: JsonObject): JsonObject;
 }
 
-interface LiveValues {
-  readonly resources: ReadonlyMap<Instance, LiveResource | Untranslatable>;
-  readonly exposed: readonly string[];
-}
+type LiveValues = ReadonlyMap<Instance, LiveResource | Untranslatable>;
+type Request = Pick<LiveImport, 'document' | 'exposed'>;
 
 /** Reads a state or a plan. Throws DiagnosticError for any other text. */
 export function readTerraformFile(text: string, path: string): TerraformDocument {
@@ -62,14 +60,14 @@ export function readTerraformFile(text: string, path: string): TerraformDocument
 }
 
 /** Translates Google's resources, and lists those that no provider takes. */
-export function googleTranslator(document: TerraformDocument, live: LiveValues | null = null): Translator {
-  const configuration = new Configuration(document);
-  return (refusals) => translateAll(document, configuration, live, refusals);
+export function googleTranslator(request: Request, live: LiveValues | null = null): Translator {
+  const configuration = new Configuration(request.document);
+  return (refusals) => translateAll(request, configuration, live, refusals);
 }
 
 /** Translates every resource once. A resource that another one refers to is translated first. */
 function translateAll(
-  document: TerraformDocument,
+  { document, exposed }: Request,
   configuration: Configuration,
   live: LiveValues | null,
   refusals: ReadonlyMap<string, string>,
@@ -77,7 +75,7 @@ function translateAll(
   const { instances, leaving, secrets } = document;
   const translated = new Map<Instance, Translated>();
   const grants = new Set<string>();
-  const variables = new Variables(live?.exposed ?? null);
+  const variables = new Variables(exposed, live !== null);
   const types = [...new Set(instances.filter(isGoogleResource).map(typeOf))];
   const drafted = instances.filter(({ type, isData }) => isData || !type.startsWith('yandex_')).map(translate);
   const all = withoutParts(
@@ -118,7 +116,7 @@ function translateAll(
 
   function stepsFor(instance: Instance): Pick<Translated, 'attributes' | 'steps'> {
     const type = typeOf(instance);
-    const found = live?.resources.get(instance);
+    const found = live?.get(instance);
     if (found instanceof Untranslatable) throw found;
     const attributes = found === undefined ? read(instance) : new Attributes(found.values);
     const drafts = found === undefined ? stepsOf(type, attributes, grants) : liveSteps(type, found, attributes, grants);

@@ -19,11 +19,13 @@ export function leafName(input: JsonObject, keys: Keys): string {
 /** Gives each secret of a playbook an environment variable of its own. */
 export class Variables {
   readonly #taken = new Set<string>();
-  readonly #exposed: readonly string[] | null;
+  readonly #exposed: readonly string[];
+  readonly #isLive: boolean;
 
-  /** A live import takes only the `exposed` variables, and leaves other secrets as they are. Null: any variable. */
-  constructor(exposed: readonly string[] | null) {
+  /** Without its variable in `exposed`, a secret holds its step. A live import leaves it as it is instead. */
+  constructor(exposed: readonly string[], isLive: boolean) {
     this.#exposed = exposed;
+    this.#isLive = isLive;
   }
 
   /** Replaces the secrets in a step. Throws Untranslatable if the resource is nothing but a secret that is not set. */
@@ -35,8 +37,9 @@ export class Variables {
       if (leaf !== REDACTED && (takesNoSecret || !isHeldBack(leaf, step.input, keys))) return leaf;
       const place = placeText(step.input, keys);
       const name = this.#newName(owner, leafName(step.input, keys));
-      if (this.#exposed === null) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);
-      if (this.#exposed?.includes(name) !== false) return `${LATE}env.${name}${LATE}`;
+      const isSet = this.#exposed.includes(name);
+      if (!isSet && !this.#isLive) attributes.omit(WHY.sensitive, `${place} needs ${name}, listed under expose_env`);
+      if (isSet || !this.#isLive) return `${LATE}env.${name}${LATE}`;
       const remedy = `To manage it, set ${name}, list it under expose_env, and import again.`;
       if (WRITTEN_TYPES.get(type.replace(/^google_/, ''))?.needsSecret) throw new Untranslatable(WHY.secret, remedy);
       lacks.push(`Left as it is: ${place} is secret. ${remedy}`);
