@@ -244,3 +244,21 @@ it('reads and deletes a BigQuery job in its location', async () => {
   const ofJob = cloud.emulator.requests.filter(({ path }) => path.includes('/jobs/'));
   expect([...new Set(ofJob.map(({ query }) => String(query['location'])))]).toEqual(['europe-west1']);
 });
+
+it("creates MySQL's IAM user by its whole address, and finds it by its short name", async () => {
+  const instance = `${PROJECT}/instances/main`;
+  const cloud = await openProject();
+  const { writes } = await applySteps(cloud, [
+    google('main', 'sqladmin.instances.ensure', {
+      name: instance,
+      databaseVersion: 'MYSQL_8_0',
+      settings: { tier: 'db-f1-micro' },
+    }),
+    ...ensure('sqladmin.instances.users', `${instance}/users/ann`, {
+      type: 'CLOUD_IAM_USER',
+      iamEmail: 'ann@acme.example',
+    }),
+  ]);
+  expect(writes.at(-1)?.body).toMatchObject({ name: 'ann@acme.example' });
+  expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('none');
+});

@@ -222,6 +222,34 @@ test('values that no read returns come from the state, and others that Google la
   ]);
 });
 
+test("a database's secret certificate hides no setting that is named like one of its members", async () => {
+  const network = { value: '192.0.2.0/24', expirationTime: '2040-01-01T00:00:00Z' };
+  const settings = { tier: 'db-f1-micro', ipConfiguration: { authorizedNetworks: [network] } };
+  const cloud = await cloudWith({ 'sqladmin.instances': { name: `${P}/instances/db`, settings } });
+  const instance = resource(
+    'sql_database_instance.db',
+    { id: 'db', name: 'db', project: P.split('/')[1], server_ca_cert: [{ expiration_time: '2036-01-01T00:00:00Z' }] },
+    { sensitive_values: { server_ca_cert: true } },
+  );
+  const { playbook } = await importLive(cloud, stateOf(instance));
+  expect(parse(playbook).workflow).toMatchObject([{ input: { settings } }]);
+});
+
+test("a fleet's feature leaves its memberships' settings to Terraform", async () => {
+  const id = `${P}/locations/global/features/servicemesh`;
+  const membershipSpecs = { [`${P}/locations/global/memberships/a`]: { mesh: { management: 'MANAGEMENT_AUTOMATIC' } } };
+  const cloud = await cloudWith({ 'gkehub.features': { name: id, membershipSpecs } });
+  const { playbook } = await importLive(
+    cloud,
+    stateOf(
+      resource('gke_hub_feature.mesh', { id }),
+      resource('gke_hub_feature_membership.a', { id: `${id}/membershipId/a`, feature: 'servicemesh', membership: 'a' }),
+    ),
+  );
+  expect(parse(playbook).workflow[0].input).toEqual({ name: id });
+  expect(playbook).toContain('# Left to Terraform: google_gke_hub_feature_membership.a');
+});
+
 test("a bucket's notification and reader come over, and an object without its content is held", async () => {
   const [bucket, topic] = ['acme-site', `${P}/topics/t`];
   const cloud = await cloudWith({

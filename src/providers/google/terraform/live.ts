@@ -30,6 +30,7 @@ import { stepAt } from './fields.ts';
 import { folded, type Located, locateLive, snakeCase } from './locate.ts';
 import { freshGrants } from './refresh-grants.ts';
 import { grantedResource, isGeneric } from './steps.ts';
+import { hasTrait } from './traits.ts';
 import { googleTranslator, isGoogleResource, type LiveResource, typeOf } from './translate.ts';
 import { TYPES, terraformRulesOf, WRITTEN_TYPES } from './types.ts';
 import { declaredOfLive, isUnaskedIn, meansFalse, movedPaths } from './unasked.ts';
@@ -143,7 +144,11 @@ class LiveReader {
   /** A value that Terraform marks stays hidden, even if it has changed since. */
   #withoutSensitive(input: JsonObject, instance: Instance): JsonObject {
     const { secrets } = this.#request.document;
-    const names = new Set(markedIn(instance.values, instance.sensitive).map(({ name }) => folded(name)));
+    // An output block, such as a server's certificate, has members that are named like harmless settings elsewhere.
+    const isOutputBlock = (key: string) =>
+      Array.isArray(instance.values[key]) && hasTrait('computed', typeOf(instance), [key]);
+    const settable = omit(instance.values, Object.keys(instance.values).filter(isOutputBlock));
+    const names = new Set(markedIn(settable, instance.sensitive).map(({ name }) => folded(name)));
     const { links } = terraformRulesOf(typeOf(instance).replace(/_.*/, ''));
     const hidden = mapLeaves(input, (leaf, keys) => {
       if (typeof leaf !== 'string' || keys.join() === 'name') return leaf;

@@ -10,6 +10,11 @@ function hostOf(service: string, request: StoreRequest) {
   return storedBelow(request, 'projects/').find(([, project]) => stringsAt(project, 'attached').includes(service));
 }
 
+/** A project without settings is not stored, so that a destroy leaves the state as it was. */
+function hasSettings(project: JsonObject): boolean {
+  return project['xpnProjectStatus'] === 'HOST' || objectAt(project, 'commonInstanceMetadata')?.['items'] !== undefined;
+}
+
 function projectMethod(request: StoreRequest): Json | undefined {
   const { id, verb, body } = request;
   const project: JsonObject = {
@@ -23,7 +28,9 @@ function projectMethod(request: StoreRequest): Json | undefined {
   const others = attached.filter((other) => other !== service);
   const write = (fields: JsonObject) =>
     answerWrite({ ...request, name: `${request.name}/global/` }, 'u', () => {
-      request.world.put('resources', storeKey(request), { ...project, ...fields });
+      const changed = { ...project, ...fields };
+      if (hasSettings(changed)) request.world.put('resources', storeKey(request), changed);
+      else request.world.remove('resources', storeKey(request));
       return {};
     });
   if (verb?.includes('XpnResource') && project['xpnProjectStatus'] !== 'HOST')

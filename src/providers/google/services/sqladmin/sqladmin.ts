@@ -6,7 +6,7 @@ import { problem } from '../../../kit/inputs.ts';
 import { allowsEach, loosens } from '../../../kit/widening.ts';
 import { isUpgrade, maintained, within } from '../../generic/model/common-rules.ts';
 import { NO_REPLACEMENT } from '../../generic/model/issued-secret.ts';
-import { ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
+import { type Completion, ignoreCase, refine, type Same } from '../../generic/model/refine.ts';
 import { describeService } from '../../generic/model/service-rules.ts';
 import { projectOf } from '../../tables/names.ts';
 import { doubtOfInstance, setAfterReplicaCreate, withoutBinaryLog } from './new-instance.ts';
@@ -188,11 +188,18 @@ function asMysqlUser(name: string, { type }: JsonObject) {
   };
 }
 
+/** A step may name an IAM user as MySQL has cut it, as an import does. Google creates one only by its whole address. */
+const byAddress: Completion = (request) => {
+  const body = objectOf(request.body);
+  const address = textAt(body, 'iamEmail');
+  return address.startsWith(`${body['name']}@`) ? { ...request, body: { ...body, name: address } } : request;
+};
+
 const user = refine('sqladmin.instances.users', {
   naming: { keptAs: asMysqlUser },
   changes: { knownInDepth: true, fixed: ['host', 'type'], uncertain: ['databaseRoles'] },
   // Users of one name differ by their host.
-  requests: { fieldOptions: ['host'] },
+  requests: { fieldOptions: ['host'], complete: { create: byAddress } },
   deletion: { yieldsToContainer: true },
   lock: { per: 'instances', with: 'instances' },
   order: {
