@@ -6,6 +6,7 @@ import { PERIMETERS } from './services/accesscontextmanager.ts';
 import { BIGQUERY } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { CLOUD_BUILD } from './services/cloudbuild.ts';
+import { CLOUD_FUNCTIONS } from './services/cloudfunctions.ts';
 import { CLOUD_IDENTITY } from './services/cloudidentity.ts';
 import { CLOUD_KMS } from './services/cloudkms.ts';
 import { COMPUTE } from './services/compute.ts';
@@ -246,8 +247,9 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   notebooks: { ...LONG, collections: { instances: { defaults: () => ({ state: 'ACTIVE' }) } } },
   apikeys: { ...LONG, ...NUMBER },
   cloudbuild: CLOUD_BUILD,
+  cloudfunctions: CLOUD_FUNCTIONS,
   ...all(
-    `apphub backupdr certificatemanager clouddeploy cloudfunctions config datamigration
+    `apphub backupdr certificatemanager clouddeploy config datamigration
      datastream eventarc file gkebackup hypercomputecluster ids metastore migrationcenter networkconnectivity
      networkservices rapidmigrationassessment securesourcemanager
      vmwareengine vpcaccess workflows workloadmanager workstations`,

@@ -1,3 +1,4 @@
+import { textAt, type ValueObject } from '../../../../core/values/value.ts';
 import { protects, restricts } from '../../../kit/dangers.ts';
 import { loosens, runsAs } from '../../../kit/widening.ts';
 import { sameQuantity, within } from '../../generic/model/common-rules.ts';
@@ -34,5 +35,11 @@ export const refinement = refine('cloudfunctions.functions', {
     'buildConfig.serviceAccount': runsAs({ hasDefault: true }),
     kmsKeyName: protects(),
   },
-  order: { revisions: REVISIONS },
+  order: { revisions: REVISIONS, aliases: (desired) => [runServiceOf(desired)] },
 });
+
+/** Google creates this Cloud Run service with the function, and the grants to call the function belong on it. */
+function runServiceOf(desired: ValueObject): string {
+  const asService = (_: string, id: string) => `/services/${id.toLowerCase().replaceAll('_', '-')}`;
+  return textAt(desired, 'name').replace(/\/functions\/([^/]+)$/, asService);
+}

@@ -78,6 +78,7 @@ const RUNS_AS = runsAs({ hasDefault: true });
 
 const runService = refine('run.services', {
   ...serviceRules,
+  import: { isBuiltIn: ({ labels }) => objectOf(labels)['goog-managed-by'] === 'cloudfunctions' },
   copies: copiesObjects(`template.${SOURCE_CODE}`),
   choices: {
     // The first version of the API does not mark these as a choice.
