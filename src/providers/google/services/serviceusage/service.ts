@@ -202,8 +202,8 @@ const NEEDED_BY: Readonly<Record<string, readonly string[]>> = {
   'oslogin.googleapis.com': ['compute.googleapis.com', 'container.googleapis.com'],
   'containerregistry.googleapis.com': ['container.googleapis.com'],
   'pubsub.googleapis.com': ['container.googleapis.com'],
-  'iam.googleapis.com': ['iamcredentials.googleapis.com', 'container.googleapis.com'],
-  'iamcredentials.googleapis.com': ['container.googleapis.com'],
+  'iam.googleapis.com': ['container.googleapis.com'],
+  'iamcredentials.googleapis.com': ['iam.googleapis.com', 'container.googleapis.com'],
 };
 
 async function list({ projectIds, reads }: Survey): Promise<Listed> {
