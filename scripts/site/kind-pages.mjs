@@ -10,8 +10,6 @@ export { googleDictionary } from './src/providers/google/terraform/words.ts';
 export { yandexDictionary } from './src/providers/yandex/import/terraform-words.ts';
 `;
 
-const IMMUTABLE = /^(fixed|immutable)\b/;
-
 /** Each kind's name, noun, service and Markdown. */
 export function kindPages(code) {
   const clouds = [
@@ -32,7 +30,7 @@ export function kindPages(code) {
       // A kind that can only be read or deleted has nothing to declare.
       if (ensure === undefined) return [];
       const title = ensure.words?.title ?? ensure.words?.noun;
-      const facts = { action: ensure.name, result: catalogue.resultOf(ensure), types: types.get(ensure.name) ?? [] };
+      const facts = { result: catalogue.resultOf(ensure), types: types.get(ensure.name) ?? [] };
       return { kind, text: pageOf(kind, title, explanation, facts) };
     });
   });
@@ -46,24 +44,23 @@ function typesByAction({ types, counterpartOf }) {
   return byAction;
 }
 
-function pageOf(kind, title, { facts, fields, example }, { action, result, types }) {
+function pageOf(kind, title, { facts, fields, example_steps: steps }, { result, types }) {
   const inputs = fields.filter(({ traits }) => !traits.includes('output only'));
-  const immutable = inputs.filter(({ traits }) => traits.some((trait) => IMMUTABLE.test(trait)));
-  const step = { step: kind.split('.').at(-1), action, input: example };
   const rows = inputs.map(({ name, type, traits }) => [code(name), type, traits.join('; ')]);
   return paragraphs(
     `# ${kind}`,
     `${title === undefined ? '' : `${title[0].toUpperCase()}${title.slice(1)}. `}Actions: ${codes(facts.actions)}.`,
     ...(facts.notes ?? []),
     types.length === 0 ? "Terraform's provider has no type for it." : `In Terraform: ${codes(types)}.`,
-    ...(example === null ? [] : ['## Example', `\`\`\`yaml\n${stringify([step], { lineWidth: 0 })}\`\`\``]),
+    '## Example',
+    `\`\`\`yaml\n${stringify(steps, { lineWidth: 0, aliasDuplicateObjects: false })}\`\`\``,
     '## Inputs',
     ...(facts.names?.length ? [`The full \`name\` has the form ${codes(facts.names)}.`] : []),
     [['input', 'type', 'notes'], ['---', '---', '---'], ...rows].map(tableRow).join('\n'),
     '## Immutable fields',
-    immutable.length === 0
-      ? 'None at the top level, apart from those that identify the resource.'
-      : `A change of these needs a [replacement](../reference/replacing.md): ${codes(immutable.map(({ name }) => name))}.`,
+    facts.immutable_fields.length === 0
+      ? 'None is known, apart from those that identify the resource.'
+      : `\`infra\` can't change these in place, so a new value needs [another resource](../reference/replacing.md): ${codes(facts.immutable_fields)}.`,
     '## Results',
     result.keys === undefined
       ? 'Other steps read the resource as the cloud returns it, under `steps.<step>.resource`.'

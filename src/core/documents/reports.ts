@@ -290,5 +290,14 @@ export interface Explanation {
   /** The explanation's lists, by heading: `actions`, `names`, `versions`, `options`, `kinds`. */
   readonly facts: Readonly<Record<string, readonly string[]>>;
   readonly fields: readonly { readonly name: string; readonly type: string; readonly traits: readonly string[] }[];
+  /** An input of the kind's main action. */
   readonly example: JsonObject | null;
+  /** The step with that input, after the steps that it refers to. */
+  readonly example_steps: readonly ExampleStep[];
+}
+
+export interface ExampleStep {
+  readonly step: string;
+  readonly action: string;
+  readonly input: JsonObject;
 }

@@ -1,13 +1,16 @@
-import * as z from 'zod/mini';
 import { finished } from '../../core/advice.ts';
 import { failure } from '../../core/diagnostics.ts';
-import type { Explanation } from '../../core/documents/reports.ts';
+import type { ExampleStep, Explanation } from '../../core/documents/reports.ts';
 import { didYouMean } from '../../core/text/nearest.ts';
-import { CONVERSION } from '../../core/values/json-schema.ts';
-import type { InputField } from '../kit/inputs.ts';
+import { isJsonObject } from '../../core/values/value.ts';
+import { exampleOf, exampleStep, examplesIn, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../kit/explaining.ts';
 import { ACTIONS, ALL_KINDS, kindName } from './actions.ts';
+import EXAMPLES_TEXT from './examples.yaml?raw';
+import { CHANGES } from './inputs/changes.ts';
 import { changeText, inputsOf, withArticle } from './kind.ts';
 import type { Field, KindDefinition } from './model.ts';
+
+const examples = examplesIn(EXAMPLES_TEXT);
 
 /** Explains `yandex`, a service, a kind, one of its actions, or one of its inputs. Throws DiagnosticError. */
 export function explainYandex(name: string): Explanation {
@@ -15,30 +18,16 @@ export function explainYandex(name: string): Explanation {
   if (definition === undefined) {
     const names = ALL_KINDS.map(kindName).sort();
     const kinds = names.filter((kind) => kind.startsWith(`${name}.`));
-    if (kinds.length > 0) return { name, facts: { kinds }, fields: [], example: null };
+    if (kinds.length > 0) return { name, facts: { kinds }, fields: [], ...NO_EXAMPLE };
     throw failure('USAGE', `There is no kind ${name}.`, didYouMean(name, names) ?? finished('infra explain yandex'));
   }
   const key = name.slice(kindName(definition).length + 1);
   if (key === '' || ACTIONS.has(name)) return explainKind(definition);
   const path = key.split('.');
-  const input = inputAt(definition, path);
-  const members = (input.item ?? input).members?.map((member) => rowOf(member, []));
-  const own = path.length > 1 ? [rowOf(input, [])] : explainKind(definition).fields.filter((row) => row.name === key);
-  return { name, facts: {}, fields: members ?? own, example: null };
-}
-
-/** Throws DiagnosticError. */
-function inputAt(definition: KindDefinition, path: readonly string[]): InputField {
-  const above = path.length > 1 ? inputAt(definition, path.slice(0, -1)) : null;
-  const inputs = above === null ? inputsOf(definition) : ((above.item ?? above).members ?? []);
-  const found = inputs.find(({ key }) => key === path.at(-1));
-  if (found !== undefined) return found;
-  const known = inputs.map(({ key }) => key);
-  throw failure(
-    'USAGE',
-    `${kindName(definition)} has no input ${path.join('.')}.`,
-    didYouMean(path.at(-1) ?? '', known),
-  );
+  const input = inputAt(kindName(definition), inputsOf(definition), path);
+  const members = membersOf(input)?.map((member) => rowOf(member));
+  const own = path.length > 1 ? [rowOf(input)] : explainKind(definition).fields.filter((row) => row.name === key);
+  return { name, facts: {}, fields: members ?? own, ...NO_EXAMPLE };
 }
 
 function explainKind(definition: KindDefinition): Explanation {
@@ -47,12 +36,13 @@ function explainKind(definition: KindDefinition): Explanation {
     actions: [...ACTIONS.values()].filter((action) => action.definition === definition).map(({ spec }) => spec.name),
     traits: [...(holdsData ? ['protected by default'] : []), ...(isSlow ? ['waits for long operations'] : [])],
     own_results: outputs,
+    immutable_fields: fields.filter(isImmutable).flatMap(inputKeysOf),
   };
   return {
     name: kindName(definition),
     facts,
     fields: fields.flatMap((field) => rowsOf(field, definition)),
-    example: null,
+    ...exampleFor(kindName(definition)),
   };
 }
 
@@ -69,14 +59,27 @@ function rowsOf(field: Field, definition: KindDefinition): Explanation['fields']
   ];
 }
 
-function rowOf(input: InputField, traits: readonly string[]): Explanation['fields'][number] {
-  return { name: input.key, type: typeOf(input), traits: [...(input.required ? ['required'] : []), ...traits] };
+/** A change that needs only `allow_restart` is made in place. */
+function isImmutable({ change }: Field): boolean {
+  return change !== null && change !== 'restart' && ['fixed', 'identity'].includes(CHANGES[change].rule);
 }
 
-function typeOf(input: InputField): string {
-  if (input.item !== undefined) return `list of ${typeOf(input.item)}`;
-  if (input.members !== undefined) return 'object';
-  const schema = z.toJSONSchema(input.schema(), CONVERSION);
-  if (schema.enum !== undefined) return schema.enum.join(' | ');
-  return schema.type === 'object' ? 'map' : String(schema.type);
+function inputKeysOf({ input, needs }: Field): string[] {
+  return needs?.byId === undefined ? [input.key] : [input.key, needs.byId.key];
+}
+
+function exampleFor(kind: string) {
+  const steps = kind in examples() ? stepsFor(kind) : [];
+  const own = steps.pop();
+  return own === undefined ? NO_EXAMPLE : exampleOf(own, [...new Map(steps.map((one) => [one.step, one])).values()]);
+}
+
+/** The kind's example, after the examples that it names and after its grant. A step may come twice. */
+function stepsFor(kind: string): ExampleStep[] {
+  const { $grant, ...input } = examples()[kind] ?? {};
+  const own = exampleStep(`${kind}.ensure`, input);
+  const names = [...JSON.stringify(input).matchAll(/(?:_dependency":"|steps\.)(\w+)/g)].map(([, name]) => name);
+  const named = Object.keys(examples()).filter((other) => names.includes(exampleStep(`${other}.ensure`, {}).step));
+  const grant = { step: `${own.step}_grant`, action: 'yandex.iam.grant.ensure' };
+  return [...named.flatMap(stepsFor), ...(isJsonObject($grant) ? [{ ...grant, input: $grant }] : []), own];
 }

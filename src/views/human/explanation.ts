@@ -2,7 +2,8 @@ import type { Explanation } from '../../core/documents/reports.ts';
 
 const MAX_LINE = 80;
 
-export function explanationText({ name, facts, fields, example }: Explanation): string {
+/** `stepsYaml` is its `example_steps` as YAML. */
+export function explanationText({ name, facts, fields, example_steps: steps }: Explanation, stepsYaml: string): string {
   const lists = Object.entries(facts).flatMap(([key, values]) => {
     const heading = key.replace(/^./, (first) => first.toUpperCase()).replaceAll('_', ' ');
     const line = `${heading}: ${values.join(', ')}`;
@@ -13,13 +14,13 @@ export function explanationText({ name, facts, fields, example }: Explanation): 
   const rows = fields.map((field) =>
     `  ${field.name.padEnd(width('name'))}  ${field.type.padEnd(width('type'))}  ${field.traits.join(', ')}`.trimEnd(),
   );
-  const inputs = Object.entries(example ?? {}).map(([key, value]) => `  ${key}: ${JSON.stringify(value)}`);
+  const example = stepsYaml.trimEnd().replace(/^/gm, '  ');
   const paragraphs = [
     name,
     lists.join('\n'),
     rows.length > 0 && ['Fields:', ...rows].join('\n'),
-    inputs.length > 0 && ['Example input:', ...inputs].join('\n'),
     fields.some(({ type }) => type.endsWith('object')) && `For the fields of an object: infra explain ${name}.<field>`,
+    steps.length > 0 && `Example, to paste under \`workflow\`:\n${example}`,
   ];
   return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
 }

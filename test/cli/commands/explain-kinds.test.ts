@@ -8,7 +8,10 @@ it.each([
   ['google.sqladmin.instances.ensure', 0, /rootPassword +text +write-only, secret/],
   ['storage.buckets.lifecycle.rule.condition', 0, /condition\.age +integer/],
   ['google.compute.routes --api-version beta --format json', 0, /"version": \[\s+"beta"/],
-  ['google.cloudresourcemanager.projects', 0, /project_id +input +required/],
+  ['google.cloudresourcemanager.projects', 0, /project_id +text +required, fixed.*labels +map/s],
+  ['google.iam.bindings', 0, /condition +object.*members +list of text/s],
+  ['google.iam.bindings.ensure.condition', 0, /expression +text +required/],
+  ['google.iam.bindings.condition.titel', 3, /did you mean "title"/],
   ['google.run.services', 0, /This kind is known in depth.*No kind was run against the live cloud/s],
   ['google.cloudresourcemanager.folders', 0, /This kind is known in depth.*live cloud/s],
   ['google.tpu.nodes', 0, /This kind rests on general rules.*live cloud/s],
@@ -22,4 +25,16 @@ it.each([
   const { code, stdout, stderr } = await (await openCloudInside()).run(['explain', ...subject.split(' ')]);
   expect(stdout + stderr).toMatch(expected);
   expect(code).toBe(exit);
+});
+
+it.each([
+  ['google.sqladmin.instances', ['region', 'settings.collation'], ['settings', 'settings.tier']],
+  ['google.bigquery.datasets.tables', ['schema.fields.type'], ['schema.fields.fields.type']],
+  ['google.compute.instanceTemplates', ['properties'], ['name', 'id', 'properties.machineType']],
+  ['google.cloudresourcemanager.projects', ['project_id'], ['parent', 'labels', 'undelete']],
+  ['yandex.compute.instance', ['zone_id', 'subnet_dependency', 'subnet_id'], ['cores', 'name', 'allow_restart']],
+])('lists the immutable fields of %s', async (kind, immutable, others) => {
+  const { stdout } = await (await openCloudInside()).run(['explain', kind, '--format', 'json']);
+  const listed: string[] = JSON.parse(stdout).immutable_fields;
+  expect([...immutable, ...others].filter((path) => listed.includes(path))).toEqual(immutable);
 });

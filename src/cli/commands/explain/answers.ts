@@ -72,10 +72,12 @@ async function explainModule(name: string) {
 
 async function explainKind(name: string, version: string | null) {
   const { explainGoogle, explainYandex } = await import('../../../library/wiring/catalogues.ts');
+  const { stringify } = await import('yaml');
   const { facts, ...kind } = await (/^yandex\b/.test(name)
     ? explainYandex(name)
     : explainGoogle(name.replace(/^(?!google\b)/, 'google.'), version ?? ''));
-  return { text: explanationText({ ...kind, facts }), keys: { ...kind, ...facts } };
+  const stepsYaml = stringify(kind.example_steps, { lineWidth: 0, aliasDuplicateObjects: false });
+  return { text: explanationText({ ...kind, facts }, stepsYaml), keys: { ...kind, ...facts } };
 }
 
 async function explainType(name: string) {

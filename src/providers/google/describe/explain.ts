@@ -1,30 +1,39 @@
 import { type DiagnosticError, failure } from '../../../core/diagnostics.ts';
 import type { Explanation } from '../../../core/documents/reports.ts';
 import { didYouMean } from '../../../core/text/nearest.ts';
-import { ACTIONS, GENERIC_KINDS } from '../actions.ts';
+import type { JsonObject } from '../../../core/values/value.ts';
+import { exampleOf, exampleStep, examplesIn, inputAt, membersOf, NO_EXAMPLE, rowOf } from '../../kit/explaining.ts';
+import type { InputField } from '../../kit/inputs.ts';
+import { ACTIONS, GENERIC_KINDS, type GoogleAction } from '../actions.ts';
 import type { GenericDefinition } from '../generic/definition.ts';
 import { shortInputs } from '../generic/input/parse.ts';
 import { type Collection, mayOmitName } from '../generic/model/collections.ts';
 import { Field } from '../generic/model/field.ts';
 import { showPattern } from '../tables/names.ts';
 import { serviceNames } from '../tables/tables.ts';
+import EXAMPLES_TEXT from './examples.yaml?raw';
+import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its fixed fields and spellings.';
 const BY_GENERAL_RULES =
   "This kind rests on general rules from Google's API description. Google may refuse a planned update.";
 const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
 
+const examples = examplesIn(EXAMPLES_TEXT);
+
 /** Explains `google`, a service, a kind, one of its actions, or a field below it: `google.storage.buckets.lifecycle`. */
 export function explain(name: string, version = ''): Explanation {
   const words = name.split('.').slice(1);
   const [service] = words;
   if (service === undefined)
-    return { name, facts: { services: serviceNames(), ...knowledgeBelow(name) }, fields: [], example: null };
+    return { name, facts: { services: serviceNames(), ...knowledgeBelow(name) }, fields: [], ...NO_EXAMPLE };
   const builtIn = [...ACTIONS.keys()].map(withoutVerb).filter((kind) => kind.startsWith(`google.${service}.`));
   const kinds = [...new Set([...builtIn, ...GENERIC_KINDS.kindsOf(service).map((kind) => `google.${kind}`)])].sort();
   if (kinds.length === 0) throw unknown(`Google has no service "${service}".`, service, serviceNames());
-  if (words.length === 1) return { name, facts: { kinds, ...knowledgeBelow(name) }, fields: [], example: null };
+  if (words.length === 1) return { name, facts: { kinds, ...knowledgeBelow(name) }, fields: [], ...NO_EXAMPLE };
   if (ACTIONS.has(name) || builtIn.includes(name)) return explainBuiltIn(name);
+  const input = explainBuiltInInput(name);
+  if (input !== null) return input;
   for (let length = words.length; length > 1; length -= 1) {
     const definition = GENERIC_KINDS.named(words.slice(0, length).join('.'));
     if (definition === null) continue;
@@ -53,24 +62,63 @@ function unknown(detail: string, name: string, known: readonly string[]): Diagno
   return failure('USAGE', detail, didYouMean(name, known));
 }
 
-function explainBuiltIn(name: string): Explanation {
+/** `name` is a hand-written kind, or one of its actions. */
+function actionsNamed(name: string): { actions: GoogleAction[]; main: GoogleAction | undefined } {
   const actions = [...ACTIONS.values()].filter(({ spec }) => spec.name === name || withoutVerb(spec.name) === name);
-  const main = actions.find(({ spec }) => spec.kind === 'ensure') ?? actions[0];
-  const fields = (main?.action.input ?? []).map(({ key, required, aliases }) => ({
-    name: key,
-    type: 'input',
-    traits: [...(required ? ['required'] : []), ...aliases.map((alias) => `or ${alias}`)],
-  }));
+  return { actions, main: actions.find(({ spec }) => spec.kind === 'ensure') ?? actions[0] };
+}
+
+/** Null unless `name` is a path below an input of a hand-written kind. */
+function explainBuiltInInput(name: string): Explanation | null {
+  const words = name.split('.');
+  for (let length = words.length - 1; length > 2; length -= 1) {
+    const [owner, path] = [words.slice(0, length).join('.'), words.slice(length)];
+    const inputs = actionsNamed(owner).main?.action.input ?? [];
+    if (!inputs.some(({ key }) => key === path[0])) continue;
+    const input = inputAt(owner, inputs, path);
+    return { name, facts: {}, fields: (membersOf(input) ?? [input]).map((one) => inputRow(one)), ...NO_EXAMPLE };
+  }
+  return null;
+}
+
+/** The types have the names of the API tables, as those of the generic kinds. */
+function inputRow(input: InputField, immutable: readonly string[] = []): Explanation['fields'][number] {
+  const traits = [...(immutable.includes(input.key) ? ['fixed'] : []), ...input.aliases.map((alias) => `or ${alias}`)];
+  const row = rowOf(input, traits);
+  return { ...row, type: row.type.replace(/\bstring$/, 'text') };
+}
+
+/** The inputs that stand for several steps, such as `services` and `members`. */
+function listRows({ action: { input, expand } }: GoogleAction): Explanation['fields'] {
+  return (expand?.keys ?? [])
+    .filter((key) => !input.some((field) => field.key === key))
+    .map((name) => ({ name, type: 'list of text', traits: ['one step for each, instead of the single input'] }));
+}
+
+/** `own` is the example in the kind's rules, which only the kinds of the default import have. */
+function exampleFor(action: string, own: JsonObject | undefined) {
+  const input = examples()[withoutVerb(action)] ?? own;
+  return input === undefined ? NO_EXAMPLE : exampleOf(exampleStep(action, input));
+}
+
+function explainBuiltIn(name: string): Explanation {
+  const { actions, main } = actionsNamed(name);
+  if (main === undefined) throw new TypeError(`${name} is not written by hand`);
+  const { definition } = main;
+  const immutable = main.spec.kind === 'ensure' ? immutableInputs(main) : [];
+  const fields = [...main.action.input.map((input) => inputRow(input, immutable)), ...listRows(main)];
   // The API tables may add reads to a kind that is written by hand.
-  const reads = main?.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
+  const reads = main.spec.generic ? GENERIC_KINDS.byAction(main.spec.name)?.actions : undefined;
   const names = [...actions.map(({ spec }) => spec.name), ...(reads ?? []).map((action) => `google.${action.name}`)];
-  const { notes, example = null } = main?.spec.generic ? main.definition : {};
+  const notes = main.spec.generic ? definition.notes : undefined;
   const facts = {
     actions: names,
     ...(notes === undefined ? {} : { notes: [notes] }),
+    immutable_fields: immutable,
     knowledge: [IN_DEPTH, NOT_RUN_LIVE],
   };
-  return { name: main?.spec.name ?? name, facts, fields, example };
+  const example = exampleFor(`google.${definition.actions[0]?.name}`, definition.example);
+  return { name: main.spec.name, facts, fields, ...example };
 }
 
 function explainGeneric(
@@ -97,7 +145,7 @@ function explainGeneric(
     traits: traitsOf(one, collection),
   }));
   const name = ['google', api.name, ...path].join('.');
-  if (path.length > 0) return { name, facts: {}, fields, example: null };
+  if (path.length > 0) return { name, facts: {}, fields, ...NO_EXAMPLE };
   const methods = collections.flatMap((one) => [one.get, one.list, one.create, one.update, one.delete]);
   const facts = {
     actions: actions.map((action) => `google.${action.name}`),
@@ -114,10 +162,11 @@ function explainGeneric(
     version: [collection.version],
     other_versions: api.versions.filter((other) => other !== collection.version),
     options: methods.flatMap((method) => Object.keys(method?.options ?? {})).sort(),
+    immutable_fields: collection.type === undefined ? [] : immutablePaths(collection),
     knowledge: [collection.rules.changes.knownInDepth ? IN_DEPTH : BY_GENERAL_RULES, NOT_RUN_LIVE],
   };
   const distinct = Object.entries(facts).map(([key, values]) => [key, [...new Set(values)]]);
-  return { name, facts: Object.fromEntries(distinct), fields, example: api.rules.example ?? null };
+  return { name, facts: Object.fromEntries(distinct), fields, ...exampleFor(`${name}.ensure`, api.rules.example) };
 }
 
 function typeOf(field: Field): string {
@@ -126,11 +175,11 @@ function typeOf(field: Field): string {
   return field.isDeclarable ? field.type : '';
 }
 
-function traitsOf(field: Field, { update, customUpdate, rules }: Collection): string[] {
+function traitsOf(field: Field, collection: Collection): string[] {
   if (!field.isDeclarable) return ['output only', ...(field.isSecret ? ['secret'] : [])];
-  const hasUpdate = update !== undefined || customUpdate !== undefined;
+  const { rules } = collection;
   const { type, values } = field.innermost;
-  const isFixed = field.isIn('fixed') || (!field.hasOwnMethod && (field.isFixed || !hasUpdate));
+  const isFixed = isImmutable(field, collection);
   const traits = {
     required: field.isRequired,
     fixed: isFixed,
