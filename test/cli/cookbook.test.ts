@@ -1,0 +1,63 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { ROOT } from '../support/cli-process.ts';
+import { ACCOUNT, expectExit, ORG } from '../support/e2e/cloud.ts';
+import { complaintsOf, emulatedFolder } from '../support/e2e/emulated-life.ts';
+import { yamlText } from '../support/e2e/playbooks.ts';
+import { openRealisticCloud } from '../support/realistic-cloud.ts';
+import { applyInOneRun, SLOW } from './realistic/support.ts';
+
+const FOLDER = join(ROOT, 'docs/cookbook');
+const RECIPES = readdirSync(FOLDER).flatMap((page) =>
+  readFileSync(join(FOLDER, page), 'utf8')
+    .split(/^## /m)
+    .slice(1)
+    .map((section) => ({ page, task: section.split('\n')[0], text: /^```yaml\n(.*?)^```/ms.exec(section)?.[1] ?? '' })),
+);
+
+test('the cookbook has plain steps for the kinds that people build most', () => {
+  const actions = RECIPES.flatMap(({ text }) => parse(text).workflow.map(({ action }: { action: string }) => action));
+  const kinds = ['sqladmin.instances', 'container.clusters', 'compute.instances', 'cloudfunctions.functions'];
+  expect(actions).toEqual(
+    expect.arrayContaining([...kinds, 'bigquery.datasets'].map((kind) => `google.${kind}.ensure`)),
+  );
+});
+
+test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text }) => {
+  const folder = emulatedFolder();
+  folder.write(text);
+  const first = await folder.apply();
+  expect(complaintsOf(first)).toEqual([]);
+  expectExit(await folder.run('drift'), 0);
+  if ('outputs' in parse(text)) {
+    const printed = await folder.run('output');
+    expectExit(printed, 0);
+    expect(printed.stdout).not.toMatch(/null|unknown/);
+  }
+
+  folder.write(yamlText(withDefaults(text, { protect: false })));
+  await folder.apply();
+  await folder.destroy();
+  const { summary } = JSON.parse((await folder.run('plan', '--format', 'json')).stdout);
+  expect(summary.create + summary.blocked).toBe(first.steps.length);
+});
+
+// `--emulator` assumes the APIs that a step needs, and takes any order. The realistic mode does neither.
+test.each(RECIPES.filter(({ page }) => page === 'google.md'))(
+  '$task: one apply is enough in a project without APIs',
+  SLOW,
+  async ({ text }) => {
+    const createsProject = text.includes('cloudresourcemanager.projects.ensure');
+    const projects = createsProject ? [] : [{ projectId: 'acme-shop', parent: ORG, billingAccountName: ACCOUNT }];
+    const cloud = await openRealisticCloud({ seed: { projects } });
+    cloud.writeText('playbook.yaml', yamlText(withDefaults(text, cloud.defaults)));
+    await applyInOneRun(cloud);
+  },
+);
+
+function withDefaults(text: string, defaults: object) {
+  const playbook = parse(text);
+  return { ...playbook, defaults: { ...playbook.defaults, ...defaults } };
+}
