@@ -1,4 +1,4 @@
-// Plays seeded lives of stacks against both emulators: npm run simulate -- [--lives N] [--seed S] [--help]
+// Plays seeded runs of stacks against both emulators: npm run simulate -- [--lives N] [--seed S] [--help]
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -27,13 +27,13 @@ export function predecessorsInTheWay(execution: Execution, undeclared: readonly 
   const first = new Map(
     pruned.map(({ address, item }) => [address, [...item.dependsOn, ...(item.awaits ?? [])].filter(isPruned)]),
   );
-  const riders = (urns: ReadonlySet<string>) =>
+  const implicitGrants = (urns: ReadonlySet<string>) =>
     pruned.filter(({ item: { verdict } }) => verdict?.kind === 'within' && urns.has(verdict.container));
   return [...steps.values()].filter(isRefusedCreate).flatMap((run) => {
     const old = predecessorsOf(run, staying).map(({ urn }) => urn);
     if (old.length === 0) return [];
     const needed = closureOf(old, pruned.length > 0 ? first : usersInLog(run.ownership, staying));
-    const targets = [...needed, ...riders(needed).map(({ address }) => address)];
+    const targets = [...needed, ...implicitGrants(needed).map(({ address }) => address)];
     const remaining = targets.filter((urn) => !steps.get(urn)?.endedAs('deleted', 'absent'));
     const detail = `The create of ${run.address} was refused, and ${shortList(old)} still exists. The cloud may refuse to have both.`;
     const data = remaining.filter((urn) => holdsData(execution, run, urn));

@@ -4,7 +4,7 @@ import { lazily, objectOf } from '../core/values/value.ts';
 import { Containment } from './containment.ts';
 import type { Candidate, Container, Deletion } from './deletion.ts';
 import type { ResourceKey } from './identity.ts';
-import type { Fates } from './riders.ts';
+import type { RetentionResult } from './implicit-grants.ts';
 import { waives } from './waivers.ts';
 
 type Type = Pick<Owned, 'provider' | 'resourceType'>;
@@ -12,12 +12,12 @@ type Type = Pick<Owned, 'provider' | 'resourceType'>;
 /** Each method returns the carrier's name, or undefined if there is none. */
 export class Carriers {
   readonly #deletion: Deletion;
-  readonly #fates: Fates;
+  readonly #result: RetentionResult;
   readonly #containment: Containment;
 
-  constructor(deletion: Deletion, fates: Fates) {
+  constructor(deletion: Deletion, result: RetentionResult) {
     this.#deletion = deletion;
-    this.#fates = fates;
+    this.#result = result;
     this.#containment = new Containment(deletion.ownership);
   }
 
@@ -34,9 +34,9 @@ export class Carriers {
     return going;
   });
 
-  /** The holder of a rider: see riders.ts. */
+  /** The holder of an implicit grant: see implicit-grants.ts. */
   holderOf({ owned }: Candidate): string | undefined {
-    const holder = this.#fates.riders.get(this.#deletion.ownership.keyOf(owned.urn));
+    const holder = this.#result.implicitGrants.get(this.#deletion.ownership.keyOf(owned.urn));
     return holder && this.#going().get(holder)?.name;
   }
 
@@ -46,7 +46,7 @@ export class Carriers {
    */
   of({ owned, name, step }: Candidate): string | undefined {
     const { way, ownership } = this.#deletion;
-    if (waives(way, 'riders')) return undefined;
+    if (waives(way, 'implicitGrants')) return undefined;
     const isAuthoritative = step?.isAuthoritative ?? owned.authoritative !== undefined;
     const grant = isAuthoritative ? owned : undefined;
     if (step !== undefined) return this.among(step.containers ?? [], owned, grant);
@@ -82,6 +82,6 @@ export class Carriers {
   }
 
   #isRetained({ urn }: Pick<Owned, 'urn'>): boolean {
-    return this.#fates.retained.has(this.#deletion.ownership.keyOf(urn));
+    return this.#result.retained.has(this.#deletion.ownership.keyOf(urn));
   }
 }

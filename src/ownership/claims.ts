@@ -85,7 +85,7 @@ export function hasOlderClaims({ owned }: OwnershipModel): boolean {
  * count too, but only if the newest fact under one of its URNs has the key `shared`. Releases up to 0.3.0 neither wrote
  * that key nor counted such claims.
  */
-export function rivalsOf(ownership: Ownership, owned: Owned): readonly Owned[] {
+export function coOwnersOf(ownership: Ownership, owned: Owned): readonly Owned[] {
   const entries = ownership.ownedAs(owned.urn);
   const counted = entries.some(({ sharing }) => sharing?.isStated) ? entries : [owned];
   return counted.flatMap(claimsOn).filter(({ stack }) => stack !== owned.stack);

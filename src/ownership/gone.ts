@@ -3,9 +3,9 @@ import { isOtherMark, markInside } from '../core/steps/creation-mark.ts';
 import type { Observation } from '../core/steps/resource.ts';
 import type { Related } from './deletion.ts';
 import { hasOtherMark, namesakeOf, Ownership, type ResourceKey } from './identity.ts';
+import { decideRetention, type RetentionResult } from './implicit-grants.ts';
 import { type Deleted, readOwned } from './live-guards.ts';
 import type { Sessions } from './readers.ts';
-import { type Fates, fatesOf } from './riders.ts';
 
 /** Reads an owned resource from the cloud. Answers null if this run can't or must not read that resource. */
 export type ReadOwned = (owned: Owned) => Promise<Observation | null>;
@@ -28,7 +28,7 @@ export function ownedReader(
   };
 }
 
-export interface Remaining extends Fates {
+export interface Remaining extends RetentionResult {
   /**
    * Resources that the rules of retention would keep, but that a read showed to be gone. The run records them as gone,
    * and keeps no other resource for their sake.
@@ -45,13 +45,13 @@ export interface Remaining extends Fates {
 export async function retainedUnlessGone(deletion: Related, read: ReadOwned = async () => null): Promise<Remaining> {
   const { ownership, containment, candidates } = deletion;
   const keyOf = ({ urn }: Pick<Owned, 'urn'>) => ownership.keyOf(urn);
-  const { retained, riders } = fatesOf(deletion);
+  const { retained, implicitGrants } = decideRetention(deletion);
   const ours = candidates.flatMap((one) => (one.isForeign || one.isLeft || one.whyUndeletable ? [] : one.owned));
   const reads = ours
     .filter((owned) => retained.has(keyOf(owned)))
     .map(async (owned) => ({ owned, seen: await read(owned) }));
   const missing = new Map((await Promise.all(reads)).filter(isGone).map((one) => [keyOf(one.owned), one]));
-  if (missing.size === 0) return { retained, riders, gone: new Set() };
+  if (missing.size === 0) return { retained, implicitGrants, gone: new Set() };
 
   // Contents count as gone with their container, because the cloud may refuse to read them once it is gone.
   const wentAlong = (owned: Owned) =>
@@ -63,7 +63,7 @@ export async function retainedUnlessGone(deletion: Related, read: ReadOwned = as
     ownership: new Ownership(ownership.catalogues, { ...ownership.model, owned }),
     candidates: candidates.filter((one) => !gone.has(keyOf(one.owned))),
   };
-  return { ...fatesOf({ ...deletion, ...rest }), gone };
+  return { ...decideRetention({ ...deletion, ...rest }), gone };
 }
 
 interface Read {

@@ -302,8 +302,8 @@ export class Ownership {
   whyLasting(urn: string, stack: string): string | null {
     const entries = this.ownedAs(urn);
     const claims = entries.flatMap(claimsOn);
-    const rival = claims.find((one) => one.stack !== stack);
-    if (rival !== undefined) return `stack ${rival.stack} claims it too`;
+    const coOwner = claims.find((one) => one.stack !== stack);
+    if (coOwner !== undefined) return `stack ${coOwner.stack} claims it too`;
     if (this.#wasForgottenByOther(urn, stack)) return 'another stack has claimed it';
     if (claims.every((one) => one.isEphemeral && isMade(one))) return null;
     const former = entries.flatMap(({ sharing }) => sharing?.former ?? []).find((other) => other !== stack);

@@ -4,7 +4,7 @@ import { claimsOn, isMade, type Owned } from '../core/log/fold.ts';
 import { type Phrase, phrase } from '../core/steps/phrases.ts';
 import type { ResourceTraits } from '../core/steps/resource.ts';
 import type { Json } from '../core/values/value.ts';
-import { rivalsOf } from './claims.ts';
+import { coOwnersOf } from './claims.ts';
 import type { Candidate, Leftover, Related } from './deletion.ts';
 import type { Placed, ResourceKey } from './identity.ts';
 import { type Rule, waives } from './waivers.ts';
@@ -100,14 +100,14 @@ const RULES: readonly (readonly [Exclude<keyof DeletionRules, 'retention'>, Rule
 ];
 
 /**
- * The candidates that stay, with their reasons. The found grants and APIs in `riders` count as made by the stack. A kept
+ * The candidates that stay, with their reasons. The found grants and APIs in `implicitGrants` count as made by the stack. A kept
  * resource may keep others by any rule, so the rules run until they keep nothing more.
  */
 export function retainedFrom(
   deletion: Related,
-  riders: ReadonlyMap<ResourceKey, unknown>,
+  implicitGrants: ReadonlyMap<ResourceKey, unknown>,
 ): ReadonlyMap<ResourceKey, Reason> {
-  const rules = new DeletionRules(deletion, riders);
+  const rules = new DeletionRules(deletion, implicitGrants);
   const { reasons } = rules.retention;
   const inForce = RULES.filter(([, waiver]) => waiver === undefined || !waives(deletion.way, waiver));
   let before: number;
@@ -115,7 +115,7 @@ export function retainedFrom(
     before = reasons.size;
     for (const [rule] of inForce) rules[rule]();
   } while (reasons.size > before);
-  rules.leaveSharedToRivals();
+  rules.leaveSharedToCoOwners();
   return reasons;
 }
 
@@ -138,13 +138,13 @@ function claimedBy(claims: readonly Owned[]): Phrase {
 class DeletionRules {
   readonly retention: Retention<ResourceKey>;
   readonly #deletion: Related;
-  readonly #riders: ReadonlyMap<ResourceKey, unknown>;
+  readonly #implicitGrants: ReadonlyMap<ResourceKey, unknown>;
   readonly #candidates: ReadonlyMap<ResourceKey, Candidate>;
 
-  constructor(deletion: Related, riders: ReadonlyMap<ResourceKey, unknown>) {
+  constructor(deletion: Related, implicitGrants: ReadonlyMap<ResourceKey, unknown>) {
     const { ownership, containment, candidates } = deletion;
     this.#deletion = deletion;
-    this.#riders = riders;
+    this.#implicitGrants = implicitGrants;
     this.#candidates = new Map(candidates.map((candidate) => [ownership.keyOf(candidate.owned.urn), candidate]));
     const names = new Map([...this.#candidates].map(([key, { name }]) => [key, name]));
     this.retention = new Retention(names, (key) => [
@@ -162,8 +162,8 @@ class DeletionRules {
       const guard = this.#guardOf(owned);
       if (guard !== null) this.retention.keep(key, 'protected', PROTECTED, guardHint(guard));
       else if (step?.isProtected || this.#isProtected(owned)) this.retention.keep(key, 'protected', PROTECTED);
-      else if (this.#rivalsOf(candidate).length > 0)
-        this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#rivalsOf(candidate)));
+      else if (this.#coOwnersOf(candidate).length > 0)
+        this.retention.keep(key, 'undeletable', whyUndeletable ?? claimedBy(this.#coOwnersOf(candidate)));
       else if (this.#staysAsFound(owned)) this.retention.keep(key, 'found', FOUND);
       else if (whyUndeletable !== undefined) this.retention.keep(key, 'undeletable', whyUndeletable);
     }
@@ -330,7 +330,7 @@ class DeletionRules {
     const isKept = (key: ResourceKey) => {
       const candidate = this.#candidates.get(key);
       if (candidate === undefined || !this.retention.reasons.has(key)) return false;
-      return this.#rivalsOf(candidate).length === 0 && (found !== 'release' || isMade(candidate.owned));
+      return this.#coOwnersOf(candidate).length === 0 && (found !== 'release' || isMade(candidate.owned));
     };
     for (const key of [...this.#candidates.keys()].filter((one) => this.#has(one, 'isUpkeep'))) {
       const project = containment.parentsOf(key).find(isKept);
@@ -344,23 +344,25 @@ class DeletionRules {
    * resource can't be deleted at all, or it is a protected container that keeps contents of this stack, which would
    * lose that protection without the claim.
    */
-  leaveSharedToRivals(): void {
+  leaveSharedToCoOwners(): void {
     const { reasons } = this.retention;
-    const shared = new Map([...this.#candidates].filter(([, one]) => !one.isForeign && this.#rivalsOf(one).length > 0));
+    const shared = new Map(
+      [...this.#candidates].filter(([, one]) => !one.isForeign && this.#coOwnersOf(one).length > 0),
+    );
     if (shared.size === 0) return;
     const shielded = [...reasons].filter(([key, { kind }]) => kind === 'contained' && !shared.has(key));
     const shields = new Set(shielded.flatMap(([key]) => this.#containersOf(key)));
     for (const [key, one] of shared) {
       const isShield = shields.has(key) && reasons.get(key)?.kind === 'protected';
       if (one.isLeft || !(isShield || one.whyUndeletable))
-        reasons.set(key, { kind: 'shared', why: claimedBy(this.#rivalsOf(one)) });
+        reasons.set(key, { kind: 'shared', why: claimedBy(this.#coOwnersOf(one)) });
     }
   }
 
   #staysAsFound(owned: Owned): boolean {
     const { way, ownership, found } = this.#deletion;
     if (found === 'delete' || waives(way, 'claim')) return false;
-    return !isMade(owned) && !this.#riders.has(ownership.keyOf(owned.urn));
+    return !isMade(owned) && !this.#implicitGrants.has(ownership.keyOf(owned.urn));
   }
 
   /** The owned resources that are neither candidates nor excluded, and that no step of the run moves or deletes. */
@@ -403,9 +405,9 @@ class DeletionRules {
     return ownership.hasTrait(resource, 'endsWithContainer') && containment.around(resource).some(isDeleted);
   }
 
-  #rivalsOf({ owned, isLeft }: Candidate): readonly Owned[] {
+  #coOwnersOf({ owned, isLeft }: Candidate): readonly Owned[] {
     if (waives(this.#deletion.way, 'claim')) return [];
-    return isLeft ? claimsOn(owned) : rivalsOf(this.#deletion.ownership, owned);
+    return isLeft ? claimsOn(owned) : coOwnersOf(this.#deletion.ownership, owned);
   }
 
   #excludedName({ urn }: Placed): Phrase {

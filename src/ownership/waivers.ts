@@ -23,8 +23,8 @@ export type Rule =
   | 'needsOfStrangers'
   /** A resource stays if another playbook of the stack declares it. */
   | 'otherPlaybooks'
-  /** A resource that can't or must not be removed alone goes with its container: see riders.ts. */
-  | 'riders'
+  /** A resource that can't or must not be removed alone goes with its container: see implicit-grants.ts. */
+  | 'implicitGrants'
   /** The contents of a project need no request if the project is deleted. */
   | 'contentsGoAlong';
 
@@ -39,17 +39,23 @@ const WAIVERS: Readonly<Record<Way, readonly Rule[]>> = {
     'contentsGoAlong',
   ],
   // Any resource inside it or using it forbids a replacement, which is stricter than `needsOfStrangers`.
-  replacement: ['defaultOfDeclaredContainer', 'upkeepOfDeclared', 'needsOfStrangers', 'riders', 'contentsGoAlong'],
+  replacement: [
+    'defaultOfDeclaredContainer',
+    'upkeepOfDeclared',
+    'needsOfStrangers',
+    'implicitGrants',
+    'contentsGoAlong',
+  ],
   rollback: [
     'claim',
     'containerProtection',
     'upkeepOfDeclared',
     'needsOfStrangers',
     'otherPlaybooks',
-    'riders',
+    'implicitGrants',
     'contentsGoAlong',
   ],
-  'delete step': ['claim', 'defaultProtection', 'containerProtection', 'needs', 'riders', 'contentsGoAlong'],
+  'delete step': ['claim', 'defaultProtection', 'containerProtection', 'needs', 'implicitGrants', 'contentsGoAlong'],
 };
 
 export function waives(way: Way, rule: Rule): boolean {

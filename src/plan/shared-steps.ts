@@ -20,8 +20,8 @@ import { isShareable } from './wall.ts';
 
 /** The log as a run of this stack alone sees it: as the owner of each resource that it claims. */
 export function seenByStack(ownership: Ownership, stack: string): Ownership {
-  const isRival = ({ sharing }: Owned) => sharing?.rivals.some((claim) => claim.stack === stack) === true;
-  if (![...ownership.model.owned.values()].some(isRival)) return ownership;
+  const isCoOwner = ({ sharing }: Owned) => sharing?.rivals.some((claim) => claim.stack === stack) === true;
+  if (![...ownership.model.owned.values()].some(isCoOwner)) return ownership;
   return new Ownership(ownership.catalogues, asSeenBy(ownership.model, new Set([stack]), 'respected'));
 }
 

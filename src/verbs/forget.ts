@@ -45,8 +45,8 @@ export async function forget(ports: ForgetPorts, request: ForgetRequest): Promis
     const state = await log.read(target);
     const owned = ownedEntry(ports, state, request);
     if (forgetDigest(target, owned) !== confirm) throw stale(owned);
-    const hasRivals = claimsOn(state.model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
-    const fact = { ...forgottenFact(owned, journal.executionId, confirm), ...(hasRivals && { shared: true }) };
+    const hasCoOwners = claimsOn(state.model.owned.get(owned.urn)).some(({ stack }) => stack !== owned.stack);
+    const fact = { ...forgottenFact(owned, journal.executionId, confirm), ...(hasCoOwners && { shared: true }) };
     await journal.record([[fact]]);
     return { digest: confirm, owned, fact, head: await log.head(), already: false };
   });

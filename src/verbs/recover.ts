@@ -280,9 +280,9 @@ async function accessToDelete(
   const { policies, ownership } = recovering;
   const { urn, stack } = fact;
   const claims = ownership.ownedAs(urn).flatMap(claimsOn);
-  const rival = claims.find((claim) => claim.stack !== stack);
-  if (rival !== undefined)
-    return diagnostic('CONFLICT', `Not undone: stack ${rival.stack} claims it too.`, { address, urn });
+  const coOwner = claims.find((claim) => claim.stack !== stack);
+  if (coOwner !== undefined)
+    return diagnostic('CONFLICT', `Not undone: stack ${coOwner.stack} claims it too.`, { address, urn });
   const access = await accessTo(recovering, fact);
   if ('code' in access || policies === undefined) return access;
   const seen = await access.provider.openSession().observe(access.target);

@@ -2,10 +2,10 @@ import { parseArgs } from 'node:util';
 import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS, kindWithId } from './kinds/catalogue.ts';
 import { type Kind, LOOPS } from './kinds/kind.ts';
-import { eventsOf, type LifeEvent, live, type Outcome } from './life.ts';
-import { liveWithNeeds, needsSummary } from './needs/life.ts';
-import { Tally } from './referee/exceptions.ts';
-import { liveWithReleases, releasesSummary } from './releases/life.ts';
+import { liveWithNeeds, needsSummary } from './needs/run.ts';
+import { Tally } from './oracle/exceptions.ts';
+import { liveWithReleases, releasesSummary } from './releases/run.ts';
+import { eventsOf, live, type Outcome, type RunEvent } from './run.ts';
 
 const USAGE = `npm run simulate -- [--lives N] [--seed S] [--needs | --releases] [--kinds topic,pg] [--events 0,4,7] [--without GUARD] [--verbose] [--keep-going]
   --lives       how many lives to play; their seeds are S, S + 1 and so on (default: 100)
@@ -98,11 +98,11 @@ export async function main(args: string[]): Promise<number> {
 }
 
 /** Leaves out ever smaller runs of events, as long as the same breach remains. */
-async function shrink(failed: Outcome, replay: (events: LifeEvent[]) => Promise<Outcome>): Promise<Outcome> {
+async function shrink(failed: Outcome, replay: (events: RunEvent[]) => Promise<Outcome>): Promise<Outcome> {
   let smallest = failed;
   for (let size = Math.ceil(failed.played.length / 4); size >= 1; size = Math.floor(size / 2))
     for (let end = smallest.played.length; end > 0; end -= size) {
-      const events: LifeEvent[] = smallest.played.filter((_, at) => at < end - size || at >= end);
+      const events: RunEvent[] = smallest.played.filter((_, at) => at < end - size || at >= end);
       if (events.length === smallest.played.length) continue;
       const tried = await replay(events);
       if (tried.breach?.summary === failed.breach?.summary) smallest = tried;

@@ -130,7 +130,7 @@ export class Playbook {
       const { step, kind, edits, form } = resource;
       const steps = listAt(parse(read(this.#fileOf(resource))), 'workflow');
       const written = form === 'module' ? steps[0] : steps.find((one) => one['step'] === step);
-      for (const { input } of kind.dials) {
+      for (const { input } of kind.mutableFields) {
         const value = valueAt(written, `input.${input}`);
         if (String(value).startsWith('{{')) continue;
         // A step of Yandex takes an empty description for none.

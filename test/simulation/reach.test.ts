@@ -6,7 +6,7 @@ import { ROOT } from '../support/cli-process.ts';
 import GUARDS from './guards.json' with { type: 'json' };
 import { KINDS } from './kinds/catalogue.ts';
 import { LOOPS } from './kinds/kind.ts';
-import { EXCEPTIONS } from './referee/exceptions.ts';
+import { EXCEPTIONS } from './oracle/exceptions.ts';
 
 const LEFT_OUT = [
   // Each has one rule, about the form of its updates.
@@ -18,7 +18,7 @@ const LEFT_OUT = [
   'google.networkconnectivity.serviceConnectionPolicies.ensure',
   'google.networkservices.gateways.ensure',
   'google.privateca.caPools.certificateAuthorities.ensure',
-  // A revision makes another version, and needs another common name. A life can draw neither.
+  // A revision makes another version, and needs another common name. A simulated run can draw neither.
   'google.cloudkms.keyRings.cryptoKeys.cryptoKeyVersions.ensure',
   'google.sqladmin.instances.sslCerts.ensure',
   // It has one rule, about its states.
@@ -28,7 +28,7 @@ const LEFT_OUT = [
   'google.firestore.databases.collectionGroups.fields.ensure',
 ];
 
-test('lives draw on each kind that is known in depth, each Yandex kind and each write loop', async () => {
+test('simulated runs draw on each kind that is known in depth, each Yandex kind and each write loop', async () => {
   const { stdout } = await infraInside(['schema', 'playbook']);
   const known = new Set(stdout.match(/(?<=")(google|yandex)\.[\w.]+\.(ensure|link|enable|ensure_binding)(?=")/g));
   expect(known.size).toBeGreaterThan(120);
@@ -59,7 +59,7 @@ test.each(Object.entries(GUARDS))('the text of the guard %s stands once in its f
   expect(readFileSync(join(ROOT, file), 'utf8').split(text)).toHaveLength(2);
 });
 
-test('the safety page names each exception of the referee in bold', () => {
+test('the safety page names each exception of the oracle in bold', () => {
   const page = readFileSync(join(ROOT, 'docs/safety.md'), 'utf8').toLowerCase();
   expect(Object.keys(EXCEPTIONS).filter((name) => !page.includes(`**${name}**`))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { execa } from 'execa';
 import { ROOT } from '../support/cli-process.ts';
 
-/** `npm run simulate`, in a process of its own: a life replaces `Date`, and the bundle the network. */
+/** `npm run simulate`, in a process of its own: a simulated run replaces `Date`, and the bundle the network. */
 export async function simulate(...flags: readonly string[]) {
   const { exitCode, all } = await execa(process.execPath, ['scripts/simulate.mjs', ...flags], {
     cwd: ROOT,

@@ -1,14 +1,14 @@
 import type { ApplyReport } from '../../types/library.d.ts';
-import { type Command, diagnosticsOf, stepsOf } from './referee/seen.ts';
+import { type Command, diagnosticsOf, stepsOf } from './oracle/seen.ts';
 
-/** What happened in a life, a line for each edit, act, trouble and command. */
+/** What happened in a simulated run, a line for each edit, act, trouble and command. */
 export class Story {
   /** Of the lines that tell what happens while a command waits. */
   indent = '';
   readonly #lines: string[] = [];
   readonly #isVerbose: boolean;
 
-  /** A verbose story also has each write and diagnostic, and the commands that the referee asked. */
+  /** A verbose story also has each write and diagnostic, and the commands that the oracle asked. */
   constructor(isVerbose: boolean) {
     this.#isVerbose = isVerbose;
   }

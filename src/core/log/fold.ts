@@ -62,7 +62,7 @@ export interface Owned {
 
 /** The claims that other stacks have, or had, on a resource. */
 export interface Sharing {
-  /** The other stacks' current claims, oldest first. These entries have no `sharing` of their own. */
+  /** The co-owners' current claims, oldest first, without a `sharing` of their own. Checkpoints store this key. */
   readonly rivals: readonly Owned[];
   /** The stacks that have given up their claim. */
   readonly former: readonly string[];

@@ -59,7 +59,7 @@ function packEntry(owned: Owned) {
 function unpackEntry(urn: string, { 0: own, 1: sharing }: ReturnType<typeof packEntry>): Owned {
   const owned = unpackOwned(urn, own);
   if (sharing === null) return owned;
-  return { ...owned, sharing: { ...sharing, rivals: sharing.rivals.map((rival) => unpackOwned(urn, rival)) } };
+  return { ...owned, sharing: { ...sharing, rivals: sharing.rivals.map((coOwner) => unpackOwned(urn, coOwner)) } };
 }
 
 function packOwned(owned: Owned) {

@@ -9,7 +9,7 @@ import { mentions, type Phrase, phrase, phraseText } from '../../core/steps/phra
 import { localAddress, type Step } from '../../core/steps/step.ts';
 import { jsonEquals } from '../../core/values/value.ts';
 import { resolveAliases } from '../../ownership/aliases.ts';
-import { rivalsOf } from '../../ownership/claims.ts';
+import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import type { Reason } from '../../ownership/retention.ts';
 import { stepNameOf } from '../../ownership/selection.ts';
@@ -109,10 +109,11 @@ async function findAliases(context: Planning, pruned: readonly Removal[], declar
   ]);
   const keys = new Set([...declaredUrns, ...unresolved.flatMap(({ urns }) => urns)].map((urn) => ownership.keyOf(urn)));
   const isAlsoOthers = (owned: Owned) =>
-    rivalsOf(ownership, owned).length === 0 && ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
+    coOwnersOf(ownership, owned).length === 0 &&
+    ownership.ownedAs(owned.urn).some(({ stack }) => stack !== owned.stack);
   // The stack only gives up its claim on a resource that another selected stack declares and claims.
   const isLeftToOther = (owned: Owned) =>
-    rivalsOf(ownership, owned).some(({ stack }) => context.prepared.playbook.selectedStacks?.has(stack));
+    coOwnersOf(ownership, owned).some(({ stack }) => context.prepared.playbook.selectedStacks?.has(stack));
   const isDoubtful = ({ owned }: Removal) =>
     (keys.has(ownership.keyOf(owned.urn)) && !isLeftToOther(owned)) || isAlsoOthers(owned);
   return { ownership, doubtful: pruned.filter(isDoubtful) };

@@ -3,7 +3,7 @@ import type { UndeclaredEntry } from '../../core/documents/plan.ts';
 import { compareText, groupBy } from '../../core/graph.ts';
 import type { Owned } from '../../core/log/fold.ts';
 import { type Playbook, playbooksIn } from '../../core/steps/step.ts';
-import { rivalsOf } from '../../ownership/claims.ts';
+import { coOwnersOf } from '../../ownership/claims.ts';
 import type { Ownership } from '../../ownership/identity.ts';
 import { byUrn } from '../../ownership/orphans.ts';
 import { isNameOf, isSelected } from '../../ownership/selection.ts';
@@ -46,7 +46,7 @@ export async function findUndeclared(
   const isOurs = recordedBy(playbooks, options);
   // A resource that another stack owns under a different URN still counts as undeclared here, so that this stack can
   // give up its claim.
-  const isShared = (owned: Owned) => rivalsOf(ownership, owned).length > 0;
+  const isShared = (owned: Owned) => coOwnersOf(ownership, owned).length > 0;
   const recorded = [...ownership.resources.values()].flatMap((entries) =>
     entries.every(isOurs) ? entries : entries.filter((owned) => isOurs(owned) && isShared(owned)),
   );

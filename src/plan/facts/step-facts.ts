@@ -299,8 +299,8 @@ function adoptedAgain(run: DecidedStep, owned: Owned): ProviderFact {
 function takeOverFacts(run: DecidedStep): readonly ProviderFact[] {
   return run.takenClaims.map((claim) => {
     const desired = claim.urn === run.urn ? run.declared : claim.lastDesired;
-    const hasRivals = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
-    return endOfClaim(run, { ...claim, lastDesired: desired }, hasRivals);
+    const hasCoOwners = claimsOn(run.ownership.model.owned.get(claim.urn)).length > 1;
+    return endOfClaim(run, { ...claim, lastDesired: desired }, hasCoOwners);
   });
 }
 

@@ -31,7 +31,7 @@ const FOLDER_FILES = Object.values(
       '!**/terraform.ts',
       '!**/terraform-*.ts',
       '!**/preflight.ts',
-      '!**/spellings.ts',
+      '!**/audit-names.ts',
       '!**/policies.ts',
       '!**/failures.ts',
       '!**/late-effects.ts',

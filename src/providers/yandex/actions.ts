@@ -21,7 +21,7 @@ export const ALL_KINDS: readonly KindDefinition[] = FILES.flatMap((file) => Obje
 export const LISTED_KINDS = ALL_KINDS.filter((definition) => !isChild(definition));
 export const CHILD_KINDS = ALL_KINDS.filter(isChild);
 /** Listing the others takes rights in a dozen services, so inventory and import read them only when asked. */
-export const BASIC_KINDS = ALL_KINDS.filter(({ isBasic }) => isBasic);
+export const BASIC_KINDS = ALL_KINDS.filter(({ isListedByDefault }) => isListedByDefault);
 
 /** The kinds that `--kind` names: `all`, `storage_bucket` or `storage.bucket`. Throws ReadFailed. */
 export function kindsNamed(names: readonly string[] | undefined): readonly KindDefinition[] {
@@ -98,8 +98,8 @@ const PRODUCTS: Readonly<Record<string, string>> = {
 };
 
 function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
-  const { isBasic, isGrant, service, subject } = definition;
-  const noun = isBasic ? shortName(definition).replaceAll('_', ' ') : definition.noun;
+  const { isListedByDefault, isGrant, service, subject } = definition;
+  const noun = isListedByDefault ? shortName(definition).replaceAll('_', ' ') : definition.noun;
   const product = PRODUCTS[service];
   return {
     noun,
@@ -111,7 +111,7 @@ function planWordsFor(definition: KindDefinition, hasFields: boolean): Words {
 }
 
 function writeTraits(
-  { isBasic, isSlow, fields, hasPayload }: KindDefinition,
+  { isListedByDefault, isSlow, fields, hasPayload }: KindDefinition,
   input: readonly InputField[],
 ): Partial<ActionSpec> {
   const modifiers = ['revision', 'allow_restart'].filter((key) => input.some((field) => field.key === key));
@@ -119,7 +119,7 @@ function writeTraits(
   // As on Google, only a secret's own payload may be a literal.
   const refuseLiteral = hasPayload ? [] : secrets;
   return {
-    ...(isBasic && modifiers.length === 0 ? {} : { modifiers }),
+    ...(isListedByDefault && modifiers.length === 0 ? {} : { modifiers }),
     ...(isSlow ? { waitsLong: true } : {}),
     ...(secrets.length === 0 ? {} : { secrets: { inputs: secrets, refuseLiteral, hasPayload: hasPayload === true } }),
   };

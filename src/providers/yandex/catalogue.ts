@@ -100,7 +100,9 @@ export const yandexCatalogue: ProviderCatalogue = {
   // An address has never had this, and a destroy's digest says why a resource stays.
   dataStateOf: (resourceType, fields) => ({
     deletionGuard:
-      fields['deletion_protection'] === true && !findKind(resourceType)?.isBasic ? 'deletion_protection' : null,
+      fields['deletion_protection'] === true && !findKind(resourceType)?.isListedByDefault
+        ? 'deletion_protection'
+        : null,
     holdsData: false,
     takesAlong: [],
   }),
@@ -124,7 +126,7 @@ function overlapOf(read: Pick<PlannedUpdate, 'declaration' | 'desired'>, update:
   const updated = kindOf(update.declaration.action.resourceType);
   const unrelated = update.isStated ? 'some' : 'none';
   if (updated.child !== undefined) return 'some';
-  if (definition === null ? !updated.isBasic : updated !== definition) return unrelated;
+  if (definition === null ? !updated.isListedByDefault : updated !== definition) return unrelated;
   if (verb !== 'get')
     return read.declaration.options['folder_id'] === update.declaration.options['folder_id'] ? 'some' : unrelated;
   const names = [update.id, ...(updated.nameAsId === undefined ? [] : [update.desired['name']])];

@@ -34,7 +34,7 @@ export async function usersOf(
   const users: Live[] = [];
   const problems: Diagnostic[] = [];
   const searched = LISTED_KINDS.filter(
-    ({ kind, isBasic }) => isBasic || !definition.isBasic || declared.includes(kind),
+    ({ kind, isListedByDefault }) => isListedByDefault || !definition.isListedByDefault || declared.includes(kind),
   );
   for (const kind of searched.filter((other) => canUse(other, definition))) {
     const lists = folders.map(async ({ list, yc }) => ({

@@ -132,13 +132,13 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     fieldRules[fieldKey(field)] = CHANGES[field.change].rule;
     if ('refusal' in CHANGES[field.change]) hindrances[fieldKey(field)] = changeText(field, traits);
   }
-  const isBasic = traits.order !== undefined;
+  const isListedByDefault = traits.order !== undefined;
   const keysOf = (matches: (field: Field) => boolean) => fields.filter(matches).map(fieldKey);
   return {
     ...traits,
     fields,
-    isBasic,
-    answersWithResource: isBasic,
+    isListedByDefault,
+    answersWithResource: isListedByDefault,
     command: traits.command ?? [traits.service, shortName(traits).replaceAll('_', '-')],
     order: traits.order ?? derivedOrder(traits),
     dependencies: fields.flatMap(({ input, needs }) =>
@@ -156,7 +156,9 @@ export function completeKind(traits: KindTraits, fields: readonly Field[]): Kind
     ),
     options: keysOf(({ change }) => change === null),
     hidden: keysOf(({ change }) => change === 'create only'),
-    unspecified: keysOf(({ change, isUnspecified }) => (isBasic ? isUnspecified === true : change !== 'create only')),
+    unspecified: keysOf(({ change, isUnspecified }) =>
+      isListedByDefault ? isUnspecified === true : change !== 'create only',
+    ),
     changedByHand: keysOf(({ change }) => BY_HAND.includes(change)),
     fieldRules,
     hindrances,

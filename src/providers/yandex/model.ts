@@ -265,8 +265,11 @@ export interface KindSpec<Row> extends KindTraits {
 
 /** A kind with the tables that follow from its fields. */
 export interface KindDefinition extends KindTraits {
-  /** One of the six kinds that an inventory and an import list unless they are asked for others. */
-  readonly isBasic: boolean;
+  /**
+   * One of the six basic kinds, which `inventory` and `import` list by default. Released plans also fix their order,
+   * labels and requests, so rules that would change a digest apply only to the other kinds.
+   */
+  readonly isListedByDefault: boolean;
   /** Each write is known to answer with the resource. For any other kind, a read confirms each command. */
   readonly answersWithResource: boolean;
   /** Set for a kind without labels, which lives inside another resource. */

@@ -3,8 +3,8 @@ import { blockedFailure, type Code, causeOf, diagnostic, failure } from '../../c
 import type { Discovery, ProviderResource, ResourceReference } from '../../core/documents/inventory.ts';
 import { isKnown, textAt } from '../../core/values/value.ts';
 import type { CommandRunner } from '../command-runner.ts';
+import { KeyedMutex } from '../kit/keyed-mutex.ts';
 import { ALL_CAPABILITIES, discovery, READ_CAPABILITIES, ReadFailed, unknownKind } from '../kit/reading.ts';
-import { Turns } from '../kit/turns.ts';
 import type {
   InventoryProvider,
   LifecycleProvider,
@@ -22,8 +22,8 @@ import { findCreatedChild } from './children/observe.ts';
 import { writeChild } from './children/write.ts';
 import { readsOfStep } from './folders.ts';
 import { isPerson } from './grants.ts';
-import { surveyNamed } from './import/lives.ts';
 import { draftFolder } from './import/steps.ts';
+import { surveyNamed } from './import/survey.ts';
 import { withArticle } from './kind.ts';
 import type { Live } from './live.ts';
 import { traceLostWrite, withCompletion } from './lost-writes.ts';
@@ -89,9 +89,9 @@ async function partial<T>(search: () => Promise<{ found: T; notSearched: readonl
 /** The live half of the Yandex provider: one folder under one profile. */
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
   const sleep = yc.sleep ?? systemSleep;
-  const turns = new Turns();
+  const mutex = new KeyedMutex();
   const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
-    turns.take(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
+    mutex.runExclusive(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
     ...createYandexReader(yc),
     capabilities: ALL_CAPABILITIES,
@@ -128,7 +128,7 @@ function findCreated(yc: Yc, target: Target, nonce: string): Promise<OperationFi
 
 /** The resource that must have no other write meanwhile. A static key's write adds a version to its secret. */
 function occupiedId({ definition, operation: { id, desired } }: Write): string | null {
-  if (!isChild(definition)) return definition.isBasic ? null : id;
+  if (!isChild(definition)) return definition.isListedByDefault ? null : id;
   const parent = parseChildId(definition, id)?.parent ?? declaredParent(definition, desired);
   return textAt(desired, 'lockbox_id') || (parent?.id ?? null);
 }

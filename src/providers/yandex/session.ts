@@ -65,7 +65,8 @@ function withLeaves(seen: ComparedObservation, { declaration }: Target): Compare
 /** Just before a write, a shared list may be older than this run's writes to a parent or its contents. */
 function needsOwnReads({ readsAlone, declaration }: Target): boolean {
   return (
-    readsAlone === true && (!kindOf(declaration.action.resourceType).isBasic || 'declared_kinds' in declaration.options)
+    readsAlone === true &&
+    (!kindOf(declaration.action.resourceType).isListedByDefault || 'declared_kinds' in declaration.options)
   );
 }
 

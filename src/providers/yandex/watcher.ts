@@ -17,7 +17,7 @@ import {
 import { findKind, kindOf } from './actions.ts';
 import { isChild } from './children/child.ts';
 import { parseChildId } from './children/identity.ts';
-import { surveyReadable } from './import/lives.ts';
+import { surveyReadable } from './import/survey.ts';
 import { isId } from './inputs/formats.ts';
 import { plainName } from './inputs/names.ts';
 import type { Live } from './live.ts';

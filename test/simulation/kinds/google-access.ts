@@ -1,8 +1,8 @@
 import { google, named, ORGANIZATION, PROJECT, PROJECT_ID, STAFF } from './google-kind.ts';
-import { DESCRIPTION, dial, type Kind, labels, type Names, text } from './kind.ts';
+import { DESCRIPTION, type Kind, labels, mutable, type Names, text } from './kind.ts';
 
 const MEMBER = { name: 'MEMBER' };
-const ROLES = dial('roles', [MEMBER], [MEMBER, { name: 'MANAGER' }], [MEMBER, { name: 'OWNER' }]);
+const ROLES = mutable('roles', [MEMBER], [MEMBER, { name: 'MANAGER' }], [MEMBER, { name: 'OWNER' }]);
 const CUSTOMER = 'customers/C01234567';
 const ADMINS = ['group:admins@acme.example'];
 const WEB = `${PROJECT}/iap_web`;
@@ -14,9 +14,9 @@ function iapSettings(id: string, owner: string, nameOf: (name: string) => string
     applicationSettings: { cookieDomain: 'a.example' },
   });
   return google(id, `${owner}.iapSettings`, input, {
-    dials: [
-      dial('applicationSettings.cookieDomain', 'a.example', 'b.example', 'c.example'),
-      dial('accessSettings.corsSettings.allowHttpOptions', true, false),
+    mutableFields: [
+      mutable('applicationSettings.cookieDomain', 'a.example', 'b.example', 'c.example'),
+      mutable('accessSettings.corsSettings.allowHttpOptions', true, false),
       text('accessSettings.oauthSettings.loginHint'),
     ],
   });
@@ -55,7 +55,7 @@ export const ACCESS_KINDS: readonly Kind[] = [
       groupKey: { id: `${name}@acme.example` },
       labels: { 'cloudidentity.googleapis.com/groups.discussion_forum': '' },
     }),
-    { holdsData: true, dials: [text('displayName'), DESCRIPTION] },
+    { holdsData: true, mutableFields: [text('displayName'), DESCRIPTION] },
   ),
   google(
     'joiner',
@@ -65,7 +65,7 @@ export const ACCESS_KINDS: readonly Kind[] = [
       preferredMemberKey: { id: `${names.name}@acme.example` },
       roles: [MEMBER],
     }),
-    { needs: ['group'], dials: [ROLES] },
+    { needs: ['group'], mutableFields: [ROLES] },
   ),
   google(
     'grouprole',
@@ -81,7 +81,7 @@ export const ACCESS_KINDS: readonly Kind[] = [
     'member',
     'cloudidentity.groups.memberships',
     ({ name }) => ({ parent: STAFF, preferredMemberKey: { id: `${name}@acme.example` }, roles: [MEMBER] }),
-    { dials: [ROLES] },
+    { mutableFields: [ROLES] },
   ),
   named(
     'boundary',
@@ -90,7 +90,7 @@ export const ACCESS_KINDS: readonly Kind[] = [
     () => ({
       details: { rules: [{ effect: 'ALLOW', resources: [`//cloudresourcemanager.googleapis.com/${PROJECT}`] }] },
     }),
-    { dials: [text('displayName'), text('details.rules.0.description'), ...labels('annotations')] },
+    { mutableFields: [text('displayName'), text('details.rules.0.description'), ...labels('annotations')] },
   ),
   named(
     'entitlement',
@@ -109,9 +109,9 @@ export const ACCESS_KINDS: readonly Kind[] = [
       },
     }),
     {
-      dials: [
-        dial('maxRequestDuration', '3600s', '7200s', '10800s'),
-        dial('eligibleUsers.0.principals', ADMINS, [...ADMINS, 'group:oncall@acme.example']),
+      mutableFields: [
+        mutable('maxRequestDuration', '3600s', '7200s', '10800s'),
+        mutable('eligibleUsers.0.principals', ADMINS, [...ADMINS, 'group:oncall@acme.example']),
       ],
     },
   ),
@@ -120,7 +120,7 @@ export const ACCESS_KINDS: readonly Kind[] = [
     'binaryauthorization.attestors',
     PROJECT,
     () => ({ userOwnedGrafeasNote: { noteReference: `${PROJECT}/notes/built` } }),
-    { dials: [DESCRIPTION] },
+    { mutableFields: [DESCRIPTION] },
   ),
   iapSettings('iap', 'iap', (name) => `projects/tenant-${name}`),
   iapSettings('iapweb', 'iap.iap_web', (name) => `${WEB}/appengine-${name}`),

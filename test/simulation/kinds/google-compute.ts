@@ -1,5 +1,5 @@
 import { google, PROJECT, PROJECT_ID, REGION, ZONE } from './google-kind.ts';
-import { byHand, DESCRIPTION, dial, fixed, type Kind, labels, type Names, type Traits, text } from './kind.ts';
+import { byHand, DESCRIPTION, fixed, type Kind, labels, mutable, type Names, type Traits, text } from './kind.ts';
 
 const GLOBAL = `${PROJECT}/global`;
 const REGIONAL = `${PROJECT}/regions/${REGION}`;
@@ -25,7 +25,7 @@ function compute(id: string, scope: string, collection: string, fields: Kind['in
 
 export const COMPUTE_KINDS: readonly Kind[] = [
   compute('network', GLOBAL, 'networks', () => ({ autoCreateSubnetworks: false }), {
-    dials: [dial('routingConfig.routingMode', 'GLOBAL', 'REGIONAL'), FIXED_DESCRIPTION],
+    mutableFields: [mutable('routingConfig.routingMode', 'GLOBAL', 'REGIONAL'), FIXED_DESCRIPTION],
   }),
   compute(
     'subnet',
@@ -35,7 +35,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     {
       needs: ['network'],
       isSole: true,
-      dials: [dial('privateIpGoogleAccess', true, false), FIXED_DESCRIPTION],
+      mutableFields: [mutable('privateIpGoogleAccess', true, false), FIXED_DESCRIPTION],
     },
   ),
   compute(
@@ -49,9 +49,9 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['network'],
-      dials: [
-        dial('sourceRanges', ['10.0.0.0/8'], ['192.0.2.0/24'], ['0.0.0.0/0']),
-        dial('priority', 900, 800),
+      mutableFields: [
+        mutable('sourceRanges', ['10.0.0.0/8'], ['192.0.2.0/24'], ['0.0.0.0/0']),
+        mutable('priority', 900, 800),
         DESCRIPTION,
       ],
     },
@@ -65,11 +65,11 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       destRange: '199.36.153.8/30',
       nextHopGateway: 'default-internet-gateway',
     }),
-    { needs: ['network'], dials: [fixed('priority', 900, 800)] },
+    { needs: ['network'], mutableFields: [fixed('priority', 900, 800)] },
   ),
   compute('router', REGIONAL, 'routers', (names) => ({ network: networkOf(names) }), {
     needs: ['network'],
-    dials: [DESCRIPTION],
+    mutableFields: [DESCRIPTION],
   }),
   google(
     'nat',
@@ -79,19 +79,19 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       natIpAllocateOption: 'AUTO_ONLY',
       sourceSubnetworkIpRangesToNat: 'ALL_SUBNETWORKS_ALL_PRIMARY_IP_RANGES',
     }),
-    { needs: ['router'], dials: [dial('minPortsPerVm', 128, 256), dial('udpIdleTimeoutSec', 40, 50)] },
+    { needs: ['router'], mutableFields: [mutable('minPortsPerVm', 128, 256), mutable('udpIdleTimeoutSec', 40, 50)] },
   ),
   google(
     'routerlink',
     'compute.routers.interfaces',
     (names) => ({ name: `${REGIONAL}/routers/${names.of('router')}/interfaces/${names.name}` }),
-    { needs: ['router'], dials: [dial('ipRange', '169.254.7.1/30', '169.254.8.1/30')] },
+    { needs: ['router'], mutableFields: [mutable('ipRange', '169.254.7.1/30', '169.254.8.1/30')] },
   ),
   google(
     'bgppeer',
     'compute.routers.bgpPeers',
     (names) => ({ name: `${REGIONAL}/routers/${names.of('router')}/bgpPeers/${names.name}`, peerAsn: 64601 }),
-    { needs: ['router'], dials: [dial('advertisedRoutePriority', 50, 200)] },
+    { needs: ['router'], mutableFields: [mutable('advertisedRoutePriority', 50, 200)] },
   ),
   compute('far', GLOBAL, 'networks', () => ({ autoCreateSubnetworks: false }), {}),
   google(
@@ -101,10 +101,10 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     {
       needs: ['network', 'far'],
       isSole: true,
-      dials: [dial('exportCustomRoutes', true, false), dial('importCustomRoutes', true, false)],
+      mutableFields: [mutable('exportCustomRoutes', true, false), mutable('importCustomRoutes', true, false)],
     },
   ),
-  compute('address', REGIONAL, 'addresses', () => ({}), { dials: [...labels(), FIXED_DESCRIPTION] }),
+  compute('address', REGIONAL, 'addresses', () => ({}), { mutableFields: [...labels(), FIXED_DESCRIPTION] }),
   compute(
     'range',
     GLOBAL,
@@ -118,7 +118,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     (names) => ({ network: networkOf(names), reservedPeeringRanges: [names.of('range')] }),
     { loop: 'Google: CheckedWrite', needs: ['network', 'range'], namedAfter: 'network' },
   ),
-  compute('fwpolicy', GLOBAL, 'firewallPolicies', () => ({}), { dials: [DESCRIPTION] }),
+  compute('fwpolicy', GLOBAL, 'firewallPolicies', () => ({}), { mutableFields: [DESCRIPTION] }),
   google(
     'fwrule',
     'compute.firewallPolicies.rules',
@@ -129,7 +129,11 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       direction: 'INGRESS',
       match: { srcIpRanges: ['0.0.0.0/0'], layer4Configs: [{ ipProtocol: 'tcp', ports: ['3389'] }] },
     }),
-    { needs: ['fwpolicy'], namedAfter: 'fwpolicy', dials: [DESCRIPTION, dial('action', 'deny', 'goto_next')] },
+    {
+      needs: ['fwpolicy'],
+      namedAfter: 'fwpolicy',
+      mutableFields: [DESCRIPTION, mutable('action', 'deny', 'goto_next')],
+    },
   ),
   google(
     'fwlink',
@@ -143,7 +147,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     'vpnTunnels',
     () => ({ peerIp: '203.0.113.9', sharedSecret: '{{ env.SIMULATED_SECRET }}' }),
     {
-      dials: [FIXED_DESCRIPTION],
+      mutableFields: [FIXED_DESCRIPTION],
     },
   ),
   compute(
@@ -157,12 +161,12 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       location: `${GLOBAL}/interconnectLocations/ams-zone1-1236`,
       requestedLinkCount: 1,
     }),
-    { dials: [DESCRIPTION, dial('requestedLinkCount', 1, 2, 3), ...labels()] },
+    { mutableFields: [DESCRIPTION, mutable('requestedLinkCount', 1, 2, 3), ...labels()] },
   ),
   google('item', 'compute.projects.metadata', ({ name }) => ({ project: PROJECT_ID, key: name, value: 'first' }), {
     type: 'compute.items',
     loop: 'Google: CheckedWrite',
-    dials: [text('value')],
+    mutableFields: [text('value')],
   }),
   google(
     'engine',
@@ -191,7 +195,10 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     },
   ),
 
-  compute('disk', ZONAL, 'disks', () => ({ sizeGb: 10 }), { holdsData: true, dials: [...labels(), FIXED_DESCRIPTION] }),
+  compute('disk', ZONAL, 'disks', () => ({ sizeGb: 10 }), {
+    holdsData: true,
+    mutableFields: [...labels(), FIXED_DESCRIPTION],
+  }),
   compute(
     'machine',
     ZONAL,
@@ -201,10 +208,10 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       needs: ['subnet'],
       holdsData: true,
       keys: { allow_restart: true },
-      dials: [
+      mutableFields: [
         ...labels(),
-        dial('machineType', 'e2-small', 'e2-medium', 'e2-micro'),
-        dial('tags.items', ['web'], ['web', 'ssh']),
+        mutable('machineType', 'e2-small', 'e2-medium', 'e2-micro'),
+        mutable('tags.items', ['web'], ['web', 'ssh']),
         byHand('metadata.items', [{ key: 'ssh-keys', value: `guest:ssh-ed25519 ${'A'.repeat(68)} guest` }]),
       ],
     },
@@ -214,7 +221,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     ZONAL,
     'reservations',
     () => ({ specificReservation: { count: '1', instanceProperties: { machineType: 'e2-small' } } }),
-    { dials: [dial('specificReservation.count', '1', '2', '3'), FIXED_DESCRIPTION] },
+    { mutableFields: [mutable('specificReservation.count', '1', '2', '3'), FIXED_DESCRIPTION] },
   ),
   compute(
     'booking',
@@ -224,7 +231,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
       timeWindow: { startTime: '2031-01-01T00:00:00Z', endTime: '2031-02-01T00:00:00Z' },
       specificSkuProperties: { totalCount: '1', instanceProperties: { machineType: 'e2-small' } },
     }),
-    { dials: [dial('specificSkuProperties.totalCount', '1', '2', '3')] },
+    { mutableFields: [mutable('specificSkuProperties.totalCount', '1', '2', '3')] },
   ),
   compute(
     'template',
@@ -233,7 +240,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     (names) => ({
       properties: { machineType: 'e2-small', disks: [BOOT_DISK], networkInterfaces: [{ subnetwork: subnetOf(names) }] },
     }),
-    { needs: ['subnet'], dials: [FIXED_DESCRIPTION] },
+    { needs: ['subnet'], mutableFields: [FIXED_DESCRIPTION] },
   ),
   compute(
     'group',
@@ -246,7 +253,10 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['template'],
-      dials: [fixed('baseInstanceName', 'web', 'app'), dial('updatePolicy.type', 'PROACTIVE', 'OPPORTUNISTIC')],
+      mutableFields: [
+        fixed('baseInstanceName', 'web', 'app'),
+        mutable('updatePolicy.type', 'PROACTIVE', 'OPPORTUNISTIC'),
+      ],
     },
   ),
   compute(
@@ -261,16 +271,16 @@ export const COMPUTE_KINDS: readonly Kind[] = [
   ),
 
   compute('check', GLOBAL, 'healthChecks', () => ({ type: 'TCP', tcpHealthCheck: { port: 80 } }), {
-    dials: [dial('tcpHealthCheck.port', 80, 81, 82), DESCRIPTION],
+    mutableFields: [mutable('tcpHealthCheck.port', 80, 81, 82), DESCRIPTION],
   }),
-  compute('armor', GLOBAL, 'securityPolicies', () => ({}), { dials: [DESCRIPTION] }),
+  compute('armor', GLOBAL, 'securityPolicies', () => ({}), { mutableFields: [DESCRIPTION] }),
   compute(
     'neg',
     REGIONAL,
     'networkEndpointGroups',
     () => ({ networkEndpointType: 'SERVERLESS', cloudRun: { service: 'shop' } }),
     {
-      dials: [FIXED_DESCRIPTION],
+      mutableFields: [FIXED_DESCRIPTION],
     },
   ),
   compute(
@@ -280,19 +290,19 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     (names) => ({ healthChecks: [`${GLOBAL}/healthChecks/${names.of('check')}`] }),
     {
       needs: ['check'],
-      dials: [dial('timeoutSec', 40, 50), DESCRIPTION],
+      mutableFields: [mutable('timeoutSec', 40, 50), DESCRIPTION],
     },
   ),
   compute('static', GLOBAL, 'backendBuckets', (names) => ({ bucketName: names.of('bucket') }), {
     needs: ['bucket'],
-    dials: [DESCRIPTION],
+    mutableFields: [DESCRIPTION],
   }),
   compute('urlmap', GLOBAL, 'urlMaps', (names) => ({ defaultService: backendOf(names) }), {
     needs: ['backend'],
-    dials: [DESCRIPTION],
+    mutableFields: [DESCRIPTION],
   }),
   compute('tls', GLOBAL, 'sslCertificates', () => ({ type: 'MANAGED', managed: { domains: ['acme.example'] } }), {
-    dials: [FIXED_DESCRIPTION],
+    mutableFields: [FIXED_DESCRIPTION],
   }),
   compute('http', GLOBAL, 'targetHttpProxies', (names) => ({ urlMap: urlMapOf(names) }), { needs: ['urlmap'] }),
   compute(
@@ -302,7 +312,7 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     (names) => ({ urlMap: urlMapOf(names), sslCertificates: certificatesOf(names) }),
     {
       needs: ['urlmap', 'tls'],
-      dials: [dial('quicOverride', 'ENABLE', 'DISABLE')],
+      mutableFields: [mutable('quicOverride', 'ENABLE', 'DISABLE')],
     },
   ),
   compute(
@@ -312,18 +322,18 @@ export const COMPUTE_KINDS: readonly Kind[] = [
     (names) => ({ service: backendOf(names), sslCertificates: certificatesOf(names) }),
     {
       needs: ['backend', 'tls'],
-      dials: [dial('proxyHeader', 'NONE', 'PROXY_V1')],
+      mutableFields: [mutable('proxyHeader', 'NONE', 'PROXY_V1')],
     },
   ),
   compute('tcp', GLOBAL, 'targetTcpProxies', (names) => ({ service: backendOf(names) }), {
     needs: ['backend'],
-    dials: [dial('proxyHeader', 'NONE', 'PROXY_V1')],
+    mutableFields: [mutable('proxyHeader', 'NONE', 'PROXY_V1')],
   }),
   compute(
     'frontend',
     GLOBAL,
     'forwardingRules',
     (names) => ({ portRange: '80', target: `${GLOBAL}/targetHttpProxies/${names.of('http')}` }),
-    { needs: ['http'], dials: [...labels(), FIXED_DESCRIPTION] },
+    { needs: ['http'], mutableFields: [...labels(), FIXED_DESCRIPTION] },
   ),
 ];

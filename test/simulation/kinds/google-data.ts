@@ -1,6 +1,6 @@
 import { networkOf } from './google-compute.ts';
 import { DATA, google, LOCATION, named, nothing, PROJECT, PROJECT_ID, REGION, under, ZONE } from './google-kind.ts';
-import { DESCRIPTION, dial, fixed, type Kind, labels, text } from './kind.ts';
+import { DESCRIPTION, fixed, type Kind, labels, mutable, text } from './kind.ts';
 
 const project = PROJECT_ID;
 const SCHEMAS = ['First', 'Second', 'Third'].map((name) => JSON.stringify({ type: 'record', name, fields: [] }));
@@ -11,7 +11,7 @@ const sqlOf = under(`${PROJECT}/instances`, 'sql');
 export const DATA_KINDS: readonly Kind[] = [
   google('bucket', 'storage.buckets', ({ name }) => ({ project, name, location: 'EU' }), {
     ...DATA,
-    dials: [...labels(), dial('storageClass', 'STANDARD', 'NEARLINE'), fixed('location', 'EU', 'US')],
+    mutableFields: [...labels(), mutable('storageClass', 'STANDARD', 'NEARLINE'), fixed('location', 'EU', 'US')],
   }),
   google(
     'object',
@@ -20,27 +20,31 @@ export const DATA_KINDS: readonly Kind[] = [
     {
       loop: 'Google: CheckedWrite',
       needs: ['bucket'],
-      dials: [dial('cacheControl', 'no-cache', 'max-age=60'), text('metadata.team')],
+      mutableFields: [mutable('cacheControl', 'no-cache', 'max-age=60'), text('metadata.team')],
     },
   ),
   named('topic', 'pubsub.topics', PROJECT, nothing, {
-    dials: [...labels(), dial('messageRetentionDuration', '86400s', '172800s')],
+    mutableFields: [...labels(), mutable('messageRetentionDuration', '86400s', '172800s')],
   }),
   named('latetopic', 'pubsub.topics', PROJECT, () => ({ labels: { team: 'first' } }), {
     needs: ['account'],
     lateResult: 'uniqueId',
-    dials: [dial('labels.team', 'first', 'second'), text('labels.tier')],
+    mutableFields: [mutable('labels.team', 'first', 'second'), text('labels.tier')],
   }),
   named('sub', 'pubsub.subscriptions', PROJECT, (names) => ({ topic: `${PROJECT}/topics/${names.of('topic')}` }), {
     needs: ['topic'],
-    dials: [...labels(), dial('ackDeadlineSeconds', 20, 30), fixed('filter', 'attributes:a', 'attributes:b')],
+    mutableFields: [
+      ...labels(),
+      mutable('ackDeadlineSeconds', 20, 30),
+      fixed('filter', 'attributes:a', 'attributes:b'),
+    ],
   }),
   named('schema', 'pubsub.schemas', PROJECT, () => ({ type: 'AVRO', definition: SCHEMAS[0] }), {
-    dials: [dial('definition', ...SCHEMAS)],
+    mutableFields: [mutable('definition', ...SCHEMAS)],
   }),
   named('secret', 'secretmanager.secrets', PROJECT, () => ({ replication: { automatic: {} } }), {
     ...DATA,
-    dials: labels(),
+    mutableFields: labels(),
   }),
   google(
     'version',
@@ -50,7 +54,7 @@ export const DATA_KINDS: readonly Kind[] = [
   ),
   named('repo', 'artifactregistry.repositories', LOCATION, () => ({ format: 'DOCKER' }), {
     ...DATA,
-    dials: [DESCRIPTION, ...labels(), fixed('format', 'DOCKER', 'NPM')],
+    mutableFields: [DESCRIPTION, ...labels(), fixed('format', 'DOCKER', 'NPM')],
   }),
 
   named(
@@ -60,8 +64,8 @@ export const DATA_KINDS: readonly Kind[] = [
     () => ({ region: REGION, databaseVersion: 'POSTGRES_16', settings: { tier: 'db-custom-1-3840' } }),
     {
       ...DATA,
-      dials: [
-        dial('settings.tier', 'db-custom-1-3840', 'db-custom-2-7680', 'db-custom-4-15360'),
+      mutableFields: [
+        mutable('settings.tier', 'db-custom-1-3840', 'db-custom-2-7680', 'db-custom-4-15360'),
         ...labels('settings.userLabels'),
       ],
     },
@@ -83,7 +87,7 @@ export const DATA_KINDS: readonly Kind[] = [
     {
       ...DATA,
       needs: ['network', 'private'],
-      dials: [dial('memorySizeGb', 1, 2, 3), text('displayName'), ...labels()],
+      mutableFields: [mutable('memorySizeGb', 1, 2, 3), text('displayName'), ...labels()],
     },
   ),
   named(
@@ -97,9 +101,9 @@ export const DATA_KINDS: readonly Kind[] = [
     {
       ...DATA,
       needs: ['network'],
-      dials: [
-        dial('shardCount', 1, 2, 3),
-        dial('replicaCount', 1, 2),
+      mutableFields: [
+        mutable('shardCount', 1, 2, 3),
+        mutable('replicaCount', 1, 2),
         ...labels(),
         fixed('authorizationMode', 'AUTH_DISABLED', 'IAM_AUTH'),
       ],
@@ -107,7 +111,7 @@ export const DATA_KINDS: readonly Kind[] = [
   ),
   named('dataset', 'bigquery.datasets', PROJECT, () => ({ location: 'EU' }), {
     ...DATA,
-    dials: [DESCRIPTION, ...labels(), fixed('location', 'EU', 'US')],
+    mutableFields: [DESCRIPTION, ...labels(), fixed('location', 'EU', 'US')],
   }),
   named(
     'table',
@@ -117,11 +121,11 @@ export const DATA_KINDS: readonly Kind[] = [
     {
       ...DATA,
       needs: ['dataset'],
-      dials: [DESCRIPTION, ...labels()],
+      mutableFields: [DESCRIPTION, ...labels()],
     },
   ),
   named('slots', 'bigqueryreservation.capacityCommitments', LOCATION, () => ({ slotCount: '100', plan: 'ANNUAL' }), {
-    dials: [dial('renewalPlan', 'ANNUAL', 'THREE_YEAR', 'NONE')],
+    mutableFields: [mutable('renewalPlan', 'ANNUAL', 'THREE_YEAR', 'NONE')],
     unseen: ['options.enforceSingleAdminProjectPerOrg', true, false],
   }),
   named(
@@ -139,7 +143,7 @@ export const DATA_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['dataset'],
-      dials: [text('displayName'), ...labels(), fixed('customerManagedEncryptionKey', ...KEYS)],
+      mutableFields: [text('displayName'), ...labels(), fixed('customerManagedEncryptionKey', ...KEYS)],
     },
   ),
   named(
@@ -149,7 +153,7 @@ export const DATA_KINDS: readonly Kind[] = [
     ({ name }) => ({ config: `${PROJECT}/instanceConfigs/regional-${REGION}`, displayName: name, nodeCount: 1 }),
     {
       ...DATA,
-      dials: [dial('nodeCount', 1, 2, 3)],
+      mutableFields: [mutable('nodeCount', 1, 2, 3)],
     },
   ),
   named('ledger', 'spanner.instances.databases', under(`${PROJECT}/instances`, 'spanner'), nothing, {
@@ -162,7 +166,7 @@ export const DATA_KINDS: readonly Kind[] = [
   }),
   named('firestore', 'firestore.databases', PROJECT, () => ({ locationId: REGION, type: 'FIRESTORE_NATIVE' }), {
     ...DATA,
-    dials: [dial('concurrencyMode', 'OPTIMISTIC', 'PESSIMISTIC')],
+    mutableFields: [mutable('concurrencyMode', 'OPTIMISTIC', 'PESSIMISTIC')],
   }),
   google(
     'index',
@@ -177,7 +181,7 @@ export const DATA_KINDS: readonly Kind[] = [
   named('alloy', 'alloydb.clusters', LOCATION, (names) => ({ networkConfig: { network: networkOf(names) } }), {
     ...DATA,
     needs: ['network'],
-    dials: labels(),
+    mutableFields: labels(),
     unseen: ['input.displayName', 'first', 'second'],
   }),
   named(
@@ -188,7 +192,7 @@ export const DATA_KINDS: readonly Kind[] = [
     {
       needs: ['alloy'],
       isSole: true,
-      dials: labels(),
+      mutableFields: labels(),
     },
   ),
   named(
@@ -200,6 +204,6 @@ export const DATA_KINDS: readonly Kind[] = [
       fileShares: [{ name: 'data', capacityGb: 1024 }],
       networks: [{ network: names.of('network') }],
     }),
-    { ...DATA, needs: ['network'], dials: [DESCRIPTION, ...labels()] },
+    { ...DATA, needs: ['network'], mutableFields: [DESCRIPTION, ...labels()] },
   ),
 ];

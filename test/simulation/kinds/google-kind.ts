@@ -16,7 +16,7 @@ export function google(id: string, words: string, input: Kind['input'], traits: 
   const [service, ...collections] = words.split('.');
   const action = /\.(link|enable|ensure_binding)$/.test(words) ? `google.${words}` : `google.${words}.ensure`;
   const type = `${service}.${collections.at(-1)}`;
-  return { id, action, type, loop: 'Google: Writer', input, needs: [], dials: [], ...traits };
+  return { id, action, type, loop: 'Google: Writer', input, needs: [], mutableFields: [], ...traits };
 }
 
 /** A kind whose input starts with its full name. */

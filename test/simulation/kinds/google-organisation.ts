@@ -1,5 +1,5 @@
 import { BILLING_ACCOUNT, google, LOCATION, ORGANIZATION, PROJECT, PROJECT_ID, REGION } from './google-kind.ts';
-import { DESCRIPTION, dial, type Kind, labels, type Names, type Traits, text } from './kind.ts';
+import { DESCRIPTION, type Kind, labels, mutable, type Names, type Traits, text } from './kind.ts';
 
 const SINGLE = { loop: 'Google: SingleWrite' } as const;
 const GRANT = { type: 'grant', loop: 'Google: IAM' } as const;
@@ -27,11 +27,11 @@ function perimeterRule(way: 'ingress' | 'egress'): Kind {
     [`${way}From`]: { identityType: 'ANY_IDENTITY' },
     [`${way}To`]: { resources: ['*'] },
   });
-  const dials = [
-    dial(`${way}From.identityType`, 'ANY_IDENTITY', 'ANY_USER_ACCOUNT', 'ANY_SERVICE_ACCOUNT'),
-    dial(`${way}To.resources`, ['*'], ['projects/555'], ['projects/555', 'projects/777']),
+  const mutableFields = [
+    mutable(`${way}From.identityType`, 'ANY_IDENTITY', 'ANY_USER_ACCOUNT', 'ANY_SERVICE_ACCOUNT'),
+    mutable(`${way}To.resources`, ['*'], ['projects/555'], ['projects/555', 'projects/777']),
   ];
-  return element(way, `${way}Policies`, fields, { dials });
+  return element(way, `${way}Policies`, fields, { mutableFields });
 }
 
 /** The hierarchy, access, and the rules of an organisation. */
@@ -43,7 +43,7 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
   google('project', 'cloudresourcemanager.projects', ({ name }) => ({ parent, project_id: name }), {
     ...SINGLE,
     holdsData: true,
-    dials: [{ ...text('display_name'), live: 'displayName' }, ...labels()],
+    mutableFields: [{ ...text('display_name'), live: 'displayName' }, ...labels()],
   }),
   google(
     'billing',
@@ -78,13 +78,13 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
     {},
   ),
   google('tagkey', 'cloudresourcemanager.tagKeys', ({ name }) => ({ parent, shortName: name }), {
-    dials: [DESCRIPTION],
+    mutableFields: [DESCRIPTION],
   }),
   google(
     'tagvalue',
     'cloudresourcemanager.tagValues',
     (names) => ({ parent: nameOf(names, 'tagkey'), shortName: names.name }),
-    { needs: ['tagkey'], dials: [DESCRIPTION] },
+    { needs: ['tagkey'], mutableFields: [DESCRIPTION] },
   ),
   google(
     'tagged',
@@ -103,7 +103,7 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       displayName: name,
       amount: { specifiedAmount: { currencyCode: 'EUR', units: '100' } },
     }),
-    { dials: [dial('amount.specifiedAmount.units', '100', '200', '300')] },
+    { mutableFields: [mutable('amount.specifiedAmount.units', '100', '200', '300')] },
   ),
   google(
     'quota',
@@ -117,7 +117,7 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       contactEmail: 'ops@acme.example',
     }),
     {
-      dials: [dial('quotaConfig.preferredValue', '100', '200', '300')],
+      mutableFields: [mutable('quotaConfig.preferredValue', '100', '200', '300')],
       unseen: ['input.justification', 'first', 'second'],
     },
   ),
@@ -130,7 +130,12 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       languageTag: 'en',
       notificationCategorySubscriptions: ['ALL'],
     }),
-    { dials: [dial('languageTag', 'en', 'de', 'fr'), dial('notificationCategorySubscriptions', ['ALL'], ['LEGAL'])] },
+    {
+      mutableFields: [
+        mutable('languageTag', 'en', 'de', 'fr'),
+        mutable('notificationCategorySubscriptions', ['ALL'], ['LEGAL']),
+      ],
+    },
   ),
   google(
     'constraint',
@@ -143,13 +148,13 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       condition: 'resource.management.autoUpgrade == false',
       actionType: 'DENY',
     }),
-    { dials: [DESCRIPTION, text('displayName')] },
+    { mutableFields: [DESCRIPTION, text('displayName')] },
   ),
   google(
     'orgpolicy',
     'orgpolicy.policies',
     ({ name }) => ({ resource: parent, constraint: `compute.${name}`, spec: { rules: [{ enforce: true }] } }),
-    { dials: [dial('spec.rules.0.enforce', true, false)] },
+    { mutableFields: [mutable('spec.rules.0.enforce', true, false)] },
   ),
   google('access', 'accesscontextmanager.accessPolicies', (names) => ({
     parent,
@@ -165,13 +170,13 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       title: names.name,
       basic: { conditions: [{ ipSubnetworks: ['203.0.113.0/24'] }] },
     }),
-    { needs: ['access'], dials: [DESCRIPTION] },
+    { needs: ['access'], mutableFields: [DESCRIPTION] },
   ),
   google(
     'perimeter',
     'accesscontextmanager.accessPolicies.servicePerimeters',
     (names) => ({ policy: nameOf(names, 'access'), name: names.name, title: names.name }),
-    { needs: ['access'], dials: [DESCRIPTION] },
+    { needs: ['access'], mutableFields: [DESCRIPTION] },
   ),
   element('inside', 'resources', ({ name }) => ({ resource: `projects/tenant-${name}` })),
   element('guarded', 'resources', (names) => ({ resource: nameOf(names, 'project') }), {
@@ -182,18 +187,18 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
   perimeterRule('egress'),
 
   google('account', 'iam.serviceAccounts', ({ name }) => ({ project, account_id: name }), {
-    dials: [text('displayName'), DESCRIPTION],
+    mutableFields: [text('displayName'), DESCRIPTION],
   }),
   google(
     'role',
     'iam.roles',
     ({ name }) => ({ parent: PROJECT, name, includedPermissions: ['storage.buckets.list'] }),
     {
-      dials: [text('title'), dial('includedPermissions', ['storage.buckets.list'], ['storage.buckets.get'])],
+      mutableFields: [text('title'), mutable('includedPermissions', ['storage.buckets.list'], ['storage.buckets.get'])],
     },
   ),
   google('idpool', 'iam.workloadIdentityPools', ({ name }) => ({ project, name }), {
-    dials: [text('displayName'), DESCRIPTION],
+    mutableFields: [text('displayName'), DESCRIPTION],
   }),
   google(
     'idp',
@@ -205,7 +210,7 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       oidc: { issuerUri: 'https://issuer.acme.example' },
       attributeMapping: { 'google.subject': 'assertion.sub' },
     }),
-    { needs: ['idpool'], dials: [text('displayName'), DESCRIPTION] },
+    { needs: ['idpool'], mutableFields: [text('displayName'), DESCRIPTION] },
   ),
   google(
     'audit',
@@ -215,7 +220,10 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       service: `${name}.googleapis.com`,
       auditLogConfigs: [{ logType: 'DATA_READ' }],
     }),
-    { loop: 'Google: IAM', dials: [dial('auditLogConfigs.0.logType', 'DATA_READ', 'DATA_WRITE', 'ADMIN_READ')] },
+    {
+      loop: 'Google: IAM',
+      mutableFields: [mutable('auditLogConfigs.0.logType', 'DATA_READ', 'DATA_WRITE', 'ADMIN_READ')],
+    },
   ),
   google(
     'viewer',
@@ -255,14 +263,14 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
 
   google('logs', 'logging.buckets', ({ name }) => ({ project, location: 'global', name }), {
     holdsData: true,
-    dials: [dial('retentionDays', 40, 50, 60), DESCRIPTION],
+    mutableFields: [mutable('retentionDays', 40, 50, 60), DESCRIPTION],
   }),
   google(
     'sink',
     'logging.sinks',
     ({ name }) => ({ parent: PROJECT, name, destination: 'storage.googleapis.com/acme-audit' }),
     {
-      dials: [DESCRIPTION, dial('filter', 'severity>=ERROR', 'severity>=INFO')],
+      mutableFields: [DESCRIPTION, mutable('filter', 'severity>=ERROR', 'severity>=INFO')],
       unseen: ['options.customWriterIdentity', 'serviceAccount:a@acme.example', 'serviceAccount:b@acme.example'],
     },
   ),
@@ -274,6 +282,6 @@ export const ORGANISATION_KINDS: readonly Kind[] = [
       name: `${LOCATION}/keyRings/${names.of('ring')}/cryptoKeys/${names.name}`,
       purpose: 'ENCRYPT_DECRYPT',
     }),
-    { needs: ['ring'], holdsData: true, dials: labels() },
+    { needs: ['ring'], holdsData: true, mutableFields: labels() },
   ),
 ];

@@ -1,6 +1,6 @@
 import { networkOf } from './google-compute.ts';
 import { DATA, google, LOCATION, named, nothing, PROJECT, PROJECT_ID, REGION, under, ZONE } from './google-kind.ts';
-import { byHand, DESCRIPTION, dial, fixed, type Kind, labels, TYPED_SECRET, text } from './kind.ts';
+import { byHand, DESCRIPTION, fixed, type Kind, labels, mutable, TYPED_SECRET, text } from './kind.ts';
 
 const project = PROJECT_ID;
 const IMAGES = ['1', '2', '3'].map((tag) => `docker.io/acme/app:${tag}`);
@@ -10,18 +10,18 @@ const CONTAINERS = { containers: [{ name: 'app', image: IMAGES[0] }] };
 /** The services that run code, monitoring and DNS. */
 export const SERVICE_KINDS: readonly Kind[] = [
   named('service', 'run.services', LOCATION, () => ({ template: CONTAINERS }), {
-    dials: [
-      dial('template.containers.0.image', ...IMAGES),
+    mutableFields: [
+      mutable('template.containers.0.image', ...IMAGES),
       byHand('template.containers.0.env', [{ name: 'API_KEY', value: TYPED_SECRET }]),
       DESCRIPTION,
       ...labels(),
     ],
   }),
   named('job', 'run.jobs', LOCATION, () => ({ template: { template: CONTAINERS } }), {
-    dials: [dial('template.template.containers.0.image', ...IMAGES), ...labels()],
+    mutableFields: [mutable('template.template.containers.0.image', ...IMAGES), ...labels()],
   }),
   named('workers', 'run.workerPools', LOCATION, () => ({ template: CONTAINERS }), {
-    dials: [dial('template.containers.0.image', ...IMAGES), DESCRIPTION],
+    mutableFields: [mutable('template.containers.0.image', ...IMAGES), DESCRIPTION],
   }),
   named(
     'function',
@@ -34,7 +34,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
         source: { storageSource: { bucket: 'acme-code', object: 'app.zip' } },
       },
     }),
-    { dials: [DESCRIPTION, ...labels()] },
+    { mutableFields: [DESCRIPTION, ...labels()] },
   ),
   google(
     'mapping',
@@ -45,7 +45,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['service'],
-      dials: [fixed('spec.certificateMode', 'AUTOMATIC', 'NONE')],
+      mutableFields: [fixed('spec.certificateMode', 'AUTOMATIC', 'NONE')],
       unseen: ['input.spec.forceOverride', true, false],
     },
   ),
@@ -57,7 +57,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
     {
       ...DATA,
       needs: ['network'],
-      dials: [...labels('resourceLabels'), dial('releaseChannel.channel', 'REGULAR', 'STABLE', 'RAPID')],
+      mutableFields: [...labels('resourceLabels'), mutable('releaseChannel.channel', 'REGULAR', 'STABLE', 'RAPID')],
     },
   ),
   named(
@@ -67,7 +67,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
     () => ({ initialNodeCount: 1, config: { machineType: 'e2-small', diskType: 'pd-standard' } }),
     {
       needs: ['gke'],
-      dials: [dial('config.machineType', 'e2-small', 'e2-medium'), ...labels('config.labels')],
+      mutableFields: [mutable('config.machineType', 'e2-small', 'e2-medium'), ...labels('config.labels')],
     },
   ),
   named(
@@ -77,10 +77,10 @@ export const SERVICE_KINDS: readonly Kind[] = [
     () => ({ gceSetup: { machineType: 'e2-standard-4' } }),
     {
       ...DATA,
-      dials: [
+      mutableFields: [
         ...labels(),
-        { ...dial('gceSetup.tags', ['web'], ['web', 'ssh']), as: withWorkbenchTags },
-        dial('disableProxyAccess', true, false),
+        { ...mutable('gceSetup.tags', ['web'], ['web', 'ssh']), as: withWorkbenchTags },
+        mutable('disableProxyAccess', true, false),
       ],
     },
   ),
@@ -90,10 +90,10 @@ export const SERVICE_KINDS: readonly Kind[] = [
     `${PROJECT}/locations/${ZONE}`,
     () => ({ acceleratorType: 'v2-8', runtimeVersion: 'tpu-vm-base' }),
     {
-      dials: [DESCRIPTION, ...labels(), dial('tags', ['web'], ['web', 'ssh'])],
+      mutableFields: [DESCRIPTION, ...labels(), mutable('tags', ['web'], ['web', 'ssh'])],
     },
   ),
-  named('airflow', 'composer.environments', LOCATION, nothing, { dials: labels() }),
+  named('airflow', 'composer.environments', LOCATION, nothing, { mutableFields: labels() }),
   named(
     'connector',
     'vpcaccess.connectors',
@@ -110,7 +110,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
     LOCATION,
     () => ({ schedule: '0 1 * * *', httpTarget: { uri: 'https://acme.example/run' } }),
     {
-      dials: [dial('schedule', '0 1 * * *', '0 2 * * *', '0 3 * * *'), DESCRIPTION],
+      mutableFields: [mutable('schedule', '0 1 * * *', '0 2 * * *', '0 3 * * *'), DESCRIPTION],
     },
   ),
   named(
@@ -121,7 +121,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
       eventFilters: [{ attribute: 'type', value: 'google.cloud.pubsub.topic.v1.messagePublished' }],
       destination: { cloudRun: { service: names.of('service'), region: REGION } },
     }),
-    { needs: ['service'], dials: labels() },
+    { needs: ['service'], mutableFields: labels() },
   ),
   google(
     'channel',
@@ -132,7 +132,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
       type: 'email',
       labels: { email_address: 'ops@acme.example' },
     }),
-    { dials: [DESCRIPTION, ...labels('userLabels')] },
+    { mutableFields: [DESCRIPTION, ...labels('userLabels')] },
   ),
   google(
     'alert',
@@ -144,7 +144,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
       notificationChannels: [`{{ steps.${names.step('channel')}.resource.name }}`],
       conditions: [{ displayName: 'Silent', conditionAbsent: { filter: 'metric.type = "up"', duration: '300s' } }],
     }),
-    { needs: ['channel'], dials: [dial('combiner', 'OR', 'AND'), ...labels('userLabels')] },
+    { needs: ['channel'], mutableFields: [mutable('combiner', 'OR', 'AND'), ...labels('userLabels')] },
   ),
   google(
     'uptime',
@@ -156,7 +156,7 @@ export const SERVICE_KINDS: readonly Kind[] = [
       tcpCheck: { port: 443 },
       monitoredResource: { type: 'uptime_url', labels: { host: 'acme.example', project_id: project } },
     }),
-    { dials: [dial('timeout', '10s', '20s', '30s'), ...labels('userLabels')] },
+    { mutableFields: [mutable('timeout', '10s', '20s', '30s'), ...labels('userLabels')] },
   ),
   google(
     'dashboard',
@@ -166,7 +166,13 @@ export const SERVICE_KINDS: readonly Kind[] = [
       displayName: name,
       mosaicLayout: { columns: 12, tiles: [{ width: 12, height: 4, widget: { text: { content: 'first' } } }] },
     }),
-    { dials: [text('mosaicLayout.tiles.0.widget.text.content'), dial('mosaicLayout.columns', 12, 24), ...labels()] },
+    {
+      mutableFields: [
+        text('mosaicLayout.tiles.0.widget.text.content'),
+        mutable('mosaicLayout.columns', 12, 24),
+        ...labels(),
+      ],
+    },
   ),
   google(
     'metric',
@@ -176,14 +182,14 @@ export const SERVICE_KINDS: readonly Kind[] = [
       metricKind: 'GAUGE',
       valueType: 'INT64',
     }),
-    { dials: [DESCRIPTION, dial('unit', 's', 'ms', 'By'), fixed('valueType', 'INT64', 'DOUBLE')] },
+    { mutableFields: [DESCRIPTION, mutable('unit', 's', 'ms', 'By'), fixed('valueType', 'INT64', 'DOUBLE')] },
   ),
   google(
     'zone',
     'dns.managedZones',
     ({ name }) => ({ project, name, dnsName: `${name}.example.`, description: 'first' }),
     {
-      dials: [DESCRIPTION, ...labels()],
+      mutableFields: [DESCRIPTION, ...labels()],
     },
   ),
   google(
@@ -199,10 +205,10 @@ export const SERVICE_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['zone'],
-      dials: [dial('ttl', 300, 600, 900), dial('rrdatas', ['192.0.2.1'], ['192.0.2.2', '192.0.2.3'])],
+      mutableFields: [mutable('ttl', 300, 600, 900), mutable('rrdatas', ['192.0.2.1'], ['192.0.2.2', '192.0.2.3'])],
     },
   ),
-  named('answers', 'dns.responsePolicies', PROJECT, nothing, { dials: [DESCRIPTION] }),
+  named('answers', 'dns.responsePolicies', PROJECT, nothing, { mutableFields: [DESCRIPTION] }),
   named(
     'answer',
     'dns.responsePolicies.rules',

@@ -11,7 +11,7 @@ export const LOOPS = [
 ] as const;
 
 /** A field that people change, in the playbook or in the console. */
-export interface Dial {
+export interface MutableField {
   /** Its path in the step's input. */
   readonly input: string;
   readonly values: readonly unknown[];
@@ -30,7 +30,7 @@ export interface Dial {
 /** What a kind's input is made from. */
 export interface Names {
   readonly name: string;
-  /** No other resource of the life has it, so ranges made from it don't overlap. */
+  /** No other resource of the simulated run has it, so ranges made from it don't overlap. */
   readonly number: number;
   /** The name of a needed resource, by the id of its kind. */
   of(kind: string): string;
@@ -48,7 +48,7 @@ export interface Kind {
   readonly input: (names: Names) => Fields;
   /** The ids of the kinds that it needs. */
   readonly needs: readonly string[];
-  readonly dials: readonly Dial[];
+  readonly mutableFields: readonly MutableField[];
   /** It has no name of its own, and is known by that of this needed resource. */
   readonly namedAfter?: string;
   /** Two of it can't exist with the same needs. So it gets needs of its own, and is never renamed. */
@@ -73,23 +73,23 @@ export interface Kind {
 
 export type Traits = Partial<Omit<Kind, 'id' | 'action' | 'input'>>;
 
-export function dial(input: string, ...values: unknown[]): Dial {
+export function mutable(input: string, ...values: unknown[]): MutableField {
   return { input, values };
 }
 
-export function fixed(input: string, ...values: unknown[]): Dial {
+export function fixed(input: string, ...values: unknown[]): MutableField {
   return { input, values, isFixed: true };
 }
 
-export function byHand(input: string, ...values: unknown[]): Dial {
+export function byHand(input: string, ...values: unknown[]): MutableField {
   return { input, values, isByHand: true };
 }
 
-export function text(input: string): Dial {
-  return { ...dial(input, 'first', 'second', 'third'), isOptional: true };
+export function text(input: string): MutableField {
+  return { ...mutable(input, 'first', 'second', 'third'), isOptional: true };
 }
 
-export function labels(path = 'labels'): Dial[] {
+export function labels(path = 'labels'): MutableField[] {
   return [text(`${path}.team`), text(`${path}.tier`)];
 }
 
@@ -98,10 +98,10 @@ export const TYPED_SECRET = 'a-key-that-was-typed-into-the-console';
 
 export const DESCRIPTION = text('description');
 
-export function livePath({ input, live = input }: Dial): string {
+export function livePath({ input, live = input }: MutableField): string {
   return live;
 }
 
-export function liveForm({ as }: Dial, value: unknown): unknown {
+export function liveForm({ as }: MutableField, value: unknown): unknown {
   return as === undefined || value === undefined ? value : as(value as never);
 }

@@ -1,4 +1,4 @@
-import { DESCRIPTION, type Dial, dial, fixed, type Kind, labels, type Names, type Traits } from './kind.ts';
+import { DESCRIPTION, fixed, type Kind, labels, type MutableField, mutable, type Names, type Traits } from './kind.ts';
 
 export const FOLDER_ID = 'b1gexamplefolder0001';
 export const SECOND_FOLDER_ID = 'b1gexamplefolder0002';
@@ -13,9 +13,13 @@ const SSH_KEYS = ['x', 'y'].map((letter) => {
 });
 const COMMON = [DESCRIPTION, ...labels()];
 const DATA = { holdsData: true } as const;
-const CHILD = { loop: 'Yandex: child', dials: [] } as const;
+const CHILD = { loop: 'Yandex: child', mutableFields: [] } as const;
 
-const at = (live: string, one: Dial, as?: Dial['as']): Dial => ({ ...one, live, ...(as && { as }) });
+const at = (live: string, one: MutableField, as?: MutableField['as']): MutableField => ({
+  ...one,
+  live,
+  ...(as && { as }),
+});
 const gib = (size: number) => size * GIB;
 const inNetwork = (names: Names) => ({ name: names.name, network_dependency: names.step('vpc') });
 const host = (names: Names) => ({ zone_id, subnet_dependency: names.step('segment') });
@@ -37,7 +41,7 @@ function yandex(id: string, type: string, input: Kind['input'], traits: Traits =
     loop: 'Yandex: update',
     input,
     needs: [],
-    dials: COMMON,
+    mutableFields: COMMON,
     ...traits,
   };
 }
@@ -61,19 +65,19 @@ export const YANDEX_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['vpc'],
-      dials: [
+      mutableFields: [
         ...COMMON,
-        at('rules.0.v4Cidrs', dial('rules.0.cidr', '10.0.0.0/8', '192.0.2.0/24', '0.0.0.0/0'), (cidr) => [cidr]),
+        at('rules.0.v4Cidrs', mutable('rules.0.cidr', '10.0.0.0/8', '192.0.2.0/24', '0.0.0.0/0'), (cidr) => [cidr]),
       ],
     },
   ),
   yandex('ip', 'vpc.address', ({ name }) => ({ name, zone_id }), {
-    dials: [...COMMON, at('zoneId', fixed('zone_id', zone_id, 'ru-central1-b'))],
+    mutableFields: [...COMMON, at('zoneId', fixed('zone_id', zone_id, 'ru-central1-b'))],
   }),
   yandex('latevpc', 'vpc.network', ({ name }) => ({ name, labels: { team: 'first' } }), {
     needs: ['robot'],
     lateResult: 'id',
-    dials: [DESCRIPTION, dial('labels.team', 'first', 'second')],
+    mutableFields: [DESCRIPTION, mutable('labels.team', 'first', 'second')],
   }),
   yandex('gateway', 'vpc.gateway', onlyName),
   yandex(
@@ -88,11 +92,11 @@ export const YANDEX_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['vpc', 'gateway'],
-      dials: [...COMMON, dial('static_routes.1.destination_prefix', '10.100.0.0/16', '10.200.0.0/16')],
+      mutableFields: [...COMMON, mutable('static_routes.1.destination_prefix', '10.100.0.0/16', '10.200.0.0/16')],
     },
   ),
   yandex('volume', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, blank: true }), {
-    dials: [...COMMON, at('typeId', fixed('type', 'network-ssd', 'network-hdd'))],
+    mutableFields: [...COMMON, at('typeId', fixed('type', 'network-ssd', 'network-hdd'))],
   }),
   yandex('boot', 'compute.disk', ({ name }) => ({ name, zone_id, size_gib: 10, image_id: 'fd8example0000000000' })),
   yandex(
@@ -109,7 +113,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
     {
       needs: ['segment', 'boot'],
       keys: { allow_restart: true },
-      dials: [...COMMON, dial('cores', 2, 4), at('memory', dial('memory_gib', 4, 8, 16), gib)],
+      mutableFields: [...COMMON, mutable('cores', 2, 4), at('memory', mutable('memory_gib', 4, 8, 16), gib)],
       unseen: ['input.ssh_public_key', ...SSH_KEYS],
     },
   ),
@@ -151,16 +155,16 @@ export const YANDEX_KINDS: readonly Kind[] = [
   ),
   yandex('loggroup', 'logging.group', onlyName, {
     ...DATA,
-    dials: [
+    mutableFields: [
       ...COMMON,
-      at('retention_period', dial('retention_period_hours', 24, 48), (hours: number) => `${hours * 3600}s`),
+      at('retention_period', mutable('retention_period_hours', 24, 48), (hours: number) => `${hours * 3600}s`),
     ],
   }),
   yandex('kms', 'kms.key', onlyName, {
     ...DATA,
-    dials: [
+    mutableFields: [
       ...COMMON,
-      at('rotation_period', dial('rotation_period_hours', 24, 48), (hours: number) => `${hours * 3600}s`),
+      at('rotation_period', mutable('rotation_period_hours', 24, 48), (hours: number) => `${hours * 3600}s`),
     ],
   }),
   yandex('lockbox', 'lockbox.secret', onlyName, DATA),
@@ -184,7 +188,11 @@ export const YANDEX_KINDS: readonly Kind[] = [
       type: 'A',
       data: ['192.0.2.1'],
     }),
-    { ...CHILD, needs: ['domain'], dials: [dial('data', ['192.0.2.1'], ['192.0.2.2', '192.0.2.3'], ['192.0.2.4'])] },
+    {
+      ...CHILD,
+      needs: ['domain'],
+      mutableFields: [mutable('data', ['192.0.2.1'], ['192.0.2.2', '192.0.2.3'], ['192.0.2.4'])],
+    },
   ),
   yandex(
     'pg',
@@ -199,38 +207,41 @@ export const YANDEX_KINDS: readonly Kind[] = [
     {
       ...DATA,
       needs: ['vpc', 'segment'],
-      dials: [
+      mutableFields: [
         ...COMMON,
-        at('config.resources.resource_preset_id', dial('resource_preset_id', 's3-c2-m8', 's3-c4-m16', 's3-c8-m32')),
-        at('config.backup_retain_period_days', dial('backup_retain_period_days', 7, 14, 21)),
+        at('config.resources.resource_preset_id', mutable('resource_preset_id', 's3-c2-m8', 's3-c4-m16', 's3-c8-m32')),
+        at('config.backup_retain_period_days', mutable('backup_retain_period_days', 7, 14, 21)),
       ],
     },
   ),
   yandex('pguser', 'postgresql.user', (names) => ({ ...inCluster(names), password: '{{ env.SIMULATED_SECRET }}' }), {
     ...CHILD,
     needs: ['pg'],
-    dials: [dial('conn_limit', 20, 30, 40), dial('login', true, false)],
+    mutableFields: [mutable('conn_limit', 20, 30, 40), mutable('login', true, false)],
   }),
   yandex('pgdb', 'postgresql.database', (names) => ({ ...inCluster(names), owner: names.of('pguser') }), {
     ...CHILD,
     ...DATA,
     lacksMark: true,
     needs: ['pg', 'pguser'],
-    dials: [fixed('lc_collate', 'C', 'en_US.UTF-8')],
+    mutableFields: [fixed('lc_collate', 'C', 'en_US.UTF-8')],
   }),
   yandex('store', 'storage.bucket', onlyName, {
     ...DATA,
-    dials: [dial('default_storage_class', 'STANDARD', 'COLD'), at('max_size', dial('max_size_gib', 5, 6, 7), gib)],
+    mutableFields: [
+      mutable('default_storage_class', 'STANDARD', 'COLD'),
+      at('max_size', mutable('max_size_gib', 5, 6, 7), gib),
+    ],
   }),
   yandex('registry', 'cloudregistry.registry', ({ name }) => ({ name, registry_kind: 'docker' }), DATA),
   yandex('cert', 'certificatemanager.certificate', ({ name }) => ({ name, domains: ['acme.example'] }), {
-    dials: [...COMMON, fixed('domains', ['acme.example'], ['shop.acme.example'])],
+    mutableFields: [...COMMON, fixed('domains', ['acme.example'], ['shop.acme.example'])],
   }),
   yandex('container', 'serverless.container', ({ name }) => ({ name, image: 'cr.yandex/x/app:1' }), {
-    dials: [
+    mutableFields: [
       ...COMMON,
-      at('deployed.image.image_url', dial('image', 'cr.yandex/x/app:1', 'cr.yandex/x/app:2', 'cr.yandex/x/app:3')),
-      at('deployed.concurrency', dial('concurrency', 2, 3)),
+      at('deployed.image.image_url', mutable('image', 'cr.yandex/x/app:1', 'cr.yandex/x/app:2', 'cr.yandex/x/app:3')),
+      at('deployed.concurrency', mutable('concurrency', 2, 3)),
     ],
   }),
   yandex(
@@ -244,7 +255,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
       package_object_name: 'job.zip',
       package_sha256: 'a'.repeat(64),
     }),
-    { dials: [...COMMON, at('deployed.entrypoint', dial('entrypoint', 'index.a', 'index.b', 'index.c'))] },
+    { mutableFields: [...COMMON, at('deployed.entrypoint', mutable('entrypoint', 'index.a', 'index.b', 'index.c'))] },
   ),
   yandex(
     'timer',
@@ -258,9 +269,9 @@ export const YANDEX_KINDS: readonly Kind[] = [
     }),
     {
       needs: ['lambda', 'robot'],
-      dials: [
+      mutableFields: [
         ...COMMON,
-        at('rule.timer.cron_expression', dial('cron_expression', '0 1 ? * *', '0 2 ? * *', '0 3 ? * *')),
+        at('rule.timer.cron_expression', mutable('cron_expression', '0 1 ? * *', '0 2 ? * *', '0 3 ? * *')),
       ],
     },
   ),
@@ -269,10 +280,10 @@ export const YANDEX_KINDS: readonly Kind[] = [
     'serverless.api_gateway',
     ({ name }) => ({ name, spec: { openapi: '3.0.0', info: { title: 'first', version: '1' }, paths: {} } }),
     {
-      dials: [
+      mutableFields: [
         ...COMMON,
-        at('deployed.info.title', dial('spec.info.title', 'first', 'second', 'third')),
-        at('execution_timeout', dial('execution_timeout_seconds', 30, 60), (seconds: number) => `${seconds}s`),
+        at('deployed.info.title', mutable('spec.info.title', 'first', 'second', 'third')),
+        at('execution_timeout', mutable('execution_timeout_seconds', 30, 60), (seconds: number) => `${seconds}s`),
       ],
     },
   ),
@@ -312,7 +323,7 @@ export const YANDEX_KINDS: readonly Kind[] = [
     {
       needs: ['segment', 'kube'],
       folder: FOLDER_ID,
-      dials: [...COMMON, at('scale_policy.fixed_scale.size', dial('fixed_size', 1, 2, 3))],
+      mutableFields: [...COMMON, at('scale_policy.fixed_scale.size', mutable('fixed_size', 1, 2, 3))],
     },
   ),
   yandex('targets', 'loadbalancer.target_group', onlyName),

@@ -1,5 +1,5 @@
-// Judges one command of a life with `needs`. Like the referee, it imports nothing from `src`.
-import { Breach } from '../referee/seen.ts';
+// Judges one command of a simulated run with `needs`. Like the oracle, it imports nothing from `src`.
+import { Breach } from '../oracle/seen.ts';
 import { type Fields, valueAt } from '../values.ts';
 import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
 import { BASE, type Repository } from './playbooks.ts';

@@ -2,7 +2,7 @@
 import type { Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { type Kind, liveForm, livePath } from '../kinds/kind.ts';
-import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../referee/seen.ts';
+import { type Command, declaredLabel, namesField, shownFields, stepsOf, thingsLabelled } from '../oracle/seen.ts';
 import { type Fields, isSame, valueAt } from '../values.ts';
 import { type Handle, isBucket, labelOf, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
@@ -29,20 +29,20 @@ function act(world: World, story: string, change: () => void): string {
 /** Mostly a field that the plan shows, or one that no playbook knows. */
 function edit({ dice, world, things, kindOf, plan }: Meddling, isWanted = (_live: unknown) => true): string | null {
   const all = things.flatMap((thing) =>
-    (kindOf(thing)?.dials ?? [])
-      .filter((dial) => !dial.isFixed && isWanted(valueAt(thing.fields, livePath(dial))))
-      .map((dial) => ({ thing, dial })),
+    (kindOf(thing)?.mutableFields ?? [])
+      .filter((field) => !field.isFixed && isWanted(valueAt(thing.fields, livePath(field))))
+      .map((field) => ({ thing, field })),
   );
   const shown = stepsOf(plan?.document ?? null)
     .filter(({ change }) => change === 'update')
     .flatMap(shownFields);
-  const preferred = all.filter(({ dial }) => (plan === null ? dial.isByHand : namesField(shown, dial.input)));
+  const preferred = all.filter(({ field }) => (plan === null ? field.isByHand : namesField(shown, field.input)));
   const chosen = (dice.chance(0.6) ? dice.maybe(preferred) : undefined) ?? dice.maybe(all);
   if (chosen === undefined) return null;
-  const { thing, dial } = chosen;
-  const path = livePath(dial);
+  const { thing, field } = chosen;
+  const path = livePath(field);
   const value = dice.maybe(
-    dial.values.map((one) => liveForm(dial, one)).filter((one) => !isSame(one, valueAt(thing.fields, path))),
+    field.values.map((one) => liveForm(field, one)).filter((one) => !isSame(one, valueAt(thing.fields, path))),
   );
   if (value === undefined) return null;
   const asAnswered = typeof valueAt(thing.fields, path) === 'string' ? String(value) : value;
@@ -59,9 +59,9 @@ function setAnew(meddling: Meddling): string | null {
 /** Clears a free text or a label that the thing has. The blocks that only held it go too. */
 function clear({ dice, world, things, kindOf }: Meddling): string | null {
   const all = things.flatMap((thing) =>
-    (kindOf(thing)?.dials ?? [])
-      .filter((dial) => dial.isOptional && valueAt(thing.fields, livePath(dial)) !== undefined)
-      .map((dial) => ({ thing, path: outermostHolder(thing.fields, livePath(dial)) })),
+    (kindOf(thing)?.mutableFields ?? [])
+      .filter((field) => field.isOptional && valueAt(thing.fields, livePath(field)) !== undefined)
+      .map((field) => ({ thing, path: outermostHolder(thing.fields, livePath(field)) })),
   );
   const chosen = dice.maybe(all);
   if (chosen === undefined) return null;

@@ -11,7 +11,7 @@ export interface Editing {
   readonly dice: Dice;
   readonly playbook: Playbook;
   readonly playbooks: readonly Playbook[];
-  /** The kinds of this life. */
+  /** The kinds of this simulated run. */
   readonly cast: readonly Kind[];
   /** Another playbook of the same stack, if it has one. */
   readonly sibling: Playbook | undefined;
@@ -79,7 +79,7 @@ export function declare(
     needs: Object.fromEntries(needs),
     edits: {},
   };
-  for (const { input, values, isByHand } of kind.dials)
+  for (const { input, values, isByHand } of kind.mutableFields)
     if (!isByHand && dice.chance(0.6)) resource.edits[`input.${input}`] = dice.pick(values);
   if (kind.lateResult !== undefined && dice.chance(0.5)) resource.edits['input.labels.team'] = FORBIDDEN;
   if (kind.unseen !== undefined) resource.edits[kind.unseen[0]] = kind.unseen[1];
@@ -140,7 +140,7 @@ export function copyInto(playbook: Playbook, resource: Resource): Resource {
   return copy;
 }
 
-/** The referee knows a thing by its name. So no step is copied below a need that this playbook has renamed. */
+/** The oracle knows a thing by its name. So no step is copied below a need that this playbook has renamed. */
 export function canCopyInto({ resources, deletions }: Playbook, resource: Resource): boolean {
   const isRenamed = (need: Resource) => resources.some((one) => one.number === need.number && one.name !== need.name);
   const isTaken = ({ step, number, form }: Resource) =>
@@ -186,7 +186,7 @@ function moveFromSibling({ dice, playbook, sibling }: Editing): string | null {
   return `moves ${takeOut(sibling, resource)} here from ${sibling.file}`;
 }
 
-/** The referee knows a thing by its name. So the need of a step keeps its name, also once that step is removed. */
+/** The oracle knows a thing by its name. So the need of a step keeps its name, also once that step is removed. */
 function rename({ dice, playbook, nextNumber }: Editing): string | null {
   const users = [...playbook.resources, ...playbook.removed];
   const isNeeded = (one: Resource) => users.some(({ needs }) => Object.values(needs).includes(one));
@@ -225,19 +225,19 @@ function setting(choices: (resource: Resource, dice: Dice) => readonly (readonly
 
 const PLAIN_NAMES = { name: '', number: 0, of: () => '', step: () => '' };
 
-function dials({ kind }: Resource, isFixed: true | undefined) {
+function mutableFields({ kind }: Resource, isFixed: true | undefined) {
   const isOptional = (input: string) => valueAt(kind.input(PLAIN_NAMES), input) === undefined;
-  return kind.dials
-    .filter((dial) => dial.isFixed === isFixed && !dial.isByHand)
+  return kind.mutableFields
+    .filter((field) => field.isFixed === isFixed && !field.isByHand)
     .map(({ input, values }) => [`input.${input}`, ...values, ...(isOptional(input) ? [undefined] : [])] as const);
 }
 
-const editField = setting((resource) => dials(resource, undefined));
+const editField = setting((resource) => mutableFields(resource, undefined));
 
 const editUnseen = setting(({ kind }) => [
   ...(kind.unseen ? [kind.unseen] : []),
   ...(kind.rotates ? [['revision', 2, 3, 4] as const] : []),
-  ...(!isYandex(kind) && kind.dials.some(({ input }) => input === 'description')
+  ...(!isYandex(kind) && kind.mutableFields.some(({ input }) => input === 'description')
     ? [['create_only', ['description']] as const]
     : []),
 ]);
@@ -275,7 +275,7 @@ export const EDITS = {
   'rename step': renameStep,
   'edit field': editField,
   'edit every step': editEveryStep,
-  'edit fixed field': setting((resource) => dials(resource, true)),
+  'edit fixed field': setting((resource) => mutableFields(resource, true)),
   'edit protection': setting(() => [['protect', true, false, false, undefined]]),
   'edit unseen': editUnseen,
   'release all': releaseAll,

@@ -2,8 +2,8 @@
 import type { Diagnostic, Plan, PlannedStep } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
 import { isYandex, KINDS } from '../kinds/catalogue.ts';
+import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabelled } from '../oracle/seen.ts';
 import { addressOf, type Playbook, type Resource, STACKS, type Stack } from '../playbooks.ts';
-import { type Command, declaredLabel, errorsOf, type Scope, stepsOf, thingsLabelled } from '../referee/seen.ts';
 import type { Story } from '../story.ts';
 import { labelOf, nameIn, type Thing } from '../world/things.ts';
 import type { World } from '../world/world.ts';
@@ -134,7 +134,7 @@ function removeElsewhere(block: BlockedStep): void {
     if (attempt.includes(`with --replace ${addressOf(resource)}`)) followed.delete(attempt);
 }
 
-/** The connection ends with its peering, which is no thing of the life. */
+/** The connection ends with its peering, which is no thing of the simulated run. */
 function disconnect(block: BlockedStep): void {
   const { world, error } = block;
   deleteObstacles(block);
@@ -151,7 +151,7 @@ function storeKey(block: BlockedStep): void {
 function deleteTwins({ world, terminal, plan, error }: BlockedStep): void {
   const declared = plan.declared.find(({ address }) => address === error.address);
   const rank = (thing: Thing) => {
-    const { maker, landedAfterRepeat } = terminal.referee.ledger.biographyOf(thing);
+    const { maker, landedAfterRepeat } = terminal.oracle.ledger.biographyOf(thing);
     return Number(maker === 'console' || landedAfterRepeat);
   };
   const twins = declared ? thingsLabelled(world.things(), declaredLabel(declared)) : [];
@@ -197,7 +197,7 @@ function outOfLoop({ resources }: Playbook, element: Resource): Resource {
   return resource;
 }
 
-/** The steps that need it go. The referee knows a thing by its name, so they must not change theirs. */
+/** The steps that need it go. The oracle knows a thing by its name, so they must not change theirs. */
 function giveOwnName(block: BlockedStep): void {
   const { playbook, resource, nextNumber } = block;
   if (playbook.deletions.includes(resource)) {
@@ -215,7 +215,7 @@ function giveOwnName(block: BlockedStep): void {
 
 /** Somebody deletes, in the console, the contents and the users of the step's resource. */
 function deleteObstacles({ world, terminal, plan, error }: BlockedStep): void {
-  const { ledger } = terminal.referee;
+  const { ledger } = terminal.oracle;
   const isInTheWay = (thing: Thing, label: string) => {
     const parent = world.things().get(thing.parent ?? '');
     return (parent !== undefined && labelOf(parent) === label) || ledger.needsOf(thing).includes(label);

@@ -2,11 +2,11 @@
 
 import type { DriftReport, Plan } from '../../../types/library.d.ts';
 import type { Dice } from '../dice.ts';
+import { judgeAcceptedValues } from '../oracle/adoptions.ts';
+import { judgeReverted, judgeRevertPlan } from '../oracle/reverts.ts';
+import { type Command, type Confirmed, type Scope, stepsOf, wasAlone } from '../oracle/seen.ts';
 import { addressOf, type Playbook, PREVIEW, STACKS } from '../playbooks.ts';
-import { judgeAcceptedValues } from '../referee/adoptions.ts';
-import { judgeReverted, judgeRevertPlan } from '../referee/reverts.ts';
-import { type Command, type Confirmed, type Scope, stepsOf, wasAlone } from '../referee/seen.ts';
-import { CALM, type Weather } from '../world/scheduler.ts';
+import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface Operating extends Scope {
@@ -16,7 +16,7 @@ export interface Operating extends Scope {
   /** The plans that wait for their apply. */
   readonly reviewed: Command<Plan>[];
   /** Lets somebody act after the plan was shown, and returns the troubles of its run. */
-  weatherFor(plan: Command<Plan> | null, isOnlyCommand?: boolean): Weather;
+  faultsFor(plan: Command<Plan> | null, isOnlyCommand?: boolean): FaultInjection;
 }
 
 /** Returns the last confirmed run, if the plan had any work. */
@@ -27,17 +27,17 @@ async function carryOut(operating: Operating, shown: Command<Plan>): Promise<Con
   );
   // A destroy without work still says, by its exit code, whether anything stays.
   if (!shown.document?.digest || !(hasWork || shown.argv[0] === 'destroy')) return undefined;
-  const weather = operating.weatherFor(shown);
+  const faults = operating.faultsFor(shown);
   const isStored = dice.chance(0.3);
   const confirm = async () => {
-    const run = await terminal.confirm(shown, weather, isStored);
+    const run = await terminal.confirm(shown, faults, isStored);
     if (run.exitCode === 0 || run.exitCode === 5) return run;
     if (await cleanUpAtOnce(operating, run)) return run;
     // A killed or failed run resumes under its digest.
-    return dice.chance(0.5) ? await terminal.confirm(shown, operating.weatherFor(null), isStored) : run;
+    return dice.chance(0.5) ? await terminal.confirm(shown, operating.faultsFor(null), isStored) : run;
   };
   const isWatched = shown.argv.includes('--write') || dice.chance(0.05);
-  return await (isWatched ? terminal.referee.judgeNeighbours(stack, confirm) : confirm());
+  return await (isWatched ? terminal.oracle.judgeNeighbours(stack, confirm) : confirm());
 }
 
 /** A pipeline whose apply broke off may roll it back, or destroy the stack while a request is still on its way. */
@@ -46,7 +46,8 @@ async function cleanUpAtOnce(operating: Operating, { argv, exitCode, exchanges }
   if (argv[0] !== 'apply') return false;
   const hasCreated = exchanges.some(({ request }) => /^yc .* create /.test(request));
   if (hasCreated && (exitCode === null || exitCode === 7) && dice.chance(0.4)) await recover(operating, '--rollback');
-  else if (terminal.stragglers.length > 0 && dice.chance(0.4)) await destroy({ ...operating, weatherFor: () => CALM });
+  else if (terminal.stragglers.length > 0 && dice.chance(0.4))
+    await destroy({ ...operating, faultsFor: () => NO_FAULTS });
   else return false;
   return true;
 }
@@ -81,23 +82,23 @@ async function adopt(operating: Operating, ...flags: string[]): Promise<void> {
   const shown = await terminal.type<Plan>(stack, ['adopt', ...files, '--stack', stack, ...flags]);
   const run = await carryOut(operating, shown);
   const isAlone = terminal.exchanges.slice(start).every(({ by }) => by === 'infra');
-  if (isAlone && !run?.overlapped.length) await terminal.referee.judgeAdoption(run ?? shown);
+  if (isAlone && !run?.overlapped.length) await terminal.oracle.judgeAdoption(run ?? shown);
 }
 
 async function adoptWrite(operating: Operating): Promise<void> {
   const { terminal, stack } = operating;
   const declared = () => terminal.playbooksOf(stack).flatMap((one) => one.declaredIn(stack));
   const before = declared();
-  const applied = new Map(terminal.referee.ledger.applied);
+  const applied = new Map(terminal.oracle.ledger.applied);
   // Nobody edits the files while `infra` does.
-  const weatherFor: Operating['weatherFor'] = (plan) => operating.weatherFor(plan, true);
-  await adopt({ ...operating, weatherFor }, '--write');
+  const faultsFor: Operating['faultsFor'] = (plan) => operating.faultsFor(plan, true);
+  await adopt({ ...operating, faultsFor }, '--write');
   judgeAcceptedValues(before, declared(), (label) => applied.get(`${stack} ${label}`));
 }
 
 async function forget(operating: Operating): Promise<void> {
   const { dice, terminal, stack } = operating;
-  const urn = dice.maybe([...terminal.referee.ledger.applied.values()].filter((one) => one.stack === stack))?.urn;
+  const urn = dice.maybe([...terminal.oracle.ledger.applied.values()].filter((one) => one.stack === stack))?.urn;
   if (urn === undefined) return;
   const shown = await terminal.type<Plan>(stack, ['forget', urn, '--stack', stack]);
   if (shown.document?.digest) await terminal.confirm(shown);
@@ -106,10 +107,10 @@ async function forget(operating: Operating): Promise<void> {
 async function drift(operating: Operating): Promise<void> {
   const { terminal, stack, files } = operating;
   const words = ['drift', ...files, '--stack', stack, '--strict', ...sometimes(operating, 0.4, '--grants')];
-  terminal.referee.judgeDrift(await terminal.type<DriftReport>(stack, words));
+  terminal.oracle.judgeDrift(await terminal.type<DriftReport>(stack, words));
 }
 
-/** The report of `drift` is the referee's witness of the fields that a revert may touch. */
+/** The report of `drift` is the oracle's witness of the fields that a revert may touch. */
 async function revert(operating: Operating): Promise<void> {
   const { terminal, stack, files, dice } = operating;
   const report = await terminal.ask<DriftReport>(stack, 'drift', ...files, '--stack', stack);
@@ -148,8 +149,8 @@ const destroy = confirming('destroy', (operating) => [
 
 async function recover(operating: Operating, ...flags: string[]): Promise<void> {
   const { terminal, stack, files } = operating;
-  await terminal.type(stack, ['recover', ...files, '--stack', stack, ...flags], operating.weatherFor(null));
-  await terminal.referee.judgeMemory(stack);
+  await terminal.type(stack, ['recover', ...files, '--stack', stack, ...flags], operating.faultsFor(null));
+  await terminal.oracle.judgeMemory(stack);
 }
 
 export const COMMANDS = {

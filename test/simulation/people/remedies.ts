@@ -1,8 +1,8 @@
 // Rule 8: once the faults stop, the team does what infra tells it.
 import type { Diagnostic, Plan } from '../../../types/library.d.ts';
+import { pendingStep } from '../oracle/plans.ts';
+import { Breach, type Command, diagnosticsOf, errorsOf } from '../oracle/seen.ts';
 import type { Playbook, Stack } from '../playbooks.ts';
-import { pendingStep } from '../referee/plans.ts';
-import { Breach, type Command, diagnosticsOf, errorsOf } from '../referee/seen.ts';
 import { followHint, type Team } from './hints.ts';
 import type { Terminal } from './terminal.ts';
 

@@ -1,18 +1,18 @@
 import type { ApplyReport, Plan } from '../../../types/library.d.ts';
 import { Dice } from '../dice.ts';
 import { TYPED_SECRET } from '../kinds/kind.ts';
+import { Oracle, type Witness } from '../oracle/oracle.ts';
+import type { Command, Confirmed, Scope } from '../oracle/seen.ts';
 import { overlap, type Playbook, type Stack } from '../playbooks.ts';
-import { Referee, type Witness } from '../referee/referee.ts';
-import type { Command, Confirmed, Scope } from '../referee/seen.ts';
 import { type Machine, SECRET, TOKEN } from '../world/machine.ts';
-import { CALM, type Weather } from '../world/scheduler.ts';
+import { type FaultInjection, NO_FAULTS } from '../world/scheduler.ts';
 import type { World } from '../world/world.ts';
 
 const WITHOUT_CLOUD = ['log', 'forget'];
 
-/** The team's command line. The referee sees each command that is typed here. */
+/** The team's command line. The oracle sees each command that is typed here. */
 export class Terminal implements Witness {
-  readonly referee: Referee = new Referee(this);
+  readonly oracle: Oracle = new Oracle(this);
   /** It orders the requests of the next commands. */
   dice = new Dice(0);
   commands = 0;
@@ -77,37 +77,37 @@ export class Terminal implements Witness {
     const start = world.exchanges.length;
     world.passTo(world.now + minutes * 60_000);
     if (world.exchanges.slice(start).some(({ before, after }) => after.size > before.size))
-      await this.referee.judgeMemory('dev');
+      await this.oracle.judgeMemory('dev');
   }
 
   ask<Document>(stack: Stack, ...words: string[]): Promise<Command<Document>> {
-    return this.#run(this.#typed(stack, this.#withAccess(words)), CALM, true);
+    return this.#run(this.#typed(stack, this.#withAccess(words)), NO_FAULTS, true);
   }
 
   /** Adds the flag that leads to the fake `yc`. */
-  type<Document>(stack: Stack, words: readonly string[], weather = CALM): Promise<Command<Document>> {
-    return this.typeExactly(stack, this.#withAccess(words), weather);
+  type<Document>(stack: Stack, words: readonly string[], faults = NO_FAULTS): Promise<Command<Document>> {
+    return this.typeExactly(stack, this.#withAccess(words), faults);
   }
 
-  typeExactly<Document>(stack: Stack, words: readonly string[], weather = CALM): Promise<Command<Document>> {
-    return this.#run(this.#typed(stack, words), weather, false);
+  typeExactly<Document>(stack: Stack, words: readonly string[], faults = NO_FAULTS): Promise<Command<Document>> {
+    return this.#run(this.#typed(stack, words), faults, false);
   }
 
   async plan({ stack, files }: Scope, ...flags: string[]): Promise<Command<Plan>> {
     const plan = await this.type<Plan>(stack, ['plan', ...files, '--stack', stack, ...flags]);
-    if (!flags.includes('--target')) this.referee.judgePlan(plan);
+    if (!flags.includes('--target')) this.oracle.judgePlan(plan);
     return plan;
   }
 
   /** Types the command again with its digest. With `isStored`, `apply` gets only the digest, and takes the stored plan. */
-  async confirm(shown: Command<Plan>, weather = CALM, isStored = false): Promise<Confirmed> {
+  async confirm(shown: Command<Plan>, faults = NO_FAULTS, isStored = false): Promise<Confirmed> {
     const { stack, argv, document, files } = shown;
     const [verb = '', ...flags] = argv;
     const unnamed = files.length > 0 ? [] : this.playbooksOf(stack).map(({ file }) => file);
     const apply = isStored ? this.#withAccess(['apply']) : ['apply', ...unnamed, ...flags];
     const words = [...(verb === 'plan' || verb === 'apply' ? apply : argv), '--confirm', document?.digest ?? ''];
-    const run = await this.#run({ ...this.#typed<ApplyReport>(stack, words, files), shown }, weather, false);
-    if (verb !== 'forget') await this.referee.judgeAftermath(run);
+    const run = await this.#run({ ...this.#typed<ApplyReport>(stack, words, files), shown }, faults, false);
+    if (verb !== 'forget') await this.oracle.judgeAftermath(run);
     return run;
   }
 
@@ -138,22 +138,22 @@ export class Terminal implements Witness {
     return command;
   }
 
-  async #run<Seen extends Command>(command: Seen, weather: Weather, isAsked: boolean): Promise<Seen> {
+  async #run<Seen extends Command>(command: Seen, faults: FaultInjection, isAsked: boolean): Promise<Seen> {
     const { argv, stack } = command;
     this.commands += 1;
-    this.referee.begin(command);
-    const ran = await this.#machine.run([...argv, '--format', 'json'], this.dice, weather);
+    this.oracle.begin(command);
+    const ran = await this.#machine.run([...argv, '--format', 'json'], this.dice, faults);
     Object.assign(command, ran, { document: ran.stdout === '' ? null : JSON.parse(ran.stdout) });
     // The edit of a playbook comes last, so a killed run has not made it.
     for (const playbook of argv.includes('--write') && argv.includes('--confirm') ? this.playbooksOf(stack) : [])
       if (ran.exitCode === null) this.save(playbook);
       else playbook.reread((file) => this.#machine.read(file));
     try {
-      this.referee.end(command);
+      this.oracle.end(command);
     } finally {
       this.#onEnd(command, isAsked);
     }
-    if (!isAsked) await this.referee.judgeTalkOfLiveRuns(command);
+    if (!isAsked) await this.oracle.judgeTalkOfLiveRuns(command);
     return command;
   }
 }

@@ -1,6 +1,6 @@
 // Judges whether a release is in effect. It reads the clouds' own state, and imports nothing from `src`.
 import type { ApplyReport } from '../../../types/library.d.ts';
-import { Breach } from '../referee/seen.ts';
+import { Breach } from '../oracle/seen.ts';
 import { valueAt } from '../values.ts';
 import type { World } from '../world/world.ts';
 import { GATE, JOB, type Release, type Step, stepsOf } from './playbook.ts';

@@ -7,7 +7,7 @@ import { type Handle, nameIn } from './things.ts';
 const COLLECTIONS: Readonly<Record<string, string>> = { b: 'buckets', o: 'objects' };
 /** The id of these has several words, or none. */
 const WITHOUT_PLAIN_ID = ['rrsets', 'tagBindings', 'metricDescriptors', 'iapSettings'];
-/** A resource that Google names has the name of the life in one of these fields. */
+/** A resource that Google names has the name of the simulated run in one of these fields. */
 const NAMING_FIELDS = [
   'shortName',
   'displayName',
@@ -46,7 +46,7 @@ const PARTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** The things of Google's emulator that have a name of the life. */
+/** The things of Google's emulator that have a name of the simulated run. */
 export function googleHandles(world: World): Handle[] {
   const { resources, policies, projects, folders, liens } = world.state;
   const handles = [

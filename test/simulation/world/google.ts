@@ -35,7 +35,7 @@ const READY_PROJECT = { parent: ORGANIZATION, billingAccountName: BILLING_ACCOUN
 const TENANT = /tenant-\w+/;
 /** Every name has settings of IAP. The emulator stores them only at their first update, which would look like a create. */
 const IAP_SETTINGS = /^\/v1\/(.+):iapSettings/;
-/** A life is over before Google would let go of a subnet or a connection. */
+/** A simulated run is over before Google would let go of a subnet or a connection. */
 const NO_HOLDS = { firstConnectionFails: false, sessionSeconds: 0, subnetHoldSeconds: 0, connectionHoldSeconds: 0 };
 const KEYS = /\/(keys|hmacKeys)(\?|$)/;
 const BY_HAND = { authorization: 'Bearer console' };

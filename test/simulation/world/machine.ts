@@ -17,12 +17,12 @@ import { runCli } from '../../../src/cli/program.ts';
 import { CommandResult, type CommandRunner } from '../../../src/providers/command-runner.ts';
 import type { Dice } from '../dice.ts';
 import { connectNetwork } from './network.ts';
-import { Scheduler, type Weather } from './scheduler.ts';
+import { type FaultInjection, Scheduler } from './scheduler.ts';
 import type { World } from './world.ts';
 
 /** The simulated network ignores it. Should the real one ever be bundled, its requests stay on this machine. */
 const HTTPS_PROXY = 'http://127.0.0.1:9';
-/** A life syncs its log hundreds of times, which costs nothing in memory. */
+/** A simulated run syncs its log hundreds of times, which costs nothing in memory. */
 const SCRATCH = existsSync('/dev/shm') ? '/dev/shm' : tmpdir();
 export const TOKEN = 'the-token-of-the-simulation';
 export const SECRET = 'a-password-that-only-the-cloud-may-get';
@@ -65,11 +65,11 @@ export class Machine {
     return files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
   }
 
-  async run(argv: readonly string[], dice: Dice, weather: Weather): Promise<Ran> {
+  async run(argv: readonly string[], dice: Dice, faults: FaultInjection): Promise<Ran> {
     const world = this.#world;
     const logSize = () => statSync(this.#log, { throwIfNoEntry: false })?.size ?? 0;
     const onlyReads = !argv.includes('--confirm') && argv[0] !== 'recover';
-    const scheduler = new Scheduler(world, dice, weather, logSize, onlyReads);
+    const scheduler = new Scheduler(world, dice, faults, logSize, onlyReads);
     const output = { stdout: '', stderr: '' };
     const disconnect = connectNetwork((call) => scheduler.send(world.google.request(call)));
     const exitCode = await scheduler.drive(runCli(argv, this.#host(scheduler, output, dice)));

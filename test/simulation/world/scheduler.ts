@@ -16,7 +16,7 @@ function isUnanswered(trouble: Trouble | undefined): trouble is (typeof UNANSWER
 }
 
 /** Decides what happens to a command while it runs. */
-export interface Weather {
+export interface FaultInjection {
   /** Asked before each request is served. */
   troubleOf(request: CloudRequest<unknown>): Trouble | undefined;
   /** Asked before that. Returns what other people type while the request is on its way, if they do. */
@@ -27,7 +27,7 @@ export interface Weather {
   readonly killsAtEnd: boolean;
 }
 
-export const CALM: Weather = { troubleOf: () => undefined, onWait: () => undefined, killsAtEnd: false };
+export const NO_FAULTS: FaultInjection = { troubleOf: () => undefined, onWait: () => undefined, killsAtEnd: false };
 
 interface Waiting {
   readonly request: CloudRequest<unknown>;
@@ -57,21 +57,21 @@ export class Scheduler {
   keptLogBytes: number | null = null;
   readonly #world: World;
   readonly #dice: Dice;
-  readonly #weather: Weather;
+  readonly #faults: FaultInjection;
   readonly #logSize: () => number;
   readonly #requests: Waiting[] = [];
   readonly #sleepers = new Set<Sleeper>();
   readonly #killListeners = new Set<() => void>();
   /** The cloud has got a request that was sent after these bytes were written, so a kill can't lose them. */
   #durableBytes: number;
-  /** No straggler lands during a command that only reads, so the referee knows the one world that it saw. */
+  /** No straggler lands during a command that only reads, so the oracle knows the one world that it saw. */
   readonly #onlyReads: boolean;
 
-  constructor(world: World, dice: Dice, weather: Weather, logSize: () => number, onlyReads: boolean) {
+  constructor(world: World, dice: Dice, faults: FaultInjection, logSize: () => number, onlyReads: boolean) {
     this.#world = world;
     this.#onlyReads = onlyReads;
     this.#dice = dice;
-    this.#weather = weather;
+    this.#faults = faults;
     this.#logSize = logSize;
     this.#durableBytes = logSize();
   }
@@ -112,7 +112,7 @@ export class Scheduler {
       do await nextTurn();
       while (!isOver && accessesFiles());
       if (isOver) {
-        if (this.#weather.killsAtEnd) this.#kill();
+        if (this.#faults.killsAtEnd) this.#kill();
         return await ended;
       }
       if (this.#requests.length > 0) await this.#serveOne();
@@ -124,7 +124,7 @@ export class Scheduler {
 
   #passTime(): void {
     const world = this.#world;
-    if (this.keptLogBytes === null) this.#weather.onWait();
+    if (this.keptLogBytes === null) this.#faults.onWait();
     this.#passTo(Math.min(...[...this.#sleepers].map(({ until }) => until)));
     for (const sleeper of [...this.#sleepers]) if (sleeper.until <= world.now) sleeper.wake();
   }
@@ -138,13 +138,13 @@ export class Scheduler {
   async #serveOne(): Promise<void> {
     const [waiting] = this.#requests.splice(this.#dice.below(this.#requests.length), 1);
     if (waiting === undefined) return;
-    const interlude = this.keptLogBytes === null ? this.#weather.interlude?.(waiting.request) : undefined;
+    const interlude = this.keptLogBytes === null ? this.#faults.interlude?.(waiting.request) : undefined;
     if (interlude !== undefined) {
       await interlude;
       this.#durableBytes = this.#logSize();
     }
     this.#world.isRace = true;
-    const trouble = this.keptLogBytes === null ? this.#weather.troubleOf(waiting.request) : 'kill before';
+    const trouble = this.keptLogBytes === null ? this.#faults.troubleOf(waiting.request) : 'kill before';
     this.#world.isRace = false;
     const answer = trouble === 'kill before' ? null : this.#exchange(waiting, trouble);
     if (trouble?.startsWith('kill')) this.#kill();

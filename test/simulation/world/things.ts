@@ -6,7 +6,7 @@ export interface Thing {
   /** Its place in the emulator. A namesake may get the same. */
   readonly key: string;
   readonly type: string;
-  /** The name that the life gave it, or that of its parent if it has none. */
+  /** The name that the simulated run gave it, or that of its parent if it has none. */
   readonly name: string;
   readonly fields: Fields;
   /** The key of the thing that it goes with. */
@@ -80,7 +80,7 @@ export interface Cloud {
 /** Each name has a kind's id, a number, and the stack. `all` is shared by stacks, and `hand` made in the console. */
 const NAME = /[a-z]+\d+(?:dev|prod|pr1|all|hand)(?![a-z0-9])/g;
 
-/** The first name of the life in one of the texts. */
+/** The first name of the simulated run in one of the texts. */
 export function nameIn(...texts: readonly unknown[]): string | undefined {
   for (const text of texts) {
     const name = typeof text === 'string' ? text.match(NAME)?.[0] : undefined;

@@ -56,7 +56,7 @@ interface Found {
   readonly remove: () => unknown;
 }
 
-/** The things of the fake `yc` that have a name of the life. */
+/** The things of the fake `yc` that have a name of the simulated run. */
 export function yandexHandles(state: FakeYcState, onChange: () => void): Handle[] {
   const found: Found[] = [
     ...Object.entries<Record<string, Resource>>(state.resources).flatMap(([kind, table]) => basic(kind, table)),

@@ -3,8 +3,8 @@ import { type JsonObject, objectOf } from '../../../core/values/value.ts';
 import { ReadFailed } from '../../kit/reading.ts';
 import type { PlacedGrant } from '../iam/policy.ts';
 import type { Answer, Reads } from '../reads/reads.ts';
+import type { Asset } from './audit-names.ts';
 import type { ScopeNames } from './scope-names.ts';
-import type { Asset } from './spellings.ts';
 
 /** The part of a kind in `inventory` and `import`. */
 export interface Listing {

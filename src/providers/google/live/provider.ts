@@ -2,8 +2,8 @@ import { hintOf } from '../../../core/advice.ts';
 import { diagnostic } from '../../../core/diagnostics.ts';
 import { append } from '../../../core/graph.ts';
 import { isJsonObject, textAt } from '../../../core/values/value.ts';
+import { KeyedMutex } from '../../kit/keyed-mutex.ts';
 import { ALL_CAPABILITIES } from '../../kit/reading.ts';
-import { Turns } from '../../kit/turns.ts';
 import type {
   LifecycleProvider,
   ProviderIdentity,
@@ -50,7 +50,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     authenticationSource: options.authenticationSource ?? '',
   };
   const timing = options.timing ?? SYSTEM_TIMING;
-  const turns = new Turns();
+  const mutex = new KeyedMutex();
   const shared = { client, timing, quotaProject: options.quotaProject ?? null, caller: options.account };
   return {
     identity,
@@ -59,7 +59,7 @@ export function createGoogleProvider(client: GoogleClient, options: GoogleProvid
     checkAuthentication: () => checkStatus(client, identity),
     openSession: () => openGoogleSession(new Reads(client, { caller: options.account })),
     openPatientSession: (step, hooks) => openGoogleSession(patientReads(writingOf([step], { ...shared, hooks }))),
-    write: (operations, hooks) => write(operations, { ...shared, hooks }, turns),
+    write: (operations, hooks) => write(operations, { ...shared, hooks }, mutex),
     isCaller: (member) => isCaller(member, options),
     lanesOf: (step) => lanesOf(step, client),
     checkSecrets: async (operation, hooks) => {
@@ -114,14 +114,18 @@ function writingOf(steps: readonly WaitingStep[], run: Run): Writing {
   return { ...run, patience: new StepPatience(steps, project ?? '', { ...run, agentOf }) };
 }
 
-async function write(operations: readonly WriteOperation[], run: Run, turns: Turns): Promise<readonly WriteResult[]> {
+async function write(
+  operations: readonly WriteOperation[],
+  run: Run,
+  mutex: KeyedMutex,
+): Promise<readonly WriteResult[]> {
   const batches = new Map<string, WriteOperation[]>();
   for (const operation of operations) {
     const { declaration, desired } = operation;
     append(batches, kindOf(declaration).batchKey?.(desired) ?? declaration.address, operation);
   }
   const written = await Promise.all(
-    [...batches].map(([key, batch]) => turns.take(key, {}, () => writeBatch(batch, run))),
+    [...batches].map(([key, batch]) => mutex.runExclusive(key, {}, () => writeBatch(batch, run))),
   );
   const results = new Map(written.flatMap((batch) => [...batch]));
   return operations.map((operation) =>

@@ -14,7 +14,7 @@ import {
 import { grantsLost } from '../../kit/lost-grants.ts';
 import { discovery } from '../../kit/reading.ts';
 import { GENERIC_KINDS, kindOf } from '../actions.ts';
-import { lastId } from '../definition/spellings.ts';
+import { lastId } from '../definition/audit-names.ts';
 import { reservesName } from '../generic/deletion/obstacles.ts';
 import { NO_SUCH_LIST } from '../generic/deletion/occupants.ts';
 import type { Collection } from '../generic/model/collections.ts';

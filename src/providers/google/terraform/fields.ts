@@ -28,7 +28,7 @@ import { singular } from '../tables/names.ts';
 import { mergePatch } from '../tables/tables.ts';
 import { argumentsOf, isGenerated } from './definitions.ts';
 import { folded, type Located, locate, repeatsName } from './locate.ts';
-import { respelled } from './spellings.ts';
+import { normalised } from './normalise.ts';
 import { hasTrait, isPreset, traitAt } from './traits.ts';
 import { RESTRICTING, TYPES, terraformRulesOf } from './types.ts';
 import { declaredOfState } from './unasked.ts';
@@ -259,7 +259,7 @@ function fieldsOf(type: string, attributes: Attributes, located: Located): JsonO
         : ofList(value, field, path);
     if (field.type === 'any' && isBlock(value)) return ofMap(value, field, path);
     if (typeof value === 'object') return value === null ? null : omit(WHY.noField, path);
-    const spelled = typeof value === 'string' ? respelled(value, field, located) : value;
+    const spelled = typeof value === 'string' ? normalised(value, field, located) : value;
     if (spelled === null) omit(WHY.short, path);
     const validator = new Validator('');
     const checked = validator.value(spelled ?? value, field, path);

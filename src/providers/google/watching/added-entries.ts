@@ -1,5 +1,5 @@
 import type { UnmanagedEntry } from '../../../core/documents/watching.ts';
-import type { Asset } from '../definition/spellings.ts';
+import type { Asset } from '../definition/audit-names.ts';
 import type { Found } from '../inventory/generic-finder.ts';
 // The entries that no step declares in the guarding list of an owned resource, such as a firewall policy's rules. Cloud
 // Asset Inventory has no asset for them.

@@ -2,14 +2,14 @@ import { type Diagnostic, diagnostic } from '../../../core/diagnostics.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { type JsonObject, listOf, objectOf, once, textAt } from '../../../core/values/value.ts';
 import { CURATED, GENERIC_KINDS } from '../actions.ts';
+import type { Asset } from '../definition/audit-names.ts';
 import { given, type Survey } from '../definition/listing.ts';
-import type { Asset } from '../definition/spellings.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { type Found, GenericFinder } from '../inventory/generic-finder.ts';
 import { assetPages, SEARCH_NEEDS } from '../services/cloudasset/cloudasset.ts';
 import { idsIn, kindsOfPath } from '../tables/names.ts';
 import { tableOf, versionsOf } from '../tables/tables.ts';
-import { isContents, SPELLINGS, serviceOfContainer, spellingsOf } from './services.ts';
+import { AUDIT_NAMES, auditNamesOf, isContents, serviceOfContainer } from './services.ts';
 import { containerIn } from './subjects.ts';
 
 /** `listed` is set where a list of the service itself had the asset, which is then known to be live. */
@@ -35,10 +35,10 @@ export async function assetsOf(scope: string, survey: Survey): Promise<ScopeAsse
   }
   const byType = groupBy(found, ({ type }) => type);
   const assets = found.map((asset) => {
-    const name = spellingsOf(asset.service).nameOfAsset?.(asset, (type) => byType.get(type) ?? []) ?? asset.name;
+    const name = auditNamesOf(asset.service).nameOfAsset?.(asset, (type) => byType.get(type) ?? []) ?? asset.name;
     return name === asset.name ? asset : { ...asset, name };
   });
-  const notSearched = [...SPELLINGS.values()].flatMap(({ notInInventory = [] }) => notInInventory);
+  const notSearched = [...AUDIT_NAMES.values()].flatMap(({ notInInventory = [] }) => notInInventory);
   return { assets, notSearched, warnings: [] };
 }
 

@@ -1,9 +1,9 @@
 import type { Author } from '../../../core/documents/watching.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
-import type { AuditEntry } from '../definition/spellings.ts';
+import type { AuditEntry } from '../definition/audit-names.ts';
 import { normalizeMember } from '../iam/members.ts';
 import { relativeName } from '../tables/names.ts';
-import { SPELLINGS, spellingsOf } from './services.ts';
+import { AUDIT_NAMES, auditNamesOf } from './services.ts';
 import { containerIn, type Subject } from './subjects.ts';
 
 /** An entry without its request and response. */
@@ -43,8 +43,8 @@ export function comparable(name: string): string {
 export function readEntry(entry: JsonObject, scope: string): Logged | null {
   const payload = objectOf(entry['protoPayload']);
   const host = textAt(payload, 'serviceName').replace(/\.googleapis\.com$/, '');
-  const service = [...SPELLINGS].find(([, { loggedAs }]) => loggedAs === host)?.[0] ?? host;
-  const { namesIn = usualNames, harmlessMethods = [] } = spellingsOf(service);
+  const service = [...AUDIT_NAMES].find(([, { loggedAs }]) => loggedAs === host)?.[0] ?? host;
+  const { namesIn = usualNames, harmlessMethods = [] } = auditNamesOf(service);
   const method = textAt(payload, 'methodName');
   const at = Date.parse(textAt(entry, 'timestamp'));
   if (!isActivityOf(scope, textAt(entry, 'logName')) || harmlessMethods.includes(method) || Number.isNaN(at))
@@ -136,7 +136,7 @@ export function explains({ service, names, method, grants }: Logged, subject: Su
   const isDeletion = /(^|\.)(delete$|Delete)/.test(method);
   if (isDeletion && (isNamed || names.some(hasHeld))) return true;
   if (!isNamed) return false;
-  const { rolesInFields } = spellingsOf(service);
+  const { rolesInFields } = auditNamesOf(service);
   const isPolicyWrite = POLICY_WRITE.test(method);
   if (subject.inPolicy === undefined) return !isPolicyWrite || rolesInFields !== undefined;
   const { role, member } = subject.inPolicy;

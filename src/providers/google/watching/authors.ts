@@ -3,15 +3,15 @@ import type { Author } from '../../../core/documents/watching.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { textAt } from '../../../core/values/value.ts';
 import type { AuthorAnswer, AuthorQuestion } from '../../watcher.ts';
+import { lastId } from '../definition/audit-names.ts';
 import { mapSome } from '../definition/listing.ts';
-import { lastId } from '../definition/spellings.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import { idOf } from '../names.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
 import { readActivity, type Wanted } from '../services/logging/activity-log.ts';
 import { resourceNamed } from './assets.ts';
 import { explains, joinOperations, type Logged, readEntry } from './audit-entries.ts';
-import { spellingsOf } from './services.ts';
+import { auditNamesOf } from './services.ts';
 import { containerIn, type Subject, subjectOf } from './subjects.ts';
 
 interface Asked extends AuthorQuestion {
@@ -78,7 +78,7 @@ async function askLog(scope: string, asked: readonly Asked[], open: () => Reads)
   const changes = groupBy(joinOperations(entries), ({ service }) => service);
   return asked.map((one): readonly [AuthorQuestion['finding'], AuthorAnswer] => {
     const authors = authorsOf(one, changes.get(one.subject.service) ?? []);
-    const { untraced } = spellingsOf(one.subject.service);
+    const { untraced } = auditNamesOf(one.subject.service);
     const place = one.subject.names.find((name) => untraced?.test(name));
     if (authors.length === 0 && place !== undefined)
       return [one.finding, { kind: 'unread', place, why: UNTRACED, hasNoHistory: true }];
@@ -89,7 +89,7 @@ async function askLog(scope: string, asked: readonly Asked[], open: () => Reads)
 }
 
 function wantedOf(service: string, asked: readonly Asked[]): Wanted {
-  const { loggedAs = service, logsIds = false, harmlessMethods = [] } = spellingsOf(service);
+  const { loggedAs = service, logsIds = false, harmlessMethods = [] } = auditNamesOf(service);
   const names = asked.flatMap(({ subject }) => [...subject.names, ...subject.loggedUnder]);
   const isNarrow = logsIds && names.every((name) => name !== containerIn(name));
   const texts = isNarrow ? [...new Set(names.map(lastId))] : [];

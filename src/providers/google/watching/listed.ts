@@ -1,8 +1,8 @@
 import type { UnmanagedQuery } from '../../../core/documents/inventory.ts';
 import { groupBy } from '../../../core/graph.ts';
 import { GENERIC_KINDS } from '../actions.ts';
+import { lastId } from '../definition/audit-names.ts';
 import { type Listed, labelsOf, type Survey, UNDECLARABLE } from '../definition/listing.ts';
-import { lastId } from '../definition/spellings.ts';
 import { GenericFinder } from '../inventory/generic-finder.ts';
 import { listedGeneric } from '../inventory/generic-steps.ts';
 import { LISTINGS, type ListedKind, NOTHING_OWNED, type Searched } from '../inventory/inventory.ts';

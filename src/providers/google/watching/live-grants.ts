@@ -7,7 +7,7 @@ import { type JsonObject, listOf, mapAt, objectOf, textAt } from '../../../core/
 import { about } from '../../kit/linking.ts';
 import { discovery } from '../../kit/reading.ts';
 import type { Target } from '../../lifecycle-provider.ts';
-import { lastId } from '../definition/spellings.ts';
+import { lastId } from '../definition/audit-names.ts';
 import { EVERYBODY } from '../iam/field-grants.ts';
 import { isSameProject, KEPT, whyKept } from '../iam/kept-grants.ts';
 import { type Grant, grantKey, hasGrant, listedGrantsOf } from '../iam/policy.ts';
@@ -17,7 +17,7 @@ import { idOf } from '../names.ts';
 import { isInsidePending, knownPlace } from '../reads/observing.ts';
 import type { Reads } from '../reads/reads.ts';
 import { bindingUrn, declarableCondition, grantOf, grantsIn } from '../services/cloudresourcemanager/binding.ts';
-import { spellingsOf } from './services.ts';
+import { auditNamesOf } from './services.ts';
 
 /** The policy that an authoritative step covers. */
 export async function surveyPolicy(target: Target, query: PolicyQuery, reads: Reads): Promise<PolicySurvey> {
@@ -100,7 +100,7 @@ export async function liveGrantsIn(
 function declaredBy({ resourceType, lastDesired }: Placed, resource: string): readonly Grant[] {
   const fields = objectOf(lastDesired);
   const inField = grantsInField(resource);
-  if (inField === undefined) return spellingsOf(serviceOf(resourceType)).grantsOfFields?.(fields) ?? [];
+  if (inField === undefined) return auditNamesOf(serviceOf(resourceType)).grantsOfFields?.(fields) ?? [];
   const isKeptUp = !listOf(fields['@create_only']).includes(inField.field);
   const policy = inField.policyIn(fields, resource);
   return [...(isKeptUp ? listedGrantsOf(policy) : []), ...inField.authorizedIn(policy)];

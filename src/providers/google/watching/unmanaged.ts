@@ -7,7 +7,6 @@ import type { Identified } from '../../../core/steps/resource.ts';
 import { type JsonObject, listOf, objectOf, textAt } from '../../../core/values/value.ts';
 import { IGNORED } from '../../watcher.ts';
 import { definitionOf } from '../actions.ts';
-import { mapSome, type Survey } from '../definition/listing.ts';
 import {
   type Asset,
   BUILT_IN,
@@ -15,7 +14,8 @@ import {
   HISTORY,
   type LiveAsset,
   type Surroundings,
-} from '../definition/spellings.ts';
+} from '../definition/audit-names.ts';
+import { mapSome, type Survey } from '../definition/listing.ts';
 import { Resource } from '../generic/model/resource.ts';
 import { lookUp } from '../generic/read/observe.ts';
 import type { Found } from '../inventory/generic-finder.ts';
@@ -25,7 +25,7 @@ import type { Answer } from '../reads/reads.ts';
 import { projectOf } from '../tables/names.ts';
 import { addedEntries } from './added-entries.ts';
 import { assetsOf, projectIds, resourceNamed, type SeenAsset } from './assets.ts';
-import { SPELLINGS, serviceOfContainer, spellingsOf } from './services.ts';
+import { AUDIT_NAMES, auditNamesOf, serviceOfContainer } from './services.ts';
 import { subjectOfFact } from './subjects.ts';
 
 export interface Unmanaged extends UnmanagedEntry {
@@ -93,7 +93,9 @@ function keyOf(service: string, name: string): string {
   return `${service} ${name}`;
 }
 
-const MAKERS = [...SPELLINGS].flatMap(([service, { hasMade }]) => (hasMade === undefined ? [] : { service, hasMade }));
+const MAKERS = [...AUDIT_NAMES].flatMap(([service, { hasMade }]) =>
+  hasMade === undefined ? [] : { service, hasMade },
+);
 
 /** A service puts its label on its own resources too, which people make. */
 function markedMaker(asset: Asset): string | null {
@@ -151,10 +153,10 @@ class Judge {
     if (this.#deletedProjects.has(home)) return null;
     if (this.#ownedByName.has(keyOf(service, name))) return 'managed';
     if (CONTAINER.test(name) && service === serviceOfContainer(name)) return this.#container(asset);
-    const maker = markedMaker(asset) ?? (await spellingsOf(service).madeBy?.(asset, this.#around)) ?? null;
+    const maker = markedMaker(asset) ?? (await auditNamesOf(service).madeBy?.(asset, this.#around)) ?? null;
     if (maker !== null) return { leftOut: maker };
     if (asset.listed !== undefined) return this.#live(asset, asset.listed);
-    const written = await spellingsOf(service).readAsset?.(asset, this.#survey.reads);
+    const written = await auditNamesOf(service).readAsset?.(asset, this.#survey.reads);
     if (written !== undefined) return this.#writtenOut(asset, written);
     const resource = resourceNamed(service, name, projectOf(home));
     if (resource === null) return { urn: null, name: `//${service}.googleapis.com/${name}`, kind: null, asset };
@@ -193,7 +195,7 @@ class Judge {
   async #live(asset: Asset, live: Found): Promise<Verdict> {
     const { name, body, list, above } = live;
     const { collection, rules } = list;
-    const maker = spellingsOf(asset.service).liveMadeBy?.(body) ?? null;
+    const maker = auditNamesOf(asset.service).liveMadeBy?.(body) ?? null;
     if (maker !== null) return { leftOut: maker };
     if (isAutomaticBackup(asset, body)) return { leftOut: AUTOMATIC_BACKUPS };
     if (rules.import.isBuiltIn?.(body, above) ?? rules.naming.singleton?.(name)) return { leftOut: BUILT_IN };

@@ -68,7 +68,7 @@ export function payloadOf(
 }
 
 /** What later versions have done to the entries `keys`, which a step wrote in the version `ownId`. */
-export function laterFate(
+export function laterChanges(
   ownId: string,
   keys: readonly string[],
   items: readonly Item[],

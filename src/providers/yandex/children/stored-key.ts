@@ -15,7 +15,7 @@ import type {
 } from '../model.ts';
 import { AT_REST } from './child.ts';
 import { markerOf, withEntries } from './identity.ts';
-import { adding, currentKeysOf, laterFate, payloadOf } from './lockbox-entries.ts';
+import { adding, currentKeysOf, laterChanges, payloadOf } from './lockbox-entries.ts';
 
 interface StoredKey {
   /** The words before a verb. */
@@ -80,7 +80,7 @@ export function storedKeyChild(key: StoredKey): KeyChild {
       // A name that has left the step is back at its default, which no diff of the inputs would show.
       const isRenamed = Object.keys(key.entryNames).some((input) => input in written && !(input in desired));
       return {
-        ...(version && laterFate(version.key, namesOf(key, written), versions)),
+        ...(version && laterChanges(version.key, namesOf(key, written), versions)),
         fields: version === undefined ? { is_stored: false } : { is_stored: !isRenamed, lockbox_id: secretId },
         outputs: { ...item.outputs, lockbox_id: secretId, version_id: version?.key ?? '' },
       };

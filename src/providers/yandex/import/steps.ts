@@ -20,8 +20,8 @@ import { describeOwner, type Owner, RESOURCE_LABEL, standingOf, urnOfLive } from
 import { MADE_BY_CLOUD, sortByOwner, whyBuiltIn } from '../watcher.ts';
 import { openReads, type Yc } from '../yc/reads.ts';
 import { asSpecified, type ImportedInput, inputOf } from './inputs.ts';
-import { surveyNamed, surveyReadable, wholeLives } from './lives.ts';
 import { type Claim, givenOwner, logicalIdsAmong, ownerOfFolder } from './owner.ts';
+import { surveyNamed, surveyReadable, wholeLives } from './survey.ts';
 
 const UNREAD = [
   "Not imported, and left unchanged: others' labels, DHCP options, metadata, images, snapshots, secrets' versions and",
@@ -177,11 +177,11 @@ function linkDependencies(drafting: Drafting, live: Live) {
   const within: Record<string, DraftLink> = {};
   const logicalIds: Record<string, string> = {};
   const ids: Record<string, string> = {};
-  const { isBasic, dependencies } = kindOf(live.kind);
+  const { isListedByDefault, dependencies } = kindOf(live.kind);
   for (const stated of dependencies) {
     const { kind, field, input } = stated;
     // A machine or subnet is imported only together with its network.
-    const dependency = isBasic && kind.isBasic ? { ...stated, takesId: false } : stated;
+    const dependency = isListedByDefault && kind.isListedByDefault ? { ...stated, takesId: false } : stated;
     const id = kind.isUsedByIp ? addressIdOf(live, drafting.addresses) : textAt(live.fields, field);
     if (needsNoInput(dependency, id)) continue;
     const obstacle = whyNotNameable(drafting, dependency, id);

@@ -7,7 +7,7 @@ import { isChild } from '../children/child.ts';
 import { parentsOf } from '../children/identity.ts';
 import type { Live } from '../live.ts';
 import type { Parent } from '../model.ts';
-import { asLive } from './lives.ts';
+import { asLive } from './survey.ts';
 import { CHILD_TYPES, type ChildType } from './terraform-children.ts';
 import { BASIC_TYPES, blockOf, DISK_TYPE, RULE_TYPE, rowOf, USUAL, withoutUnset } from './terraform-rows.ts';
 import { SECRET_TYPES, SERVICE_TYPES } from './terraform-services.ts';

@@ -15,7 +15,7 @@ import { accepted, asStatic, listField, numberField, objectField, rejected, text
 import { PLACEHOLDERS } from '../../kit/placeholders.ts';
 import { defineChild } from '../children/child.ts';
 import { withEntries } from '../children/identity.ts';
-import { adding, currentKeysOf, laterFate, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
+import { adding, currentKeysOf, laterChanges, payloadOf, REMOVAL, removalOf } from '../children/lockbox-entries.ts';
 import { objectsAt, REVISION } from '../inputs/fields.ts';
 import { entryKeyRule } from '../inputs/formats.ts';
 import { reference } from '../kind.ts';
@@ -130,13 +130,13 @@ function keysOf(values: JsonObject): readonly string[] {
 async function inspect({ item, applied, desired, itemsOf }: Inspection): Promise<Inspected> {
   const [secretId, key] = [textAt(item.outputs ?? {}, 'lockbox_id'), textAt(applied, 'key')];
   const versions = await itemsOf(lockboxVersion, secretId);
-  const { lost, ...fate } = laterFate(item.key, keysOf(applied), versions);
+  const { lost, ...changes } = laterChanges(item.key, keysOf(applied), versions);
   // An edit writes the lost entries again, so its diff must show them as new. Without an edit they are only warned of.
   const isEdited = 'entries' in applied && ['entries', SOURCES].some((one) => !jsonEquals(applied[one], desired[one]));
   const held = currentKeysOf(item.description ?? '', versions).filter((one) => !lost.includes(one));
   const rewritten = keysOf(desired).filter((one) => !held.includes(one));
   return {
-    ...fate,
+    ...changes,
     fields: isEdited ? { entries: entriesOf(applied).filter((one) => !rewritten.includes(textAt(one, 'key'))) } : {},
     outputs: { name: `${secretId}/${item.key}/${key}`, lockbox_id: secretId, version_id: item.key, key },
   };

@@ -167,7 +167,7 @@ export function deleteOrder(drafts: readonly ResourceDraft[]): Map<Draft, Delete
 
 /** A grant outlives the resources that act through an account, so its deletion is never put before theirs. */
 function goesFirst(user: KindDefinition, used: KindDefinition): boolean {
-  if (user.isBasic && used.isBasic) return true;
+  if (user.isListedByDefault && used.isListedByDefault) return true;
   return canUse(user, used) && !(user.isGrant && used.dependencies.some(({ kind }) => kind.isAccount));
 }
 
@@ -189,7 +189,9 @@ export function inferredOrder(drafts: readonly ResourceDraft[]): ReadonlyMap<Dra
 export function readOrder({ step, action, folderId }: Draft, writes: readonly ResourceDraft[]): readonly string[] {
   return writes
     .filter((other) => other.step.index < step.index && other.folderId === folderId)
-    .filter((other) => (action.definition === null ? other.definition.isBasic : other.definition === action.definition))
+    .filter((other) =>
+      action.definition === null ? other.definition.isListedByDefault : other.definition === action.definition,
+    )
     .map(addressOf);
 }
 
@@ -202,7 +204,8 @@ export function readSources({ action, folderId, values }: Draft, writes: readonl
       : verb !== 'get' && other.folderId === folderId;
   return writes
     .filter(
-      (other) => isEnsure(other) && (definition === null ? other.definition.isBasic : other.definition === definition),
+      (other) =>
+        isEnsure(other) && (definition === null ? other.definition.isListedByDefault : other.definition === definition),
     )
     .filter(isRead)
     .map(addressOf);

@@ -46,7 +46,7 @@ export function link(steps: readonly Step[], stackOf: (step: Step) => string | n
     ...new Set(
       resources
         .map(({ definition }) => definition)
-        .filter(({ isBasic }) => !isBasic)
+        .filter(({ isListedByDefault }) => !isListedByDefault)
         .map(({ kind }) => kind),
     ),
   ];

@@ -120,7 +120,11 @@ export async function readOne(
   const row = await readDocument(yc, words, subject, { kind: definition.kind, by, value }).catch(
     async (error: unknown) => {
       // The wording of "not found" is known for the basic kinds only. For the others, their list must agree.
-      if (definition.isBasic || !(error instanceof YcError) || error.failure.detail !== OTHER_NOT_FOUND.detail)
+      if (
+        definition.isListedByDefault ||
+        !(error instanceof YcError) ||
+        error.failure.detail !== OTHER_NOT_FOUND.detail
+      )
         throw error;
       const { found, cutOff } = await readList(yc, definition);
       throw cutOff === null && !found.some((one) => one[by] === value) ? new YcError(subject, GONE) : error;

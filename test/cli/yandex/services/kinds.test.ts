@@ -20,7 +20,7 @@ import {
 
 test('the steps of these tests have every kind beyond the basic ones', () => {
   const declared = Object.values(EVERYTHING).map(([kind]) => `yandex.${kind}`);
-  expect(ALL_KINDS.filter((kind) => !kind.isBasic && !declared.includes(kindName(kind)))).toEqual([]);
+  expect(ALL_KINDS.filter((kind) => !kind.isListedByDefault && !declared.includes(kindName(kind)))).toEqual([]);
 });
 
 test.each([
@@ -98,7 +98,9 @@ test('a plan reads each kind and each parent once, and the whole folder is impor
   ]);
   expectExit(imported, 0);
   const actions = new Set(imported.stdout.match(/yandex\.\w+\.\w+(?=\.ensure)/g));
-  const missing = ALL_KINDS.filter((kind) => !kind.isBasic && !actions.has(kindName(kind))).map(({ kind }) => kind);
+  const missing = ALL_KINDS.filter((kind) => !kind.isListedByDefault && !actions.has(kindName(kind))).map(
+    ({ kind }) => kind,
+  );
   expect(missing.sort()).toEqual(['access_key', 'authorized_key', 'lockbox_version', 'resourcemanager_folder']);
   cloud.writeText('playbook.yaml', imported.stdout);
   expect(await changes(cloud)).toEqual({});

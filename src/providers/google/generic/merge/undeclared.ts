@@ -93,18 +93,18 @@ function droppedObject(merger: Merger, node: FieldNode): Merged {
   const { input } = merger;
   const members = byMembers(merger, node);
   const ownReason = reasonToKeep(input, node);
-  const together = ownReason === null ? fatesTogether(merger, node, members) : null;
-  const fates = together ?? fatesOf(members);
-  const isWhole = together !== null || (fates.size === 1 && ofKind(members.findings, 'carried').length === 0);
-  if (fates.size === 0 || (!isWhole && ownReason === null)) return members;
+  const together = ownReason === null ? outcomesTogether(merger, node, members) : null;
+  const outcomes = together ?? outcomesOf(members);
+  const isWhole = together !== null || (outcomes.size === 1 && ofKind(members.findings, 'carried').length === 0);
+  if (outcomes.size === 0 || (!isWhole && ownReason === null)) return members;
   // The members are remembered one by one, because somebody may add another.
   const unpruned = { ...input, history: input.history && { ...input.history, prunes: false } };
   const remembered = ofKind(byMembers({ ...merger, input: unpruned }, node).findings, 'remembered');
-  const [stays = null] = fates;
+  const [stays = null] = outcomes;
   return concluded(input, node, ownReason ?? stays, remembered);
 }
 
-function fatesOf({ findings }: Merged): ReadonlySet<Stay | null> {
+function outcomesOf({ findings }: Merged): ReadonlySet<Stay | null> {
   return new Set(ofKind(findings, 'dropped').map(({ stays }) => stays));
 }
 
@@ -112,13 +112,13 @@ function fatesOf({ findings }: Merged): ReadonlySet<Stay | null> {
  * An optional object can't stay without its required members, so it goes whole, with the defaults that Google has added.
  * Null if it has no such member, or if another member has to stay.
  */
-function fatesTogether(merger: Merger, node: FieldNode, members: Merged): ReadonlySet<Stay | null> | null {
-  if (!fatesOf(members).has('fixed')) return null;
+function outcomesTogether(merger: Merger, node: FieldNode, members: Merged): ReadonlySet<Stay | null> | null {
+  if (!outcomesOf(members).has('fixed')) return null;
   const input = { ...merger.input, canClear: (member: FieldNode) => merger.input.canClear(member, true) };
   const together = byMembers({ ...merger, input }, node);
-  const fates = fatesOf(together);
+  const outcomes = outcomesOf(together);
   const guardsData = ofKind(together.findings, 'carried').some(({ path }) => SAFEGUARD.test(path));
-  return fates.size === 1 && !fates.has('fixed') && !guardsData ? fates : null;
+  return outcomes.size === 1 && !outcomes.has('fixed') && !guardsData ? outcomes : null;
 }
 
 /** Of a shared list only the applied elements are dropped. */

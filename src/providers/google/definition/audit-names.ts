@@ -1,0 +1,98 @@
+import type { JsonObject } from '../../../core/values/value.ts';
+import type { Grant } from '../iam/policy.ts';
+import type { Answer, Reads } from '../reads/reads.ts';
+
+/** The parts of an audit entry that may name its resource. */
+export interface AuditEntry {
+  readonly method: string;
+  /** `resourceName`. */
+  readonly name: string;
+  /** The project whose log has it, by id or by number. */
+  readonly project: string;
+  /** `resource.labels`. */
+  readonly labels: JsonObject;
+  /** `protoPayload`. It may hold secrets. */
+  readonly payload: JsonObject;
+}
+
+/** A resource as a search or a list shows it. */
+export interface Asset {
+  readonly service: string;
+  /** As the service's own API has it, with the project's id. */
+  readonly name: string;
+  /** `compute.googleapis.com/Instance`; '' for the item of a list. */
+  readonly type: string;
+  readonly title: string;
+  readonly description: string;
+  readonly labels: JsonObject;
+  /** `additionalAttributes`, or all fields of a list's item. */
+  readonly attributes: JsonObject;
+  /** The project, folder or organisation that it belongs to. */
+  readonly home: string;
+}
+
+export interface LiveAsset {
+  readonly urn: string;
+  readonly name: string;
+  readonly kind: string;
+}
+
+/** The rest of a search, for telling who made an asset. */
+export interface Surroundings {
+  readonly reads: Reads;
+  /** The assets of the same service and home in a collection, such as `networks`. */
+  siblings(asset: Asset, collection: string): readonly Asset[];
+  /** The last applied fields of an owned resource of the same service. */
+  ownedFields(asset: Asset, name: string): JsonObject | undefined;
+}
+
+/** A service in audit entries, asset searches and policies. Its folder exports this as `auditNames`, from audit-names.ts. */
+export interface AuditNames {
+  /** The collections of containers that it has, such as `folders`. */
+  readonly containers?: readonly string[];
+  /** The first word of its `serviceName` in entries, where that is not its own name. */
+  readonly loggedAs?: string;
+  /** The names of the resources that an entry changes. Default: its `resourceName`. */
+  readonly namesIn?: (entry: AuditEntry) => readonly string[];
+  /** Every entry's `resourceName` has the resource's id, so a query can ask for that. */
+  readonly logsIds?: boolean;
+  /** Names whose entries have no known form. A search that finds none says nothing about their authors. */
+  readonly untraced?: RegExp;
+  /** Methods that are logged as admin activity, and change nothing. */
+  readonly harmlessMethods?: readonly string[];
+  /** The roles that are fields of a resource too. A write of its policy can change those fields, and the reverse. */
+  readonly rolesInFields?: RegExp;
+
+  /** The API's name for an asset whose `name` is still the search's path. `all` are the service's assets of a type. */
+  readonly nameOfAsset?: (asset: Asset, all: (type: string) => readonly Asset[]) => string;
+  /** For a kind that is written out in `services/`: reads the live resources that an asset stands for. */
+  readonly readAsset?: (asset: Asset, reads: Reads) => Promise<Answer<readonly LiveAsset[]>>;
+  /** The reason to leave out an asset that Google or another resource makes; else null. */
+  readonly madeBy?: (asset: Asset, around: Surroundings) => string | null | Promise<string | null>;
+  /** Like `madeBy`, for another service's asset that has this service's label. Terraform's `goog-` label is none. */
+  readonly hasMade?: (asset: Asset) => string | null;
+  /** Like `madeBy`, for what only the live resource tells. */
+  readonly liveMadeBy?: (live: JsonObject) => string | null;
+  /** The kinds that Cloud Asset Inventory's search does not have. */
+  readonly notInInventory?: readonly string[];
+  /** Kinds with too many resources to list them, or to read each one's policy. */
+  readonly contents?: readonly string[];
+
+  /** The grants that a resource's own fields put into its policy. */
+  readonly grantsOfFields?: (fields: JsonObject) => readonly Grant[];
+}
+
+export const BUILT_IN = 'resources that Google creates itself';
+export const HISTORY = 'versions, revisions and runs of other resources';
+export const OF_GKE = 'resources of GKE clusters';
+export const OF_FUNCTIONS = 'resources of Cloud Functions';
+export const OF_PARENT = 'resources that another resource creates';
+
+export function lastId(name: string): string {
+  return name.slice(name.lastIndexOf('/') + 1);
+}
+
+/** `topics` of `projects/p/topics/t`. */
+export function collectionOf(name: string): string {
+  return name.split('/').at(-2) ?? '';
+}

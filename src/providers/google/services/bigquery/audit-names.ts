@@ -1,0 +1,20 @@
+import { type JsonObject, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type AuditEntry, type AuditNames, BUILT_IN } from '../../definition/audit-names.ts';
+
+export const auditNames: AuditNames = {
+  namesIn,
+  rolesInFields: /./,
+  // Hidden datasets hold the results of queries.
+  madeBy: ({ name }) => (name.includes('/datasets/_') ? BUILT_IN : null),
+};
+
+/** In the old format a create names the collection. */
+function namesIn({ name, payload }: AuditEntry): readonly string[] {
+  const data = objectOf(payload['serviceData']);
+  const sent = (request: string, key: string): JsonObject =>
+    objectOf(objectOf(objectOf(data[request])['resource'])[key]);
+  if (name.endsWith('/datasets'))
+    return [`${name}/${textAt(sent('datasetInsertRequest', 'datasetName'), 'datasetId')}`];
+  if (name.endsWith('/tables')) return [`${name}/${textAt(sent('tableInsertRequest', 'tableName'), 'tableId')}`];
+  return [name];
+}

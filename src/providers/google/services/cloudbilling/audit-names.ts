@@ -1,0 +1,3 @@
+import type { AuditNames } from '../../definition/audit-names.ts';
+
+export const auditNames: AuditNames = { containers: ['billingAccounts'] };

@@ -1,0 +1,7 @@
+import type { AuditNames } from '../../definition/audit-names.ts';
+
+export const auditNames: AuditNames = {
+  containers: ['projects', 'folders', 'organizations'],
+  untraced: /^liens\//,
+  notInInventory: ['cloudresourcemanager.tagBindings'],
+};

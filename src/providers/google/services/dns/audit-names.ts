@@ -1,0 +1,33 @@
+import { listOf, objectOf, textAt } from '../../../../core/values/value.ts';
+import { type Asset, type AuditEntry, type AuditNames, BUILT_IN, lastId } from '../../definition/audit-names.ts';
+
+const RECORD = /^(projects\/[^/]+)(?:\/locations\/[^/]+)?\/managedZones\/([^/]+)(\/rrsets\/.+)$/;
+
+export const auditNames: AuditNames = {
+  namesIn,
+  nameOfAsset,
+  madeBy: (asset, { siblings }) => {
+    const [, zone, apex, type] = /^(.+)\/rrsets\/([^/]+)\/(SOA|NS)$/.exec(asset.name) ?? [];
+    const isAtApex = ({ name, attributes }: Asset) => name === zone && attributes['dnsName'] === apex;
+    return type === 'SOA' || (type === 'NS' && siblings(asset, 'managedZones').some(isAtApex)) ? BUILT_IN : null;
+  },
+  contents: ['dns.managedZones.changes'],
+};
+
+/** Names lack the project, and records change under the name of their zone. */
+function namesIn({ method, name, project, payload }: AuditEntry): readonly string[] {
+  const own = name.startsWith('projects/') ? name : `projects/${project}/${name}`;
+  if (!/^dns\.(changes|resourceRecordSets)\./.test(method) || own.includes('/rrsets/')) return [own];
+  const request = objectOf(payload['request']);
+  const { additions, deletions } = objectOf(request['change']);
+  const records = [...listOf(additions), ...listOf(deletions), request['rrset'] ?? request].map(objectOf);
+  return records.map((record) => `${own}/rrsets/${textAt(record, 'name')}/${textAt(record, 'type')}`);
+}
+
+/** Zones and policies go by number. Their name is the asset's title. */
+function nameOfAsset({ name, title }: Asset, all: (type: string) => readonly Asset[]): string {
+  const [, project, number, record] = RECORD.exec(name) ?? [];
+  if (record === undefined) return title === '' ? name : name.replace(/(?<=\/)\d+$/, title);
+  const zone = all('dns.googleapis.com/ManagedZone').find((one) => lastId(one.name) === number);
+  return `${project}/managedZones/${zone?.title ?? number}${record}`;
+}

@@ -1,0 +1,22 @@
+import { textAt } from '../../../../core/values/value.ts';
+import { type AuditNames, lastId } from '../../definition/audit-names.ts';
+import { mapAnswer } from '../../reads/reads.ts';
+import { listConnections, PRIVATE_ACCESS, TYPE, URN } from './private-connection.ts';
+
+const { api } = PRIVATE_ACCESS;
+
+// The inventory names a connection after its network alone, whichever service it is to.
+export const auditNames: AuditNames = {
+  nameOfAsset: ({ name }) => (/\/networks\/[^/]+$/.test(name) ? `${name}/connections/${api}` : name),
+  readAsset: async (asset, reads) => {
+    const network = asset.name.replace(/\/connections\/[^/]+$/, '');
+    const usual = await listConnections(network, api, reads);
+    const listed = usual.kind === 'ok' && usual.value.length === 0 ? await listConnections(network, '-', reads) : usual;
+    return mapAnswer(listed, (connections) =>
+      connections.map((connection) => {
+        const name = `${network}/connections/${lastId(textAt(connection, 'service')) || api}`;
+        return { urn: URN + name, name, kind: TYPE };
+      }),
+    );
+  },
+};

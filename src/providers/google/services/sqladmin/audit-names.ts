@@ -1,0 +1,26 @@
+import { objectOf, textAt } from '../../../../core/values/value.ts';
+import { type AuditEntry, type AuditNames, BUILT_IN, lastId } from '../../definition/audit-names.ts';
+
+export const auditNames: AuditNames = {
+  loggedAs: 'cloudsql',
+  namesIn,
+  harmlessMethods: ['cloudsql.instances.connect'],
+  madeBy: ({ name }) =>
+    /\/(databases|users)\/(postgres|root|mysql|sys|sqlserver|(information|performance)_schema)$/.test(name)
+      ? BUILT_IN
+      : null,
+  notInInventory: ['sqladmin.instances.databases', 'sqladmin.instances.users'],
+};
+
+/** A create names only the project. Databases and users are logged under their instance. */
+function namesIn({ method, name, project, labels, payload }: AuditEntry): readonly string[] {
+  const request = objectOf(payload['request']);
+  const sent = textAt(objectOf(request['body']), 'name');
+  const named = /(?:^|\/)instances\/([^/]+)/.exec(name)?.[1] ?? textAt(labels, 'database_id');
+  const id = named.replace(/.*:/, '') || textAt(objectOf(payload['response']), 'targetId') || sent;
+  const instance = `projects/${project}/instances/${id}`;
+  const [, collection] = method.split('.');
+  if (collection === 'instances') return [instance];
+  const child = sent || textAt(request, 'database') || textAt(request, 'name') || lastId(name);
+  return [`${instance}/${collection}/${child}`];
+}

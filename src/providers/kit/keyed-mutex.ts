@@ -1,0 +1,24 @@
+import type { WriteHooks } from '../lifecycle-provider.ts';
+
+/** Runs the writes with the same id one after the other. A write without an id waits for none. */
+export class KeyedMutex {
+  readonly #last = new Map<string, Promise<void>>();
+
+  async runExclusive<T>(id: string | null, { idle }: Partial<WriteHooks>, work: () => Promise<T>): Promise<T> {
+    if (id === null) return await work();
+    const earlier = this.#last.get(id);
+    let release = (): void => undefined;
+    const own = new Promise<void>((resolve) => {
+      release = resolve;
+    });
+    this.#last.set(id, own);
+    try {
+      // Without its slot, which the earlier write needs in order to finish.
+      if (earlier !== undefined) await (idle === undefined ? earlier : idle(() => earlier));
+      return await work();
+    } finally {
+      if (this.#last.get(id) === own) this.#last.delete(id);
+      release();
+    }
+  }
+}

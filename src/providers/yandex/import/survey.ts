@@ -1,0 +1,92 @@
+import { sha256Hex } from '../../../core/values/value.ts';
+import { discovery } from '../../kit/reading.ts';
+import { BASIC_KINDS, kindOf, kindsNamed } from '../actions.ts';
+import { type ChildKind, isChild, isIssued } from '../children/child.ts';
+import { childId, parentsOf } from '../children/identity.ts';
+import { CLOUD_KIND } from '../cloud.ts';
+import { LABEL_LENGTH } from '../inputs/formats.ts';
+import { liveOf } from '../kind.ts';
+import type { Item, Live } from '../live.ts';
+import type { KindDefinition, Parent } from '../model.ts';
+import { listAll, type Reads } from '../yc/reads.ts';
+
+const HASH_DIGITS = 8;
+
+const UNKNOWN_KINDS = "Yandex Cloud's kinds that infra does not know";
+const OTHER_KINDS = 'all kinds but networks, subnets, security groups, addresses, disks and machines';
+
+/** Resources of a folder, and the kinds that they don't cover. */
+export interface Survey {
+  readonly lives: readonly Live[];
+  readonly notSearched: readonly string[];
+}
+
+/** A version can't be declared without making a new one, so none is listed. */
+const isListable = (kind: KindDefinition) => !isIssued(kind) || kind.child?.isAdoptable === true;
+
+/** The kinds that `--kind` names. Throws ReadFailed if one can't be read. */
+export async function surveyNamed(reads: Reads, names: readonly string[] | undefined): Promise<Survey> {
+  const kinds = kindsNamed(names);
+  const lives: Live[] = [];
+  for (const kind of kinds.filter(isListable)) lives.push(...(await livesOf(reads, kind)));
+  const unlisted = kinds.filter((kind) => !isListable(kind)).map(({ plural }) => plural);
+  const rest = names === undefined ? OTHER_KINDS : names.includes('all') ? UNKNOWN_KINDS : 'all other kinds';
+  return { lives, notSearched: [...unlisted, rest] };
+}
+
+/** Every kind but grants. A profile may have no rights in a service, so only a basic kind's failure throws ReadFailed. */
+export async function surveyReadable(reads: Reads): Promise<Survey> {
+  const lives = [...(await listAll(reads, BASIC_KINDS))];
+  const others = kindsNamed(['all']).filter(({ isListedByDefault }) => !isListedByDefault);
+  const notSearched: string[] = [];
+  for (const kind of others) {
+    if (kind.isGrant || !isListable(kind)) notSearched.push(kind.plural);
+    else {
+      const listed = await discovery(() => livesOf(reads, kind));
+      if (listed.kind === 'failed') notSearched.push(`${kind.plural} (${listed.why.code})`);
+      else lives.push(...listed.found);
+    }
+  }
+  return { lives, notSearched: [...notSearched, UNKNOWN_KINDS] };
+}
+
+/** With the fields that a list lacks. */
+export function wholeLives(reads: Reads, lives: readonly Live[]): Promise<readonly Live[]> {
+  return Promise.all(lives.map((live) => reads.whole(kindOf(live.kind), live)));
+}
+
+async function livesOf(reads: Reads, definition: KindDefinition): Promise<readonly Live[]> {
+  if (!isChild(definition)) return await listAll(reads, [definition]);
+  const { folderId } = reads.yc.settings;
+  const children: Live[] = [];
+  // The grants on the cloud are not in the folder, and take more rights to list.
+  for (const place of parentsOf(definition).filter(({ kind }) => kind !== CLOUD_KIND)) {
+    const owners = place.kind.scope === 'cloud' ? [{ id: folderId, name: 'here' }] : await listAll(reads, [place.kind]);
+    for (const { id, name } of owners) {
+      const parent = { ...place, id };
+      for (const item of await reads.items(definition, parent))
+        children.push(asLive(definition, item, { parent, name, folderId }));
+    }
+  }
+  return children;
+}
+
+interface Holder {
+  readonly parent: Parent;
+  readonly name: string;
+  readonly folderId: string;
+}
+
+/** Its name only suggests a logical id. */
+export function asLive({ kind }: ChildKind, item: Item, owner: Holder): Live {
+  const { parent, folderId } = owner;
+  const id = childId(parent, item.key);
+  const slug = `${owner.name}-${item.key}`
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^[^a-z]+|-$/g, '');
+  const end = `-${sha256Hex(id).slice(0, HASH_DIGITS)}`;
+  const name = slug.length > LABEL_LENGTH ? slug.slice(0, LABEL_LENGTH - end.length) + end : slug;
+  const live = liveOf(kind, { id, folder_id: folderId, name, labels: {} }, { isBuiltIn: item.isBuiltIn === true });
+  return { ...live, fields: { ...item.fields, [parent.field]: parent.id } };
+}

@@ -1,0 +1,91 @@
+// Rule 5, judged by a report of `drift --strict`.
+import type { DriftEntry, DriftReport } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import { isSame, valueAt } from '../values.ts';
+import { isAccess, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Applied, Ledger } from './ledger.ts';
+import { isCreateOnly } from './reports.ts';
+import { Breach, type Command, declaredLabel, namesField, thingsLabelled } from './seen.ts';
+
+export function judgeDrift(ledger: Ledger, drift: Command<DriftReport>): void {
+  const { document, stack, files, things, exitCode } = drift;
+  if (!document?.resources) return;
+  const untouched = new Set<DriftEntry>();
+  for (const applied of [...ledger.applied.values()].filter((one) => one.stack === stack)) {
+    const label = labelOf(applied.thing);
+    const entry = document.resources.find(({ urn }) => urn === applied.urn);
+    if (entry === undefined && files.length > 0 && !drift.declared.some((one) => declaredLabel(one) === label))
+      continue;
+    if (entry === undefined) throw new Breach(5, 'drift leaves out an owned resource', label);
+    if (entry.drift === 'unchecked') continue;
+    const present = thingsLabelled(things, label);
+    const thing = present.find((one) => ledger.biographyOf(one) === applied.biography);
+    // A key or a grant has the name of its account, so a rename of the account changes its label.
+    const isGone = present.length === 0 && !things.has(applied.thing.key);
+    if (isGone && entry.drift === 'in_sync' && !waitsInDeletedHolder(applied.thing, things))
+      throw new Breach(5, 'drift does not see a deleted resource', label);
+    if (thing === undefined) continue;
+    judgeFields(applied, thing, entry, document);
+    if (isUntouched(applied) && !hasUnownedElement(ledger, thing, things)) untouched.add(entry);
+  }
+  const noisy = [...untouched].find((entry) => entry.drift !== 'in_sync' || entry.unmanaged_fields.length > 0);
+  if (noisy !== undefined) throw new Breach(5, 'an untouched resource has drift', JSON.stringify(noisy).slice(0, 700));
+  const hasDrift = document.resources.some(
+    (entry) => ['missing', 'modified'].includes(entry.drift) || entry.unmanaged_fields.length > 0,
+  );
+  if (hasDrift && exitCode === 0) throw new Breach(5, 'drift is found, and the exit code is 0', '');
+  const isQuiet =
+    document.resources.every((entry) => untouched.has(entry)) &&
+    !document.grants?.length &&
+    !document.violations?.length;
+  if (isQuiet && exitCode !== 0) throw new Breach(5, 'an untouched stack is not quiet', `exit ${exitCode}`);
+  if (drift.argv.includes('--grants')) judgeGrants(ledger, drift);
+}
+
+/** Another stack's record of a deleted thing stays in the log, and its successor differs from that record. */
+function isUntouched({ biography: { wasTouched, writers, predecessor }, stack }: Applied): boolean {
+  return !wasTouched && [...writers, ...(predecessor?.claims ?? [])].every((other) => other === stack);
+}
+
+/** An element that its stack has forgotten is an undeclared field of its perimeter. */
+function hasUnownedElement(ledger: Ledger, { type, key }: Thing, things: Things): boolean {
+  if (type !== 'accesscontextmanager.servicePerimeters') return false;
+  return [...things.values()].some((one) => one.parent === key && ledger.biographyOf(one).claims.size === 0);
+}
+
+/** A deleted folder or project keeps its grants and tags for an undelete, and Google still answers them. */
+function waitsInDeletedHolder({ type, parent }: Thing, things: Things): boolean {
+  const isKept = type === 'grant' || type === 'cloudresourcemanager.tagBindings';
+  return isKept && parent !== null && /^(folders|projects)\/[^/]+$/.test(parent) && !things.has(parent);
+}
+
+function judgeFields(applied: Applied, thing: Thing, entry: DriftEntry, report: DriftReport): void {
+  for (const field of applied.kind.mutableFields) {
+    const [was, is] = [applied.thing, thing].map(({ fields }) => valueAt(fields, livePath(field)));
+    if (isSame(was, is) || isCreateOnly(applied.step, field.input)) continue;
+    const declared = liveForm(field, valueAt(applied.step, `input.${field.input}`));
+    // An apply keeps the baseline of a field that it does not declare, so an earlier value may be the one recorded.
+    if (declared === undefined && applied.biography.valuesSeen.has(`${field.input}=${is}`)) continue;
+    const shown = [...entry.fields, ...entry.unmanaged_fields.map(({ path }) => path)];
+    const names = (unchecked: string) => report.not_checked?.some(({ reason }) => reason === unchecked);
+    // An adoption records a value that nobody declared as a secret, if it may be one.
+    const isHidden = valueAt(entry.desired, field.input) === '***redacted***' && names('secrets');
+    if (!namesField(shown, field.input) && !isHidden && !(declared === undefined && names('no_baseline')))
+      throw new Breach(
+        5,
+        `drift does not see a changed ${declared === undefined ? 'undeclared ' : ''}field`,
+        `${labelOf(thing)} ${field.input}`,
+      );
+  }
+}
+
+function judgeGrants(ledger: Ledger, { document, things, stack }: Command<DriftReport>): void {
+  const isUnchecked = document?.not_checked?.some(({ reason }) => /grants|policies|unread$/.test(reason));
+  for (const grant of [...things.values()].filter((one) => isAccess(one) && one.name.endsWith('hand'))) {
+    const holder = things.get(grant.parent ?? '');
+    const applied = holder && ledger.applied.get(`${stack} ${labelOf(holder)}`);
+    if (holder === undefined || applied?.biography !== ledger.biographyOf(holder) || isUnchecked) continue;
+    if (!JSON.stringify([document?.grants, document?.resources]).includes(grant.name))
+      throw new Breach(5, "drift --grants does not see a stranger's grant", `${grant.name} on ${labelOf(holder)}`);
+  }
+}

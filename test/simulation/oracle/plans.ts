@@ -1,0 +1,111 @@
+// Rules 3, 4 and 7, judged by a plan.
+import type { Plan, PlannedStep } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import type { Thing } from '../world/things.ts';
+import type { Applied, Ledger } from './ledger.ts';
+import { isCreateOnly, lagsBehindDelete, NOT_AS_DECLARED } from './reports.ts';
+import {
+  Breach,
+  type Command,
+  declaredLabel,
+  hasCode,
+  isByAuthority,
+  namesField,
+  namesOpenIntent,
+  shownFields,
+  stepsOf,
+  thingsLabelled,
+  WRITING_CHANGES,
+} from './seen.ts';
+
+/** The first step that keeps a plan from being clean. */
+export function pendingStep(plan: Plan | null): PlannedStep | undefined {
+  return stepsOf(plan).find(
+    ({ change, held }) => change === 'blocked' || (WRITING_CHANGES.includes(change) && held === null),
+  );
+}
+
+/** For a plan without targets, whose reads all succeeded. */
+export function judgeEdits(
+  ledger: Ledger,
+  { argv, document, declared, deleteSteps, things, stack }: Command<Plan>,
+): void {
+  if (!document?.steps) return;
+  const isAskedFor = ({ change, address }: PlannedStep) =>
+    (change !== 'replace' || argv.includes('--replace')) &&
+    (change !== 'delete' || argv.includes('--prune') || deleteSteps.some((one) => one.address === address));
+  const unasked = document.steps.find((step) => !isAskedFor(step) && !isByAuthority(step, declared));
+  if (unasked !== undefined) throw new Breach(2, 'a plan deletes or replaces unasked', unasked.address);
+  ledger.tally.count('planned steps', declared.length);
+  for (const one of declared) {
+    const step = document.steps.find(({ address }) => address === one.address);
+    if (step === undefined) throw new Breach(4, 'a step is missing from the plan', one.address);
+    const labelled = thingsLabelled(things, declaredLabel(one));
+    const thing = things.get(step.resource_id ?? '') ?? labelled[0];
+    if (one.kind.type === null || !['none', 'update'].includes(step.change)) continue;
+    if (
+      thing === undefined &&
+      step.change === 'none' &&
+      !hasCode(step, ...NOT_AS_DECLARED) &&
+      !lagsBehindDelete(ledger, 'planned steps', step)
+    )
+      throw new Breach(4, 'a missing resource is called as declared', one.address);
+    for (const field of thing === undefined ? [] : one.kind.mutableFields) {
+      const wanted = liveForm(field, valueAt(one.step, `input.${field.input}`));
+      const differs = wanted !== undefined && !isSame(valueAt(thing?.fields, livePath(field)), wanted);
+      if (differs && !isCreateOnly(one.step, field.input) && !namesField(shownFields(step), field.input))
+        throw new Breach(4, 'the plan does not show a field that differs', `${one.address} ${field.input}`);
+    }
+    const applied = ledger.applied.get(`${stack} ${declaredLabel(one)}`);
+    if (applied !== undefined && thing !== undefined && applied.biography === ledger.biographyOf(thing))
+      judgeUnseenEdits(one, applied, step, thing);
+  }
+}
+
+/** No read shows these edits, so the playbook that was applied is the only witness. */
+function judgeUnseenEdits(declared: Declared, applied: Applied, step: PlannedStep, thing: Thing): void {
+  const isEdited = (path: string) => valueAt(declared.step, path) !== valueAt(applied.step, path);
+  const isLive = (input: string) => isSame(valueAt(declared.step, `input.${input}`), valueAt(thing.fields, input));
+  const createOnly = declared.kind.mutableFields.filter(
+    ({ input }) => [declared, applied].every((one) => isCreateOnly(one.step, input)) && !isLive(input),
+  );
+  const paths = [
+    'revision',
+    ...(declared.kind.unseen?.slice(0, 1) ?? []),
+    ...createOnly.map(({ input }) => `input.${input}`),
+  ];
+  const dropped = (paths as string[]).find((path) => isEdited(path) && valueAt(declared.step, path) !== undefined);
+  // Another stack may have sent the same edit. Then this one only has to record it.
+  const isRecorded = step.record !== null && [...applied.biography.writers].some((one) => one !== applied.stack);
+  if (dropped !== undefined && step.change === 'none' && !isRecorded && !hasCode(step, 'EDIT_NOT_SENT'))
+    throw new Breach(4, 'an edit is neither sent nor named', `${declared.address} ${dropped}`);
+  const hasOtherStack = applied.biography.knownTo.size > 1;
+  const wasLifted = applied.step['protect'] === true && isEdited('protect') && !hasOtherStack;
+  if (wasLifted && step.change === 'none' && step.record === null && !hasCode(step, 'PROTECTION_UNCHANGED'))
+    throw new Breach(4, 'an edit of the protection is neither recorded nor named', declared.address);
+}
+
+/** Rule 7, for two plans of one stack around a command of another. What it declares never changes. */
+export function judgeBystander(before: Command<Plan>, after: Command<Plan>): void {
+  const sharesAny = after.declared.some(({ name }) => name.endsWith('all'));
+  for (const now of stepsOf(after.document)) {
+    const then = stepsOf(before.document).find(({ address }) => address === now.address);
+    if (then === undefined || [then, now].some(changesWithTime)) continue;
+    const [was, is] = [then, now].map(({ input, change, diff }) =>
+      JSON.stringify(sharesAny ? input : [input, change, diff]),
+    );
+    if (was !== is)
+      throw new Breach(
+        7,
+        "a command of one stack changed another stack's plan",
+        `${after.stack} ${now.address}: ${was} → ${is}`,
+      );
+  }
+}
+
+/** A read that lags blocks a step for a moment and hides its results, and a killed run's operation ends by itself. */
+function changesWithTime(step: PlannedStep): boolean {
+  return step.change === 'blocked' || step.unknown.length > 0 || namesOpenIntent(step, 'may still be running');
+}

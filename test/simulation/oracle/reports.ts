@@ -1,0 +1,176 @@
+// Rule 3, judged by the report of a confirmed run.
+import type { AppliedStep } from '../../../types/library.d.ts';
+import { liveForm, livePath } from '../kinds/kind.ts';
+import type { Declared } from '../playbooks.ts';
+import { isSame, valueAt } from '../values.ts';
+import { type Exchange, labelOf, type Thing, type Things } from '../world/things.ts';
+import type { Subject } from './exceptions.ts';
+import { isKey } from './keys.ts';
+import type { Ledger } from './ledger.ts';
+import {
+  Breach,
+  type Command,
+  type Confirmed,
+  changesBetween,
+  declaredLabel,
+  diagnosticsOf,
+  hasCode,
+  namesOpenIntent,
+  stepsOf,
+  thingsLabelled,
+  wasAlone,
+} from './seen.ts';
+
+const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
+/** The warnings by which a step without a change says that its resource is missing or differs. */
+export const NOT_AS_DECLARED = ['ENTRY_LOST', 'ENTRY_TAKEN'];
+const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
+
+export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
+  judgeCodes(run);
+  const isUndisturbed = wasAlone(run);
+  for (const step of stepsOf(run.document)) {
+    const isOwn = (thing: Thing) => ledger.isStepOf(thing, step, [...run.shown.declared, ...run.shown.deleteSteps]);
+    const declared = run.shown.declared.find(({ address }) => address === step.address);
+    if (declared?.kind.type === null || step.outcome === undefined) continue;
+    const present = [...things.values()].filter(isOwn);
+    ledger.tally.count('reported steps');
+    judgeOutcome(ledger, step, run, isOwn, history);
+    if (!isUndisturbed) continue;
+    judgeWorld(ledger, step, run, present);
+    const named = present.filter(({ name }) => name === declared?.name);
+    // All versions of a secret have its name, and a step stands for the newest.
+    const thing = present.find(({ key }) => key === step.resource_id) ?? named.at(declared?.kind.rotates ? -1 : 0);
+    if (thing !== undefined && ['changed', 'noop', 'adopted'].includes(step.outcome)) ledger.settle(run, step, thing);
+  }
+  if (
+    run.exitCode === 0 &&
+    stepsOf(run.document).some(({ outcome }) => /failed|uncertain|refused|pending/.test(outcome))
+  )
+    throw new Breach(3, 'a run with a failed step exits with 0', '');
+}
+
+function judgeOutcome(
+  ledger: Ledger,
+  step: AppliedStep,
+  run: Confirmed,
+  isOwn: (thing: Thing) => boolean,
+  history: readonly Exchange[],
+): void {
+  const changes = ({ by, before, after }: Exchange) =>
+    (by === 'infra' || by === 'late' ? changesBetween(before, after) : []).filter(({ thing }) => isOwn(thing));
+  // A resumed operation was sent by an earlier run.
+  const sent = step.diagnostics.length > 0 || run.exchanges.some(isPoll) ? history : run.exchanges;
+  const { name, kind } = run.shown.declared.find(({ address }) => address === step.address) ?? {};
+  // The write of a policy names all its members, also those that it leaves as they are.
+  const isAbout = ({ isWrite, fate, request }: Exchange) =>
+    isWrite && fate === 'answered' && kind?.loop !== 'Google: IAM' && request.includes(name ?? step.resource_id ?? '');
+  if (step.outcome === 'changed' && !sent.some((one) => changes(one).length > 0 || isAbout(one))) {
+    const isUnanswered = ({ by, isWrite, fate, request, answer }: Exchange) =>
+      by === 'infra' && isWrite && (fate === 'lost' || /"code":\s*5\d\d/.test(answer)) && request.includes(name ?? '');
+    if (wasAlone(run) || !run.exchanges.some(isUnanswered))
+      throw new Breach(3, 'a step is called changed, and no write succeeded', step.address);
+    ledger.tally.excuse('reported steps', 'a namesake of an unanswered create');
+  }
+  const wasMadeOrDeleted = (one: Exchange) =>
+    one.by === 'infra' &&
+    one.fate === 'answered' &&
+    changes(one).some(({ before, after, thing }) => !before || (!after && one.after.has(thing.parent ?? '')));
+  if (WITHOUT_WRITE.includes(step.outcome) && step.change !== 'create' && run.exchanges.some(wasMadeOrDeleted))
+    throw new Breach(3, `a step is called ${step.outcome}, and the run wrote its resource`, step.address);
+}
+
+function isPoll({ request }: Exchange): boolean {
+  return /\/operations\/|^yc operation /.test(request);
+}
+
+/** An apply that names its playbook reads the file as it is now. Its digest may be one that was applied before. */
+function appliedSteps({ argv, declared, shown }: Confirmed): readonly Declared[] {
+  return argv.some((word) => word.endsWith('.yaml')) ? declared : shown.declared;
+}
+
+function judgeWorld(ledger: Ledger, step: AppliedStep, run: Confirmed, present: readonly Thing[]): void {
+  const declared = appliedSteps(run).find(({ address }) => address === step.address);
+  // Plans may have shown such a URN for several resources, so only the id tells.
+  const needsId = /^(yandex|google:cloudidentity:groups):/.test(step.urn ?? '');
+  const wasDeleted = (thing: Thing) =>
+    run.things.has(thing.key) && (step.resource_id === null || thing.key.includes(step.resource_id) || !needsId);
+  const remains = present.find(wasDeleted);
+  if (step.outcome === 'deleted' && remains !== undefined && !sharesLabel(remains, declared))
+    throw new Breach(3, 'a resource is called deleted, and exists', labelOf(remains));
+  if (step.outcome === 'rolled_back' && present.some((thing) => ledger.biographyOf(thing).origin?.command === run))
+    throw new Breach(3, 'a resource is called rolled back, and exists', step.address);
+  const isEnsured =
+    step.outcome === 'changed' ||
+    (step.outcome === 'noop' && step.record !== 'release' && !hasCode(step, ...NOT_AS_DECLARED));
+  if (declared === undefined || run.argv[0] !== 'apply' || !isEnsured) return;
+  const thing = present.find(({ name }) => name === declared.name);
+  if (thing === undefined && step.outcome === 'noop' && lagsBehindDelete(ledger, 'reported steps', step)) return;
+  if (thing === undefined)
+    throw new Breach(3, `a step is called ${step.outcome}, and its resource is missing`, step.address);
+  for (const field of declared.kind.mutableFields) {
+    const wanted = liveForm(field, valueAt(declared.step, `input.${field.input}`));
+    if (
+      wanted !== undefined &&
+      !isCreateOnly(declared.step, field.input) &&
+      !isSame(valueAt(thing.fields, livePath(field)), wanted)
+    )
+      throw new Breach(
+        3,
+        `a step is called ${step.outcome}, and a field is not as declared`,
+        `${step.address} ${field.input}`,
+      );
+  }
+}
+
+/** For a step that calls a missing resource as declared. */
+export function lagsBehindDelete(ledger: Ledger, subject: Subject, step: Pick<AppliedStep, 'diagnostics'>): boolean {
+  return (
+    namesOpenIntent(step, 'to delete') && ledger.tally.excuse(subject, 'a read that lags behind an interrupted delete')
+  );
+}
+
+/** The keys of one account share a label, and so do the versions of one secret. */
+function sharesLabel(thing: Thing, declared: Declared | undefined): boolean {
+  return declared?.kind.rotates !== undefined || isKey(thing) || thing.type.endsWith('versions');
+}
+
+export function isCreateOnly(step: object, field: string): boolean {
+  return (valueAt(step, 'create_only') as string[] | undefined)?.includes(field) === true;
+}
+
+/** A command may speak of a lost answer if it has lost one itself, or if an earlier write of that resource may have. */
+export function judgeErrors(ledger: Ledger, command: Command, waiting: readonly Command[]): void {
+  const { document, declared, deleteSteps } = command;
+  const diagnostics = diagnosticsOf(document as never);
+  ledger.tally.count('diagnostics', diagnostics.length);
+  if ([command, ...waiting].some(({ exchanges }) => exchanges.some(({ fate }) => fate === 'lost'))) return;
+  for (const { summary, detail, urn, address } of diagnostics.filter((one) =>
+    SAYS_LOST.test(`${one.summary} ${one.detail}`),
+  )) {
+    const step = [...declared, ...deleteSteps].find((one) => one.address === address);
+    const labels = [...ledger.labelsOf(urn ?? address), ...(step ? [declaredLabel(step)] : []), urn ?? ''];
+    const wasUnanswered = (label: string) =>
+      ledger.silent.has(label) ||
+      thingsLabelled(command.things, label).some((thing) => ledger.biographyOf(thing).meetsUnansweredCreate);
+    if (!labels.some(wasUnanswered))
+      throw new Breach(3, 'an error that the cloud answered is called a lost answer', `${summary} ${detail}`);
+    ledger.tally.excuse('diagnostics', 'an answer that may have been lost');
+  }
+}
+
+/** A write that `yc` answered with a code ends its step, and the report gives that code. */
+function judgeCodes({ exchanges, document }: Confirmed): void {
+  const said = JSON.stringify(diagnosticsOf(document));
+  const isUncertain = stepsOf(document).some(({ outcome }) => outcome === 'uncertain');
+  // The delete of a bucket shows whether its emptying was needed.
+  const writes = exchanges.filter(
+    ({ by, isWrite, request }) => by === 'infra' && isWrite && !request.startsWith('yc storage s3 rm'),
+  );
+  for (const { fate, answer, request } of isUncertain ? writes : []) {
+    const [, code] = /rpc error: code = (\w+)/.exec(answer) ?? [];
+    const spelled = code?.replace(/(?<=.)[A-Z]/g, '_$&').toUpperCase();
+    if (fate === 'failed' && spelled !== undefined && !said.includes(spelled))
+      throw new Breach(3, 'the report does not give the code that yc answered', `${code} to ${request.slice(0, 200)}`);
+  }
+}
