@@ -28,6 +28,7 @@ test('the cookbook has plain steps for the kinds that people build most', () => 
 test.each(RECIPES)('$page: $task: applies, plans clean and is destroyed', SLOW, async ({ text }) => {
   const folder = emulatedFolder();
   folder.write(text);
+  folder.write('playbooks: [playbook.yaml]\npolicies: [infra/baseline]\n', 'infra.yaml');
   const first = await folder.apply();
   expect(complaintsOf(first)).toEqual([]);
   expectExit(await folder.run('drift'), 0);

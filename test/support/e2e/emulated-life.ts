@@ -14,7 +14,7 @@ export function emulatedFolder(env: Readonly<Record<string, string>> = {}) {
   writeFileSync(join(cwd, '.config/infra/config.yaml'), `expose_env: [${Object.keys(env)}]`);
   const run = (verb: string, ...flags: string[]) =>
     infraInside([verb, 'playbook.yaml', '--emulator', ...flags], { cwd, env });
-  const write = (text: string) => writeFileSync(join(cwd, 'playbook.yaml'), text);
+  const write = (text: string, file = 'playbook.yaml') => writeFileSync(join(cwd, file), text);
 
   /** Expects a plan that holds and blocks no step. */
   async function plan(verb: 'plan' | 'destroy' = 'plan'): Promise<PlanDocument> {
