@@ -259,3 +259,16 @@ test("a project's default accounts can be read", async () => {
     expect(await accounts(`GET ${email}`)).toMatchObject({ name: `${P}/serviceAccounts/${email}`, email });
   expect(await accounts('GET 1-compute@developer.gserviceaccount.com')).toEqual(status(403));
 });
+
+// Terraform stores a zero for a field that the response lacks, and an import would then declare that zero.
+test.each([
+  ['alloydb', 'clusters', {}, { clusterType: 'PRIMARY' }],
+  ['bigqueryconnection', 'connections', { spark: {} }, { spark: { serviceAccountId: expect.stringContaining('@') } }],
+  ['bigquerydatapolicy', 'dataPolicies', {}, { dataPolicyId: 'it' }],
+  ['networkmanagement', 'vpcFlowLogsConfigs', {}, { flowSampling: 1 }],
+  ['redis', 'clusters', {}, { replicaCount: 0 }],
+])('%s fills in fields of its %s', async (service, collection, sent, added) => {
+  const api = (await open())(service, `v1/${P}/locations/us-west1`);
+  await api(`POST ${collection}`, { name: 'it', ...sent });
+  expect(await api(`GET ${collection}/it`)).toMatchObject(added);
+});

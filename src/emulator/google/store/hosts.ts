@@ -3,7 +3,7 @@ import { markDeleted } from '../iam/identities.ts';
 import { DEFAULT_ACCOUNT, type Habits, type Host, idOf, ownerNumber, type StoreRequest } from './request.ts';
 import { create, read } from './resources.ts';
 import { PERIMETERS } from './services/accesscontextmanager.ts';
-import { BIGQUERY } from './services/bigquery.ts';
+import { BIGQUERY, connectionAccounts } from './services/bigquery.ts';
 import { BIGTABLE } from './services/bigtable.ts';
 import { CLOUD_BUILD } from './services/cloudbuild.ts';
 import { CLOUD_FUNCTIONS } from './services/cloudfunctions.ts';
@@ -177,7 +177,14 @@ export const HOSTS: Readonly<Record<string, Host>> = {
       experiments: { operations: 'd' },
     },
   },
-  alloydb: { ...LONG, methods: { createsecondary: create }, collections: { users: AT_ONCE } },
+  alloydb: {
+    ...LONG,
+    methods: { createsecondary: create },
+    collections: {
+      clusters: { defaults: ({ secondaryConfig }) => ({ clusterType: secondaryConfig ? 'SECONDARY' : 'PRIMARY' }) },
+      users: AT_ONCE,
+    },
+  },
   apigee: {
     ...LONG,
     names: 'short',
@@ -241,7 +248,13 @@ export const HOSTS: Readonly<Record<string, Host>> = {
     setters: { pause: () => ({ state: 'PAUSED' }), resume: () => ({ state: 'ENABLED' }) },
   },
   ...all('biglake bigqueryreservation parametermanager servicedirectory vision', {}),
-  ...all('analyticshub bigqueryconnection cloudasset contactcenterinsights', NUMBER),
+  ...all('analyticshub cloudasset contactcenterinsights', NUMBER),
+  bigqueryconnection: { ...NUMBER, rewrites: connectionAccounts },
+  bigquerydatapolicy: { defaults: (_, { id }) => ({ dataPolicyId: id }) },
+  networkmanagement: {
+    ...LONG,
+    collections: { vpcFlowLogsConfigs: { defaults: () => ({ state: 'ENABLED', flowSampling: 1 }) } },
+  },
   osconfig: { ...NUMBER, collections: { policyOrchestrators: LONG } },
   networksecurity: { ...LONG, collections: { dnsThreatDetectors: AT_ONCE } },
   notebooks: { ...LONG, collections: { instances: { defaults: () => ({ state: 'ACTIVE' }) } } },
@@ -323,14 +336,14 @@ export const HOSTS: Readonly<Record<string, Host>> = {
   workflowexecutions: { givenParents: ['workflows'] },
   ...all(
     `apigateway baremetalsolution beyondcorp blockchainnodeengine connectors datafusion developerconnect edgecontainer
-     edgenetwork gkemulticloud gkeonprem licensemanager looker lustre memcache netapp networkmanagement oracledatabase
+     edgenetwork gkemulticloud gkeonprem licensemanager looker lustre memcache netapp oracledatabase
      parallelstore securityposture tpu vmmigration`,
     LONG,
   ),
   // The store knows no habits of these, and does their writes at once.
   ...all(
     `advisorynotifications agentidentity apigeeregistry assuredworkloads auditmanager batch
-     bigquerydatapolicy cloudcontrolspartner clouderrorreporting containeranalysis contentwarehouse datacatalog dataflow
+     cloudcontrolspartner clouderrorreporting containeranalysis contentwarehouse datacatalog dataflow
      datalineage datapipelines datastore deploymentmanager documentai domains firebaseappdistribution firebasedatabase
      firebaseml firebaserules ftp healthcare identitytoolkit jobs modelarmor policysimulator recommender
      resourcesettings runtimeconfig saasservicemgmt securitycenter sourcerepo storagetransfer transcoder translate

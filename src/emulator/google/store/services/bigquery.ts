@@ -124,6 +124,13 @@ const TABLES: Habits = {
   },
 };
 
+/** A connection of these sorts acts as an account of its own. */
+export function connectionAccounts(connection: JsonObject, { world, name }: StoreRequest): JsonObject {
+  const serviceAccountId = `bqcx-${ownerNumber(world, name)}@gcp-sa-bigquery-condel.iam.gserviceaccount.com`;
+  const sorts = ['cloudResource', 'spark'].filter((sort) => connection[sort] != null);
+  return Object.fromEntries(sorts.map((sort) => [sort, { ...objectAt(connection, sort), serviceAccountId }]));
+}
+
 export const BIGQUERY: Host = {
   names: 'none',
   intercept: (request) => {

@@ -29,4 +29,7 @@ const INSTANCES: Habits = {
   setters: { upgrade: (_, { body }) => ({ redisVersion: body['redisVersion'] }) },
 };
 
-export const REDIS: Host = { operations: 'cud', collections: { instances: INSTANCES } };
+export const REDIS: Host = {
+  operations: 'cud',
+  collections: { instances: INSTANCES, clusters: { defaults: () => ({ replicaCount: 0 }) } },
+};
