@@ -2,7 +2,7 @@
 
 import { pruneGrantsAfterReplacements } from '../decide/replacement.ts';
 import { findCollisions, leavingResources } from '../deletion/collisions.ts';
-import { resolveCollisions } from '../deletion/delete-first.ts';
+import { awaitHandovers, resolveCollisions } from '../deletion/delete-first.ts';
 import { awaitFormerUsers } from '../deletion/former-users.ts';
 import { warnOfIdleSuccessors } from '../deletion/warm-up.ts';
 import type { PlanDraft } from '../draft.ts';
@@ -22,10 +22,14 @@ export function awaitDeletedUsers({ context, runs }: PlanDraft): void {
   awaitFormerUsers(context, runs, 'delete');
 }
 
-/** Deletes an old resource before the write that can't exist together with it, or else warns of the collision. */
+/**
+ * Deletes or updates an old resource before the write that can't exist together with it, or else warns of the
+ * collision.
+ */
 export async function deleteCollidingFirst(draft: PlanDraft): Promise<void> {
   const { context, runs, leaving } = draft;
-  for (const run of resolveCollisions(context, runs, await findCollisions(context, runs, leaving))) {
+  const collisions = await findCollisions(context, runs, leaving);
+  for (const run of [...resolveCollisions(context, runs, collisions), ...awaitHandovers(runs)]) {
     draft.show(run);
     draft.isReordered = true;
   }

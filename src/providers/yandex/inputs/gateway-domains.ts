@@ -93,7 +93,9 @@ export function lostDomains({ fields }: Live, successor?: ValueObject): readonly
   const lost = without(namesIn(fields), kept);
   const ofLost = diagnostic('DOMAINS_LOST', `These domains stop being served: ${lost.join(', ')}.`, {
     hint:
-      successor === undefined ? 'Remove their DNS records.' : 'To attach them to the new gateway, declare "domains".',
+      successor === undefined
+        ? 'Remove their DNS records, or point them at another gateway.'
+        : 'To attach them to the new gateway, declare "domains".',
   });
   const ofKept = diagnostic(
     'DOMAINS_LOST',
@@ -103,6 +105,28 @@ export function lostDomains({ fields }: Live, successor?: ValueObject): readonly
     },
   );
   return [...(lost.length === 0 ? [] : [ofLost]), ...(kept.length === 0 ? [] : [ofKept])];
+}
+
+/** The error for a new domain that another gateway keeps. The plan itself orders a gateway that goes or gives it up. */
+export async function takenDomain(
+  gateway: KindDefinition,
+  ...[{ desired, peers, urnsOf, stackUrns }, live, list]: Parameters<NonNullable<KindTraits['obstacle']>>
+): Promise<Diagnostic | null> {
+  const added = without(namesIn(desired), namesIn(live?.fields ?? {}));
+  if (added.length === 0 || urnsOf === undefined) return null;
+  const keepsDomains = ({ id: gatewayId }: Live) => {
+    const urns = urnsOf(gatewayId);
+    const step = peers?.find(({ urn, action }) => action.kind === 'ensure' && urns.includes(urn ?? ''));
+    return step === undefined ? !urns.some((urn) => stackUrns?.().includes(urn)) : !('domains' in step.desired);
+  };
+  for (const other of await list(gateway)) {
+    const taken = namesIn(other.fields).find((name) => added.includes(name));
+    if (taken === undefined || !keepsDomains(other)) continue;
+    const detail = `The domain ${taken} is attached to the API gateway ${other.name} (${other.id}).`;
+    const hint = 'Detach it there. If that gateway has a step, declare its "domains" without this one.';
+    return diagnostic('CONFLICT', detail, { hint });
+  }
+  return null;
 }
 
 /** Yandex's manual says to wait until a certificate is issued. It does not say what happens otherwise. */

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import type { Diagnostic } from '../../../core/diagnostics.ts';
 import { eachLeaf } from '../../../core/paths.ts';
 import { isSecretLeaf } from '../../../core/secrets/secret-places.ts';
 import {
@@ -35,6 +36,7 @@ import {
   lostDomains,
   namesIn,
   shareDomain,
+  takenDomain,
   uncoveredDomain,
   unissuedCertificates,
 } from '../inputs/gateway-domains.ts';
@@ -48,7 +50,7 @@ import {
 } from '../inputs/log-options.ts';
 import { DESCRIPTION, defineKind, reference } from '../kind.ts';
 import type { Live } from '../live.ts';
-import type { Field, Words } from '../model.ts';
+import type { Field, KindDefinition, Words } from '../model.ts';
 import { anyBase, freeText, id, seconds, statusOf, word } from '../yc/answers.ts';
 import { certificate } from './certificate.ts';
 import { network } from './network.ts';
@@ -107,7 +109,7 @@ const variableRow = z.object({
   bool_value: z.optional(z.boolean()),
 });
 
-export const serverlessApiGateway = defineKind({
+export const serverlessApiGateway: KindDefinition = defineKind({
   kind: 'serverless_api_gateway',
   service: 'serverless',
   noun: 'API gateway',
@@ -137,8 +139,11 @@ export const serverlessApiGateway = defineKind({
   check: checkDomains,
   misfitWith: uncoveredDomain,
   claims: (desired) => namesIn(desired).map((name) => `the domain ${name}`),
-  succession: { clashes: [{ reason: 'A domain is attached to one gateway.', between: shareDomain }] },
-  obstacle: (...context) => unissuedCertificates(certificate, ...context),
+  succession: {
+    clashes: [{ reason: 'A domain is attached to one gateway.', between: shareDomain, endsByUpdate: true }],
+  },
+  obstacle: async (...context): Promise<Diagnostic | null> =>
+    (await takenDomain(serverlessApiGateway, ...context)) ?? (await unissuedCertificates(certificate, ...context)),
   updateCommands: (change) => [...change.update, ...domainCommands(COMMAND, change)],
   resentFlags,
   deleteNotes: lostDomains,

@@ -169,6 +169,7 @@ export const serverlessTrigger = defineKind({
       {
         reason: 'A queue has one trigger.',
         between: (old, next) => 'queue_id' in old && old['queue_id'] === next['queue_id'],
+        endsByUpdate: true,
       },
     ],
   },

@@ -20,6 +20,7 @@ import {
   settled,
   specFor,
   theOne,
+  writesOf,
 } from './support.ts';
 
 const GATEWAY = 'serverless api-gateway';
@@ -194,4 +195,32 @@ test('a step that never had log options keeps the live ones when it deploys', as
     {},
     { log_options: { min_level: 'ERROR' } },
   ]);
+});
+
+const withTwin = (ofApi: object, ofTwin: object): Steps => ({
+  ...withGateway(ofApi),
+  twin: ['serverless.api_gateway', { name: 'twin', spec: SPEC, ...ofTwin }],
+});
+
+test('a domain that moves to another gateway is detached first', async () => {
+  const cloud = await cloudWith(withTwin({}, { domains: [on('a'), on('b')] }), QUICK);
+  declare(cloud, withTwin({ domains: [on('a')] }, { description: 'Old', domains: [on('b')] }));
+  await settled(cloud);
+  expect(writesOf(cloud).filter((words) => words.endsWith('-domain'))).toEqual([
+    `${GATEWAY} remove-domain`,
+    `${GATEWAY} add-domain`,
+  ]);
+});
+
+test('a domain that another gateway keeps blocks the step', async () => {
+  const cloud = await cloudWith(withTwin({}, { domains: [on('a')] }), QUICK);
+  declare(cloud, withTwin({ domains: [on('a')] }, {}));
+  const blocked = /^blocked\n.*a.shop.example is attached to the API gateway twin/;
+  expect(await planned(cloud, 'api')).toMatch(blocked);
+  const urn = `yandex:serverless:serverless_api_gateway:${FOLDER}/acme/shop/twin`;
+  declare(cloud, withGateway({ domains: [on('a')] }));
+  expect(await planned(cloud, 'api', '--prune')).toContain('DELETES_FIRST');
+  const { digest } = JSON.parse((await cloud.run(['forget', urn, '--format', 'json'])).stdout);
+  expectExit(await cloud.run(['forget', urn, '--confirm', digest]), 0);
+  expect(await planned(cloud, 'api')).toMatch(blocked);
 });
