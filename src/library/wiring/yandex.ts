@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { once } from '../../core/values/value.ts';
+import { KeyedMutex } from '../../providers/kit/keyed-mutex.ts';
 import type { OpenedProvider, ProviderRequest } from '../../providers/lifecycle-provider.ts';
 import type { OpenYandexRequest, ProgramCheck } from '../../providers/yandex/open.ts';
 import type { UserDataPlace } from '../../providers/yandex/user-data/file.ts';
@@ -34,6 +35,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
     return { kind: 'found', path: (await emulated).path };
   });
   const program = { executable, environment: call.host.env, runnerOf: call.host.runnerOf, signal };
+  const mutex = new KeyedMutex();
   const requestOf = ({ auth, settings = null }: ProviderRequest): OpenYandexRequest => ({
     ...program,
     auth: emulator || tape?.isReplay ? EMULATOR_AUTH : auth,
@@ -44,6 +46,7 @@ export function yandexCloud(context: CloudContext): YandexCloud {
     fence: context.fence,
     tape,
     sleep: call.host.timing?.sleep,
+    mutex,
   });
   const opened = new Map<string, Promise<OpenedProvider>>();
   return {

@@ -35,6 +35,7 @@ export interface OpenYandexRequest {
   readonly fence?: YandexOptions['fence'];
   readonly tape?: YandexOptions['tape'];
   readonly sleep?: YandexOptions['sleep'];
+  readonly mutex?: YandexOptions['mutex'];
 }
 
 type ProgramRequest = Pick<OpenYandexRequest, 'executable' | 'runnerOf' | 'environment' | 'signal'>;
@@ -73,8 +74,8 @@ async function open<T>(request: OpenYandexRequest, providerOf: (options: YandexO
   const found = await findRunner(request);
   if ('why' in found) return found;
   const runner = fewReadsAtOnce(request.readOnly ? readOnlyRunner(found) : found);
-  const { userData, fence, tape, sleep } = request;
-  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape, sleep }) };
+  const { userData, fence, tape, sleep, mutex } = request;
+  return { kind: 'open', provider: providerOf({ runner, settings, profile, userData, fence, tape, sleep, mutex }) };
 }
 
 async function findRunner(request: ProgramRequest): Promise<CommandRunner | Unusable> {

@@ -47,6 +47,8 @@ export interface YandexOptions extends Yc {
   readonly userData: UserDataPlace;
   /** By default the system's clock. */
   readonly sleep?: Sleep | undefined;
+  /** The providers of a run share it, because steps of several folders may write into one resource. */
+  readonly mutex?: KeyedMutex | undefined;
 }
 
 const PROVIDER_ID = 'yandex-cloud';
@@ -89,7 +91,7 @@ async function partial<T>(search: () => Promise<{ found: T; notSearched: readonl
 /** The live half of the Yandex provider: one folder under one profile. */
 export function createYandexProvider(yc: YandexOptions): LifecycleProvider & InventoryProvider {
   const sleep = yc.sleep ?? systemSleep;
-  const mutex = new KeyedMutex();
+  const mutex = yc.mutex ?? new KeyedMutex();
   const carryOut = (write: Write, hooks: Partial<WriteHooks>) =>
     mutex.runExclusive(occupiedId(write), hooks, () => write.run(() => change(write, yc.userData)));
   return {
