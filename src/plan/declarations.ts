@@ -129,8 +129,10 @@ export class Declarations {
 
   /** The steps without a URN that match the claim: a skipped step that applied it last, or one that may mean it. */
   #byLog(claim: Owned): readonly Declarer[] {
+    const isApart = (urn: string | null) =>
+      urn !== null && this.#ownership.catalogueOf(urn)?.areApart?.(urn, claim.urn);
     const possible = (this.#unresolved.get(claim.resourceType) ?? []).filter(
-      ({ item, playbook }) => mayBeOf(playbook, claim.stack) && mayDeclare(item, claim),
+      ({ item, playbook, urn }) => mayBeOf(playbook, claim.stack) && mayDeclare(item, claim) && !isApart(urn),
     );
     return [
       ...this.skippedAuthorsOf(claim),

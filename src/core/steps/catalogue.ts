@@ -187,6 +187,8 @@ export interface OwnershipCatalogue {
    * If the cloud requires the resource's name to be unique in some scope: that scope and name, as one key. Else null.
    */
   uniqueName?(resource: Placed): string | null;
+  /** Whether the two URNs alone show that they name different resources, so that no read is needed to tell. */
+  areApart?(urn: string, other: string): boolean;
   /**
    * Only for a provider whose URNs come from the steps' addresses: the values that tell one resource from another, such
    * as its name, as one key.

@@ -88,6 +88,7 @@ export const yandexCatalogue: ProviderCatalogue = {
       ? null
       : [owner.folderId, resourceType, name].join('/');
   },
+  areApart,
   identityOf: (resourceType, desired) => {
     const { child } = kindOf(resourceType);
     if (child === undefined) return textAt(desired, 'name');
@@ -235,6 +236,13 @@ function upkeepAmong(all: readonly Placed[]): (kept: Placed) => readonly string[
     const named = findKind(resourceType)?.isGrant ? [] : containersOf(resourceType, urn, lastDesired);
     return named.flatMap((id) => byAccount.get(id) ?? []).map((grant) => grant.urn);
   };
+}
+
+/** A child, and a folder, may be the same resource for steps of two folders. No other resource can. */
+function areApart(urn: string, other: string): boolean {
+  const definition = findKind(urn.split(':')[2] ?? '');
+  if (definition === null || definition.child !== undefined || definition.scope === 'cloud') return false;
+  return ownerOfUrn(urn, {})?.folderId !== ownerOfUrn(other, {})?.folderId;
 }
 
 /** The profile is left out, so that a digest is the same for every caller. */

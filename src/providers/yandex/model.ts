@@ -122,6 +122,8 @@ export interface KindTraits {
   readonly labelsFlag?: string;
   /** Left out: `plainName`. */
   readonly nameRule?: Rule;
+  /** Where no second resource can have its name. Left out: in its folder. */
+  readonly nameScope?: 'a cloud' | 'all clouds';
   /** Its labels may have ".", "/" and "@" too. */
   readonly hasWideLabels?: true;
   /** Its name is its id, and obeys this rule. */

@@ -1,4 +1,4 @@
-import { advice, infra, SOME_URN } from '../../core/advice.ts';
+import { advice, infra, PLAYBOOK, SOME_URN } from '../../core/advice.ts';
 import { type Diagnostic, DiagnosticError, diagnostic, failure } from '../../core/diagnostics.ts';
 import { withoutKeys } from '../../core/steps/address.ts';
 import { displayObject, isJsonObject, textAt, type ValueObject } from '../../core/values/value.ts';
@@ -84,12 +84,45 @@ export class Search {
   async createBlocker(): Promise<Diagnostic | undefined> {
     const { takesAlone, succession } = this.#definition;
     await this.#checkHome();
+    const namesake = await this.#namesakeElsewhere();
+    if (namesake !== undefined) return this.#takenElsewhere(namesake);
     if (takesAlone === undefined && succession?.clashes === undefined) return undefined;
     const found = await listInStack(this.#definition, this.#reads, this.#wanted);
     const isStrangers = ({ id, labels }: Live) =>
       standingOf(labels, this.#owner) === 'foreign' ||
       (!['ours', 'sibling'].includes(standingOf(labels, this.#owner)) && !this.#wanted.urnsOf?.(id).length);
     return found.filter(isStrangers).flatMap((rival) => this.#conflictWith(rival) ?? [])[0];
+  }
+
+  /** The resource in another of the stack's folders that has the name, if the name is unique beyond a folder. */
+  async #namesakeElsewhere(): Promise<Live | undefined> {
+    const { nameScope } = this.#definition;
+    if (nameScope === undefined) return undefined;
+    const cloudOf = async (folderId: string) =>
+      (
+        await this.#reads
+          .inFolder(folderId)
+          .folder()
+          .catch(() => null)
+      )?.cloud_id;
+    for (const live of await listInStack(this.#definition, this.#reads, this.#wanted)) {
+      if (live.name !== this.#name || live.folderId === this.#owner.folderId) continue;
+      if (nameScope === 'all clouds') return live;
+      const own = await cloudOf(this.#owner.folderId);
+      if (own !== undefined && own === (await cloudOf(live.folderId))) return live;
+    }
+    return undefined;
+  }
+
+  #takenElsewhere({ id, name, folderId }: Live): Diagnostic {
+    const { noun, nameScope } = this.#definition;
+    const detail = `The ${noun} ${name} exists in the folder ${folderId}, and names must be unique in ${nameScope}.`;
+    const urn = this.#wanted.urnsOf?.(id).find((one) => this.#wanted.stackUrns?.().includes(one));
+    const prune =
+      urn &&
+      advice` If no step declares it any more, this deletes it: ${infra('plan', PLAYBOOK, '--prune', '--target', urn)}`;
+    const hint = advice`Choose another name, or give this step settings: { folder_id: ${folderId} }.${prune ?? ''}`;
+    return diagnostic('CONFLICT', detail, { hint });
   }
 
   /** Throws if the create would land in another folder than the step's, because its dependency lies there. */

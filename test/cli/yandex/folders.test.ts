@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { IMAGE, KEY, ZONE } from '../../providers/yandex/support/steps.ts';
 import { ROOT } from '../../support/cli-process.ts';
 import { expectExit } from '../../support/e2e/cloud.ts';
 import { FOLDER, OTHER_FOLDER, openYcCloudInside, type YcCloud } from '../../support/e2e/yandex.ts';
+import { planned } from './documented/support.ts';
 import {
   applied,
   CLOUD_ID,
@@ -15,6 +17,7 @@ import {
   destroy,
   EVERYTHING,
   edited,
+  intercepted,
   only,
   openCloud,
   type Steps,
@@ -259,4 +262,56 @@ test('the fake counts a role on the cloud for a secret in any of its folders', a
     ],
   });
   expect(await changes(cloud)).toEqual({});
+});
+
+test('steps of two folders write into one secret in turn', async () => {
+  const events: string[] = [];
+  const cloud = intercepted(await cloudWith({ ...ACCOUNT, ...SECRET }), (run) => async (argv, ...rest) => {
+    if (!argv.includes('add-version')) return await run(argv, ...rest);
+    events.push('start');
+    await setTimeout(300);
+    return await run(argv, ...rest).finally(() => events.push('end'));
+  });
+  const password = moved(only(EVERYTHING, 'password'), () => true);
+  declare(cloud, { ...SECRET, ...keyIn({ lockbox_dependency: 'secret' }), ...password });
+  await applied(cloud);
+  expect(events).toEqual(['start', 'end', 'start', 'end']);
+});
+
+describe('a name that is unique beyond its folder', () => {
+  const PINNED = { guard: { require_cloud_id: CLOUD_ID } };
+
+  test.each([
+    ['storage.bucket', {}, 3],
+    ['iam.service_account', PINNED, 3],
+    ['iam.service_account', {}, 0],
+  ])('is reported if two steps of %s declare it under %j', async (kind, keys, exitCode) => {
+    const cloud = await openCloud();
+    declare(cloud, { one: [kind, { name: 'app' }, keys], two: [kind, { name: 'app' }, { ...keys, ...THERE }] });
+    const { code, stderr } = await cloud.run(['plan', 'playbook.yaml']);
+    expect([code, stderr]).toEqual([exitCode, expect.stringContaining('both name their')]);
+  });
+
+  test.each(['storage.bucket', 'iam.service_account'])(
+    'blocks a step of %s that moves to another folder',
+    async (kind) => {
+      const cloud = await cloudWith({ app: [kind, { name: 'app' }, { protect: false }] });
+      declare(cloud, { app: [kind, { name: 'app' }, THERE] });
+      expect(await planned(cloud, 'app')).toMatch(new RegExp(`^blocked\nCONFLICT: .* in the folder ${FOLDER}`));
+      await cloud.apply((await cloud.plan('--prune')).plan.digest, '--prune');
+      expect(writesOf(cloud)).toEqual([]);
+      const urn = /--target ([^\s`]+)/.exec(await planned(cloud, 'app'))?.[1] ?? '';
+      await applied(cloud, '--prune', '--target', urn);
+      await settled(cloud);
+    },
+  );
+
+  test("is free for an account in another cloud's folder", async () => {
+    const folders = [{ id: FOLDER }, { id: OTHER_FOLDER, cloudId: 'b1gothercloud0000001' }];
+    const cloud = await openYcCloudInside({ folders });
+    declare(cloud, ACCOUNT);
+    await applied(cloud);
+    declare(cloud, { ...ACCOUNT, twin: ['iam.service_account', { name: 'app' }, THERE] });
+    await settled(cloud);
+  });
 });

@@ -49,6 +49,8 @@ export interface Service {
   readonly hasGrants?: true;
   readonly lacksOperations?: true;
   readonly allowsSameNames?: true;
+  /** Its names are unique in a cloud, and not only in a folder. */
+  readonly hasCloudWideNames?: true;
   /** Flags that most kinds have and this one lacks, by verb. */
   readonly lacks?: Readonly<Record<string, readonly string[]>>;
   /** Checks and completes a new resource. */
@@ -154,6 +156,13 @@ function inFolder({ words }: Service, call: Call): readonly Stored[] {
   return storedOf(call.world.state, words).filter((one) => one.folderId === folderId);
 }
 
+function inScopeOfNames(service: Service, call: Call): readonly Stored[] {
+  const { state } = call.world;
+  const cloudOf = (folderId: string) => state.folders[folderId]?.cloudId;
+  if (!service.hasCloudWideNames) return inFolder(service, call);
+  return storedOf(state, service.words).filter(({ folderId }) => cloudOf(folderId) === cloudOf(folderOf(call)));
+}
+
 export function limited<T>({ flags }: Call, rows: readonly T[]): readonly T[] {
   const limit = flags.number('limit') || MAX_PAGE;
   if (limit > MAX_PAGE) throw invalidField('page_size', `Value must be less than or equal to ${MAX_PAGE}`);
@@ -220,7 +229,7 @@ function set(service: Service, call: Call, one: Stored, verb: 'create' | 'update
     relabel(row, { ...(world.knobs.services?.mergesLabels ? objectAt(row, 'labels') : {}), ...labels });
   if (
     !service.allowsSameNames &&
-    inFolder(service, call).some((other) => other.id !== id && other.row['name'] === row['name'])
+    inScopeOfNames(service, call).some((other) => other.id !== id && other.row['name'] === row['name'])
   )
     throw new RpcFailure('AlreadyExists', `${service.noun} with name ${row['name']} already exists`);
   applySettings(call, row, settingsOf(service, verb));

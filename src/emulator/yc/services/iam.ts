@@ -14,6 +14,7 @@ export const ACCOUNT: Service = {
   noun: 'Service account',
   idPrefix: 'aje',
   statuses: ['ACTIVE'],
+  hasCloudWideNames: true,
   hasAddLabels: true,
   hasGrants: true,
   settings: { 'expires-at': { type: 'string', path: 'expires_at', only: 'create' } },

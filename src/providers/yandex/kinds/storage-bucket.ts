@@ -75,6 +75,7 @@ export const storageBucket = defineKind({
         : "yc can't list versions of objects, and one that is left stops the delete. Remove those with an S3 client.",
   },
   nameAsId: bucketNameRule,
+  nameScope: 'all clouds',
   labelsFlag: '--tags',
   replacesLabels: true,
   // Only this shows the tags.

@@ -22,6 +22,7 @@ import { withSpec } from '../spec.ts';
 import { addressOf, bindDependencies, deleteOrder, inferredOrder, readOrder, readSources } from './dependencies.ts';
 import { type Draft, draftOf, hasResource, type ResourceDraft, withOneMissingStack } from './drafts.ts';
 import { checkNeighbours, stepFinder } from './neighbours.ts';
+import { checkNestedResults } from './nested-results.ts';
 import { checkResultForms } from './result-forms.ts';
 
 /** Turns the Yandex steps of a playbook into declarations, with their URNs, dependencies and order. */
@@ -80,7 +81,11 @@ function checkDeclared(drafts: readonly Draft[]): readonly Diagnostic[] {
   const ensures = drafts.filter(hasResource).filter(({ action }) => action.verb === 'ensure');
   const find = stepFinder(ensures);
   const byAddress = new Map(drafts.map((draft) => [draft.step.address, draft]));
-  return [...checkNeighbours(ensures, desiredOf, find), ...checkResultForms(ensures, byAddress, find)];
+  return [
+    ...checkNeighbours(ensures, desiredOf, find),
+    ...checkNestedResults(ensures, find),
+    ...checkResultForms(ensures, byAddress, find),
+  ];
 }
 
 function declareResource(draft: ResourceDraft, declaredIds: readonly string[], declaredKinds: readonly string[]) {
@@ -184,19 +189,25 @@ function sameLogicalIds(drafts: readonly ResourceDraft[]): readonly Diagnostic[]
   });
 }
 
-/** Names are unique for a kind in a folder, so the second create would fail. */
+/** Names are unique for a kind in a folder or beyond it, so the second create would fail. */
 function sameNames(drafts: readonly ResourceDraft[]): readonly Diagnostic[] {
   const creates = drafts.filter(
     ({ step, values, definition }) =>
       'name' in values && !isChild(definition) && !step.dryRun && step.reconcile !== 'report',
   );
-  const nameOf = ({ folderId, definition, values }: ResourceDraft) =>
-    `${folderId}/${definition.kind}/${values['name']}`;
-  return duplicates(creates, nameOf).flatMap(({ first, draft }) => {
+  const nameOf = ({ definition, values }: ResourceDraft) => `${definition.kind}/${values['name']}`;
+  const inFolder = duplicates(creates, (draft) => `${draft.folderId}/${nameOf(draft)}`);
+  const wide = creates.filter((one) => one.definition.nameScope && !inFolder.some(({ draft }) => draft === one));
+  return [...inFolder, ...duplicates(wide, nameOf)].flatMap(({ first, draft }): readonly Diagnostic[] => {
     if (logicalPath(first) === logicalPath(draft)) return [];
-    const kind = draft.definition.kind.replaceAll('_', ' ');
-    const detail = `${placeOfName(first)} and ${placeOfName(draft)} both name their ${kind} "${draft.values['name']}"; names must be unique in a folder.`;
-    return stepDiagnostic(draft.step, problem(['name'], detail, 'INVALID_VALUE', 'Give one of them another name.'));
+    const { step, definition, values } = draft;
+    const scope = first.folderId === draft.folderId ? 'a folder' : definition.nameScope;
+    const detail = `${placeOfName(first)} and ${placeOfName(draft)} both name their ${definition.kind.replaceAll('_', ' ')} "${values['name']}"; names must be unique in ${scope}.`;
+    const error = stepDiagnostic(step, problem(['name'], detail, 'INVALID_VALUE', 'Give one of them another name.'));
+    // Without a read, only the guards tell whether two folders lie in one cloud.
+    const [own, other] = [draft, first].map((one) => one.step.guard?.requireCloudId ?? null);
+    if (scope !== 'a cloud' || (own !== null && own === other)) return [error];
+    return own === null || other === null ? [{ ...error, severity: 'warning' }] : [];
   });
 }
 

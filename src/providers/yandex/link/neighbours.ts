@@ -78,7 +78,7 @@ export function misfitsOf(draft: ResourceDraft, values: ValueObject, find: StepF
   return [...ofEach, ...misfitInParent(draft, values, uses), ...severalNetworks(draft, uses, find)];
 }
 
-function otherKind({ used, key, kind }: Use): string | null {
+export function otherKind({ used, key, kind }: Omit<Use, 'holder'>): string | null {
   if (used.definition === kind) return null;
   return `"${key}" needs the id of ${withArticle(kind)}, but ${used.step.address} ensures ${withArticle(used.definition)}.`;
 }
