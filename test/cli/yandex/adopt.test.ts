@@ -156,7 +156,8 @@ describe('an import', () => {
     expect(document.left_out).toEqual([{ why: expect.any(String), what: [expect.stringContaining('default-sg-')] }]);
     expect(document.playbook).toContain('identity:\n    project: acme\n    owner: platform\n');
     expect(document.playbook).not.toContain('placeholder');
-    expect((await cloud.run([...argv, '--out', 'imported.yaml'])).stdout).toBe(document.playbook);
+    await cloud.run([...argv, '--out', 'imported.yaml']);
+    expect(cloud.readText('imported.yaml')).toBe(document.playbook);
     const refused = await cloud.fail([...argv, '--leave-out', 'user:a@example.com']);
     expectExit(refused, 3);
     expect(codesOf(refused.failure.diagnostics)).toEqual(['USAGE']);
