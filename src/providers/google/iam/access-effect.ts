@@ -11,6 +11,10 @@ export interface AccessEffect {
   readonly removes?: readonly Grant[];
   /** Whether the write deletes or disables this member, so that its grants give nothing any more. */
   readonly endsMember?: (member: string) => boolean;
+  /** The membership that the write adds, changes or removes: its group's name, and its member's address in lower case. */
+  readonly membership?: { readonly group: string; readonly address: string };
+  /** The ended member is a group that stays, without members. Its administrators in Workspace can fill it again. */
+  readonly emptiesGroup?: boolean;
   /** A custom role, with its fields after the write. */
   readonly role?: { readonly name: string; readonly fields: JsonObject };
   /** The containers in which that member or role most likely has grants that no log knows. */

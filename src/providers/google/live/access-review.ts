@@ -12,6 +12,7 @@ import { isContainer, readPolicy, wasPolicyRead } from '../iam/requests.ts';
 import { exceededLimit, SMALLER_POLICY } from '../iam/size.ts';
 import { type Reads, valueOr } from '../reads/reads.ts';
 import { grantOf } from '../services/cloudresourcemanager/binding.ts';
+import { withLeavingMembers } from './leaving-members.ts';
 
 type Effect = AccessWrite & AccessEffect;
 
@@ -27,7 +28,7 @@ interface Edits {
 }
 
 export async function reviewAccess({ writes, granted }: AccessQuery, reads: Reads): Promise<readonly AccessFinding[]> {
-  const effects = writes.map(withEffect);
+  const effects = await withLeavingMembers(writes.map(withEffect), reads);
   const ended = new Map(
     effects.flatMap(({ endsPolicies = [], address }) => endsPolicies.map((name) => [name, address])),
   );
@@ -118,9 +119,11 @@ async function lockouts(edits: Edits, live: JsonObject, reads: Reads): Promise<r
 }
 
 function gravest(check: LockoutCheck, effect: Effect, lost: readonly Grant[]): Diagnostic | null {
-  const all = lost.flatMap((grant) => check.judge(grant, effect.declaration.isByAuthority === true) ?? []);
+  const removesUnnamedGrant = effect.policy !== undefined && effect.declaration.isByAuthority === true;
+  const all = lost.flatMap((grant) => check.judge(grant, removesUnnamedGrant) ?? []);
   const why = all.find(isError) ?? all[0];
   if (why === undefined || effect.policy !== undefined) return why ?? null;
+  if (effect.emptiesGroup) return possibleLockout(`${why.detail} After this plan, that group has no member.`);
   return { ...why, detail: `${why.detail} This step would take that access away.` };
 }
 

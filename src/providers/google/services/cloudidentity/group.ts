@@ -51,8 +51,12 @@ export const refinement = refine('cloudidentity.groups', {
 
 function accessEffect({ change }: AccessWrite, group: JsonObject): AccessEffect {
   const own = groupAsMember(group);
-  if (change !== 'delete' || own === null) return {};
-  return { endsMember: (member) => sameMember(member, own), homes: visibleOrganizations };
+  return change !== 'delete' || own === null ? {} : endOfGroup(own);
+}
+
+/** `group` is the group as a member. */
+export function endOfGroup(group: string): AccessEffect {
+  return { endsMember: (member) => sameMember(member, group), homes: visibleOrganizations };
 }
 
 async function visibleOrganizations(reads: Reads): Promise<readonly string[]> {

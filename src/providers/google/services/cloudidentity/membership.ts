@@ -1,4 +1,5 @@
 import type { FieldGrant } from '../../../../core/changes/field-dangers.ts';
+import type { AccessWrite } from '../../../../core/steps/access.ts';
 import { AUTHORITATIVE } from '../../../../core/steps/authority.ts';
 import {
   isMap,
@@ -13,6 +14,7 @@ import {
 import { isEmptySide, wideningOfWhole } from '../../../kit/widening.ts';
 import { type CallsFor, elementAt, elementChanges, type MethodCall } from '../../generic/model/calls.ts';
 import { ignoreCase, refine } from '../../generic/model/refine.ts';
+import type { AccessEffect } from '../../iam/access-effect.ts';
 import { takingAuthority } from './authority.ts';
 import { groupNames, NO_PERMISSIONS } from './group.ts';
 
@@ -71,6 +73,11 @@ function grants(fields: JsonObject): readonly FieldGrant[] {
   }));
 }
 
+function accessEffect({ desired }: AccessWrite, live: JsonObject): AccessEffect {
+  const { group } = membershipOf('name' in live ? live : desired);
+  return typeof group === 'string' && group !== '' ? { membership: { group, address: memberIn(live) } } : {};
+}
+
 const STAYS_LONGER = wideningOfWhole((had, has) => {
   const before = roleEnds(had);
   const longer = [...roleEnds(has)].filter(([role, end]) => end > (before.get(role) ?? end));
@@ -99,6 +106,7 @@ export const refinement = refine(MEMBERSHIP, {
   order: { uses: (desired) => groupNames(textAt(membershipOf(desired), 'member')) },
   grants,
   dangers: { roles: STAYS_LONGER },
+  accessEffect,
   extend: ({ actions, traits, uniqueUrn }) => ({
     actions: takingAuthority(actions),
     traits: { ...traits, isMembership: true },

@@ -38,7 +38,7 @@ it("updates a member's roles under the membership's first URN, and prunes it by 
   expect(writes).toMatchObject([{ body: { addRoles: [{ name: 'MANAGER' }], removeRoles: ['OWNER'] } }]);
   const pruned = await applySteps(cloud, [GROUP], { prune: true });
   expect(pruned.plan.steps).toContainEqual(expect.objectContaining({ change: 'delete', urn }));
-  expect(pruned.writes).toMatchObject([{ method: 'DELETE' }]);
+  expect(pruned.writes.filter(({ path }) => !path.endsWith(':getIamPolicy'))).toMatchObject([{ method: 'DELETE' }]);
 });
 
 it('destroys a membership whose edit was never applied', async () => {

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { expectExit, ORG, type Planned } from '../../support/e2e/cloud.ts';
+import { confirmed } from '../../support/e2e/ownership.ts';
+import { grant } from '../../support/e2e/playbooks.ts';
+import { applied, at, browser, changes, declare, group, joinByHand, member, membersOf } from './support.ts';
+
+const admin = (step: string, principal: string) =>
+  grant(step, { organization: ORG, role: 'roles/resourcemanager.organizationAdmin', member: principal });
+const admins = (input = {}) => group('admins', input, { protect: false });
+const [ADMIN, ANN] = [admin('admin', `group:${at('admins')}`), member('ann', 'admins')];
+
+const lockouts = ({ plan }: Planned) =>
+  plan.steps.flatMap(({ diagnostics }) => diagnostics.filter(({ code }) => code === 'SELF_LOCKOUT'));
+
+test("the last administrators' group keeps its members when a prune or a destroy is refused", async () => {
+  const cloud = await applied([admins(), ANN, ADMIN]);
+  await confirmed(cloud, 'destroy', 'playbook.yaml');
+  declare(cloud, [browser('other', `user:${at('bo')}`)]);
+  await cloud.converge('--prune');
+  expect(membersOf(cloud, 'admins')).toEqual(['ann']);
+  declare(cloud, [admin('heir', `user:${at('bo')}`)]);
+  expectExit(await cloud.converge('--prune'), 0);
+  expect(membersOf(cloud, 'admins')).toEqual([]);
+});
+
+test.each([
+  ['a prune', {}, ['--prune']],
+  ['an authoritative step', { authoritative: true }, []],
+])("%s that empties the last administrators' group gets a warning", async (_, input, flags) => {
+  const cloud = await applied([admins(), ANN, ADMIN]);
+  const planOf = (...more: readonly (typeof ANN)[]) => {
+    declare(cloud, [admins(input), ADMIN, ...more]);
+    return cloud.plan(...flags);
+  };
+  const emptied = await planOf();
+  expect(changes(emptied)).toEqual([expect.stringMatching(/^delete /)]);
+  expect(lockouts(emptied)).toMatchObject([{ severity: 'warning', detail: expect.stringContaining('no member') }]);
+  expect(lockouts(await planOf(member('bo', 'admins')))).toEqual([]);
+  expect(lockouts(await planOf(admin('heir', `user:${at('bo')}`)))).toEqual([]);
+  await joinByHand(cloud, 'eve', 'admins');
+  expect(lockouts(await planOf())).toHaveLength('authoritative' in input ? 2 : 0);
+});
