@@ -497,7 +497,9 @@ function decideDelete({ verb, options }: Prepared, run: Deciding, seen: Compared
   const other = others.find((stack) => stack !== options.takeOver && stack !== run.stack);
   if (run.change !== 'delete' || other === undefined) return;
   const takeOver = isInEphemeralStack(run) ? '' : ` --take-over ${quoteArgument(other)} deletes it from here.`;
-  const forget = infra('forget', run.urn ?? SOME_URN, '--stack', other);
+  // The step may name the resource by its id, and the owner's entry by its name.
+  const claim = otherClaims(run).find(({ stack }) => stack === other);
+  const forget = infra('forget', claim?.urn ?? run.urn ?? SOME_URN, '--stack', other);
   const hint = advice`Delete it in that stack, or give it up there (${forget}).${takeOver}`;
   const detail = `stack ${JSON.stringify(other)} owns it, so this one does not delete it.`;
   block(run, diagnostic('NOT_OURS', detail, { hint }));

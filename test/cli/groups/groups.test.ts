@@ -171,3 +171,13 @@ test('import writes the groups of an organisation, and their members', async () 
   expect(changes(imported)).toEqual([]);
   expect(imported.plan.steps.filter(({ action }) => action.includes('cloudidentity'))).toHaveLength(3);
 });
+
+test("a delete step that names another stack's group by its id is told the URN that this stack can forget", async () => {
+  const cloud = await applied([group('admins')]);
+  const urn = (await owned(cloud)).document.owned[0]?.urn;
+  const deletion = google('out', 'cloudidentity.groups.delete', { name: nameOf(cloud, 'admins') });
+  declare(cloud, [deletion], { stack: 'other' });
+  expect((await cloud.plan()).plan.steps[0]?.diagnostics).toMatchObject([
+    { code: 'NOT_OURS', hint: expect.stringContaining(`infra forget ${urn} `) },
+  ]);
+});
