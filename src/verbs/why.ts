@@ -19,6 +19,9 @@ interface AccessRequest extends Pick<AccessReport, 'member' | 'target' | 'stack'
 /** An access, with the member as its grant or membership spells it. */
 type Held = Omit<Access, 'through'> & { readonly holder: string };
 
+/** A member as a step names it, and as the cloud stores it. */
+type Alias = readonly [string, string];
+
 const NOBODYS = { stack: null, playbook: null, step: null, urn: null };
 
 export function findAccess(request: AccessRequest): AccessReport {
@@ -29,7 +32,9 @@ export function findAccess(request: AccessRequest): AccessReport {
     ...[...owned.values()].flatMap(claimsOn).flatMap((claim) => heldBy(claim, request, groups)),
     ...unownedIn(live ?? []).map(heldByHand),
   ];
-  const reached = reachedFrom(member, all).filter((one) => stack === null || (one.stack ?? stack) === stack);
+  const reached = reachedFrom(member, all, aliasesIn(all, request)).filter(
+    (one) => stack === null || (one.stack ?? stack) === stack,
+  );
   const searched = live && [
     ...new Set(live.flatMap(({ searched = [] }) => searched.map(({ name }) => groups.get(name) ?? name))),
   ];
@@ -91,14 +96,27 @@ function heldByHand({ member, role, resource, condition, membership }: Uncovered
   return { holder: member, role, resource, condition, ...(membership && { group: membership.group }), ...NOBODYS };
 }
 
+/** The log has the stored address of a grant. That of a membership takes a read of its group. */
+function aliasesIn(all: readonly Held[], { catalogues, model, live }: AccessRequest): readonly Alias[] {
+  const searched = (live ?? []).flatMap((found) => found.searched ?? []);
+  const liveMembers = new Map(searched.flatMap(({ members = [] }) => [...members]));
+  const storedMember = ({ provider, resourceType, urn, lastDesired, resourceId }: Owned) =>
+    liveMembers.get(urn) ?? catalogues.get(provider)?.storedMemberOf?.(resourceType, objectOf(lastDesired), resourceId);
+  return all.flatMap(({ holder, urn }): readonly Alias[] => {
+    const owned = model.owned.get(urn ?? '');
+    const [named, stored] = [holder.toLowerCase(), owned && storedMember(owned)?.toLowerCase()];
+    return !stored || spellingsOf(stored).includes(named) ? [] : [[named, stored]];
+  });
+}
+
 /** The member's own accesses, then those of its groups, level by level. Groups may contain each other. */
-function reachedFrom(member: string, all: readonly Held[]): readonly Access[] {
+function reachedFrom(member: string, all: readonly Held[], aliases: readonly Alias[]): readonly Access[] {
   const byHolder = groupBy(all, ({ holder }) => holder.toLowerCase());
   const ways = new Map<string, readonly string[]>([[member.toLowerCase(), []]]);
   const reached: Access[] = [];
   // A Map's iterator also visits the entries that are added during the loop.
   for (const [principal, through] of ways) {
-    const own = spellingsOf(principal).flatMap((spelling) => byHolder.get(spelling) ?? []);
+    const own = namesOf(principal, aliases).flatMap((name) => byHolder.get(name) ?? []);
     for (const { holder: _, ...access } of own.sort(byPlace)) {
       reached.push({ ...access, through });
       if (access.group != null && !ways.has(access.group)) ways.set(access.group, [...through, access.group]);
@@ -109,6 +127,16 @@ function reachedFrom(member: string, all: readonly Held[]): readonly Access[] {
 
 function byPlace(a: Held, b: Held): number {
   return compareText(a.group ?? a.resource, b.group ?? b.resource) || compareText(a.role, b.role);
+}
+
+/** Each spelling of each address of the principal. */
+function namesOf(principal: string, aliases: readonly Alias[]): readonly string[] {
+  const names = new Set(spellingsOf(principal));
+  for (const name of names) {
+    const addresses = aliases.filter((alias) => alias.includes(name)).flat();
+    for (const spelling of addresses.flatMap(spellingsOf)) names.add(spelling);
+  }
+  return [...names];
 }
 
 /** Memberships and a dataset's `access` have the bare address, and a bucket's `acl` has `user-` before it. */

@@ -110,7 +110,12 @@ export interface UncoveredGrant extends Authored {
 /** The result of a search for grants that no stack owns. `diagnostics` name the IAM policies that could not be read. */
 export interface FoundGrants {
   /** The resources whose grants were read. For a group, whose members were read, `group` is that group as a member. */
-  readonly searched?: readonly { readonly name: string; readonly group?: string | null }[];
+  readonly searched?: readonly {
+    readonly name: string;
+    readonly group?: string | null;
+    /** For a group: the live member of each membership, by the URN that the log has for it, if any. */
+    readonly members?: ReadonlyMap<string, string>;
+  }[];
   /** The number of owned resources whose grants were not searched. */
   readonly unsearched?: number;
   /** The unowned grants that are deliberately not reported, such as the grants of the cloud's service agents. */

@@ -104,6 +104,8 @@ export interface OwnershipCatalogue {
   uniqueUrnOf?(resourceType: string, desired: ValueObject): string | null;
   /** For a group: the member by which grants name it, such as `group:admins@acme.example`. Null for anything else. */
   groupAsMember?(resourceType: string, desired: ValueObject): string | null;
+  /** For a grant with this cloud id: the member as the cloud stores it, which an alias is not. Null for anything else. */
+  storedMemberOf?(resourceType: string, desired: ValueObject, id: string | null): string | null;
   /** For a membership: its group's cloud id, and its member's address. Null for anything else. */
   membershipOf?(resourceType: string, desired: ValueObject): { readonly group: Value; readonly member: Value } | null;
   /**

@@ -54,6 +54,7 @@ export const googleCatalogue: ProviderCatalogue = {
     declaration.urn ?? withLogicalId(resourceOf(declaration)?.urn(desired) ?? null, declaration.logicalId),
   uniqueUrnOf: (resourceType, desired) => kindOfType(resourceType)?.uniqueUrn?.(desired) ?? null,
   groupAsMember: (resourceType, desired) => kindOfType(resourceType)?.groupAsMember?.(desired) ?? null,
+  storedMemberOf: (resourceType, desired, id) => kindOfType(resourceType)?.storedMemberOf?.(desired, id) ?? null,
   membershipOf: (resourceType, desired) => kindOfType(resourceType)?.membershipOf?.(desired) ?? null,
   declarationOf,
   declarationOfGrant: ({ urn, resource, role, member, condition, membership }) =>

@@ -84,3 +84,32 @@ test('--grants fails where it could not look, and still lists the rest', async (
   expect([withoutAuth.code, denied.code]).not.toContain(0);
   expectExit(await cloud.run(['why', 'own', '--grants']), 3);
 });
+
+test('finds a member under the address that Google stores, and under its alias', async () => {
+  const cloud = await applied([group('admins')]);
+  await cloud.outOfBand('POST', '/_emulator/knobs', { addressAliases: [`${at('jo')}=${at('joanna')}`] });
+  declare(cloud, [group('admins'), member('jo', 'admins'), browser('own', `user:${at('jo')}`)]);
+  expectExit(await cloud.converge(), 0);
+  for (const name of ['jo', 'joanna'])
+    expect(await why(cloud, `user:${at(name)}`)).toMatchObject({
+      roles: [{ step: 'own' }],
+      memberships: [{ step: 'jo_in_admins' }],
+    });
+});
+
+test('--grants finds a declared membership under the new address of its member', async () => {
+  const cloud = await applied([group('admins'), member('ann', 'admins'), browser('of_admins', ADMINS)]);
+  const [membership] = Object.keys(cloud.state.resources).filter((key) => key.includes('/memberships/'));
+  const renamed = { preferredMemberKey: { id: at('ann.lee') } };
+  await cloud.outOfBand('PATCH', `/v1/${membership?.replace('//cloudidentity/', '')}`, renamed, 'cloudidentity');
+  expect(await why(cloud, `user:${at('ann.lee')}`, 'playbook.yaml', '--grants')).toMatchObject({
+    roles: [{ step: 'of_admins' }],
+    memberships: [{ step: 'ann_in_admins' }],
+  });
+});
+
+test('warns of a --stack that the log does not know', async () => {
+  const cloud = await applied([group('admins')]);
+  expect(codesOf((await why(cloud, ANN, '--stack', 'prd')).diagnostics)).toEqual(['UNKNOWN_STACK']);
+  expect((await why(cloud, ANN, '--stack', 'prod')).diagnostics).toEqual([]);
+});

@@ -6,6 +6,7 @@ import { UNSCOPED } from '../../../core/log/facts.ts';
 import { claimsOn, type Owned } from '../../../core/log/fold.ts';
 import type { LogState } from '../../../eventlog/event-log.ts';
 import { Ownership } from '../../../ownership/identity.ts';
+import { stackNotice } from '../../../verbs/watching/owned.ts';
 import { findGrants } from '../../../verbs/watching/unmanaged.ts';
 import { findAccess } from '../../../verbs/why.ts';
 import { completeHints } from '../../hints/next-command.ts';
@@ -40,7 +41,8 @@ export async function whyMember(call: Call, member: string): Promise<AccessRepor
   for (const access of [...found.memberships, ...found.roles]) listener.stream({ type: 'access_result', access });
   const summary = { roles: found.roles.length, memberships: found.memberships.length };
   listener.stream({ type: 'summary', summary, gaps: found.gaps });
-  return { ...found, diagnostics: [...state.diagnostics, ...completeHints(call, found.diagnostics)] };
+  const ofLog = [...state.diagnostics, ...stackNotice(state.model, flags.stack)];
+  return { ...found, diagnostics: [...ofLog, ...completeHints(call, found.diagnostics)] };
 }
 
 async function readLog(call: Call): Promise<Logged> {

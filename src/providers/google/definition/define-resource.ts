@@ -180,7 +180,8 @@ export interface ResourceDefinition extends ReadDefinition {
   readonly grants?: GrantFields;
   /** For a kind whose writes can change who may set a policy. */
   readonly accessEffect?: AccessRule;
-  /** For a group, and for a membership: see the catalogue's methods of these names. */
+  /** For a grant, a group, and a membership: see the catalogue's methods of these names. */
+  readonly storedMemberOf?: (desired: ValueObject, id: string | null) => string;
   readonly groupAsMember?: (desired: ValueObject) => string | null;
   readonly membershipOf?: (desired: ValueObject) => { readonly group: Value; readonly member: Value };
   /** The time in which a deleted resource can be restored. */

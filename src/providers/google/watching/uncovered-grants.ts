@@ -133,7 +133,9 @@ async function membersOf(policy: Policy, query: PolicyQuery, reads: Reads): Prom
   const read = await liveMembers(name, query, reads);
   if (read.kind === 'failed')
     return { policy, grants: [], diagnostics: uncheckedGrants(name, read.why, true).diagnostics };
-  return { policy, grants: read.value.members, searched: [{ name, group: read.value.group }], diagnostics: [] };
+  const { group, members: grants } = read.value;
+  const members = new Map(grants.map(({ urn, desired }) => [urn, textAt(desired, 'member')]));
+  return { policy, grants, searched: [{ name, group, members }], diagnostics: [] };
 }
 
 async function liveGrants(policy: Policy, query: PolicyQuery, reads: Reads): Promise<PolicyRead> {

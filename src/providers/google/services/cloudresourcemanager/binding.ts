@@ -192,6 +192,7 @@ export function defineBinding(holder: Holder): ResourceDefinition {
     requests,
     policyEdit,
     accessEffect,
+    storedMemberOf: (desired, id) => storedGrant(desired, id).member,
   };
 }
 
