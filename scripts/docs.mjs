@@ -154,7 +154,7 @@ function googleText({ ACTIONS, CURATED, GENERIC_KINDS, showPattern }) {
     '## Google',
     'This page lists the *curated* Google kinds, which have shorter inputs and more exact rules than other kinds. You declare any other Google resource in the same way, under the name that its API gives it: see [any Google resource](any-resource.md).',
     'Write an action in full, as in `action: google.pubsub.topics.ensure`. If the step has `service: pubsub.googleapis.com`, `action: topics.ensure` is enough.',
-    'In the tables, inputs in **bold** are required, and the brackets after an input list other spellings of that input. `storage.buckets.{create,get}` stands for two IAM permissions.',
+    'In the tables, inputs in **bold** are required, and the brackets after an input list other names of that input. `storage.buckets.{create,get}` stands for two IAM permissions.',
     'For many kinds, `infra` builds the full resource name from *short inputs*. With the form `projects/{project}/topics/{name}`, the inputs `project: acme` and `name: audit` mean `projects/acme/topics/audit`.',
     table(['service', 'kinds'], index),
     ...sections.flatMap(({ noun, text }) => [`### ${noun[0].toUpperCase()}${noun.slice(1)}`, ...text]),
@@ -197,7 +197,7 @@ function curatedKind(kind, showPattern) {
       'Forms of the input `name`':
         name.length + key.length === 0 && quoted(api.collections().map(({ pattern }) => showPattern(pattern))),
       'Google chooses the name, so `infra` finds the resource by these inputs': quoted(key),
-      "Fields that can't be changed in place": quoted(fixed),
+      'Immutable fields': quoted(fixed),
       'Deleting the resource also deletes': deletes,
       'Protected by default': kind.traits.protectedByDefault && 'to delete the resource, first apply `protect: false`',
       'IAM permissions that the actions need': permissionsText([kind]),

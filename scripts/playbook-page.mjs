@@ -13,14 +13,14 @@ export { parseExpression } from './src/playbook/template/parser.ts';
 const EXPRESSIONS = [
   ['literals, `.` and `[]`', "{'a': [true, none, 1.5]}.a[-1]"],
   ['`+ - * / // %` on numbers', '7 // 2 + 1'],
-  ['`+` on lists or texts', "['a'] + ['b']"],
-  ['`~` joins as text', "'web-' ~ 1"],
+  ['`+` on lists or strings', "['a'] + ['b']"],
+  ['`~` joins as strings', "'web-' ~ 1"],
   ['`== != < <= > >=`, `in`, `and`, `or`, `not`', "1 < 2 and 'a' not in ['b']"],
   ['`if` and `else`', "'big' if 2 > 1 else 'small'"],
   ['`is defined`, `is none`', "{'a': 1}.b is not defined"],
   ['`dict()`', "dict([['a', 1]], b=2)"],
   ['`range()`', 'range(3)'],
-  ['slices of texts and lists', "'website'[:3]"],
+  ['slices of strings and lists', "'website'[:3]"],
 ];
 
 export function playbookPage(code, page) {

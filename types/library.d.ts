@@ -435,7 +435,7 @@ export interface DriftOptions extends CallOptions {
   readonly who?: boolean | undefined;
   /** `--grants`: also list IAM grants on managed resources that the log does not record */
   readonly grants?: boolean | undefined;
-  /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable) */
+  /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any string (repeatable) */
   readonly leaveOut?: string | readonly string[] | undefined;
   /** `--policy <file|folder>`: also hold to these policies, without exemptions (repeatable) */
   readonly policy?: string | readonly string[] | undefined;
@@ -492,7 +492,7 @@ export interface OrphansOptions extends CallOptions {
   readonly who?: boolean | undefined;
   /** `--grants`: also list IAM grants on managed resources that the log does not record */
   readonly grants?: boolean | undefined;
-  /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable) */
+  /** `--leave-out <member>`: with --grants: members to leave out instead of Google's service agents; # is a number, * any string (repeatable) */
   readonly leaveOut?: string | readonly string[] | undefined;
   /** `--plan-destroy <file>`: write a playbook that would delete the orphans, to be reviewed */
   readonly planDestroy?: string | undefined;
@@ -1864,7 +1864,7 @@ interface ActionStep extends StepKeys {
   allow_restart?: boolean | Open;
   /** Generic Google kinds: fields that are sent only when the resource is created, and whose later changes are ignored, such as `[settings.tier]`. */
   create_only?: List<string | number | boolean>;
-  /** Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
+  /** Any string or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
   revision?: Scalar;
   use?: never;
   tool?: never;
@@ -2036,7 +2036,7 @@ interface ToolKeys {
   allow_restart?: boolean | Open;
   /** Generic Google kinds: fields that are sent only when the resource is created, and whose later changes are ignored, such as `[settings.tier]`. */
   create_only?: List<string | number | boolean>;
-  /** Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
+  /** Any string or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key. */
   revision?: Scalar;
   kind?: 'provider';
 }
@@ -5168,7 +5168,7 @@ interface InfraRunServiceCall {
     } | Open;
     /** The full name of the subnet through which the service reaches private addresses. If `database` is set, the default is the subnet `main`. */
     subnet?: Scalar;
-    /** The notification channels that get an alert when the service gives more than one 5xx answer a second. */
+    /** The notification channels that get an alert when the service gives more than one 5xx response a second. */
     alert_channels?: List<Scalar>;
   } | Open;
 }
@@ -5405,9 +5405,9 @@ interface GoogleCloudresourcemanagerOrganizationsIamEnsureBindingInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5417,9 +5417,9 @@ interface GoogleCloudresourcemanagerOrganizationsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5462,9 +5462,9 @@ interface GoogleCloudresourcemanagerFoldersIamEnsureBindingInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5474,9 +5474,9 @@ interface GoogleCloudresourcemanagerFoldersIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5520,9 +5520,9 @@ interface GoogleCloudresourcemanagerProjectsIamEnsureBindingInput {
   project_id?: Scalar;
   /** The same as project_id. */
   projectId?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5532,9 +5532,9 @@ interface GoogleCloudresourcemanagerProjectsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5572,9 +5572,9 @@ interface GoogleCloudbillingBillingAccountsIamEnsureBindingInput {
   billingAccountName?: Scalar;
   /** The same as billing_account. */
   billing_account_name?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5584,9 +5584,9 @@ interface GoogleCloudbillingBillingAccountsIamEnsureBindingInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 
@@ -5757,9 +5757,9 @@ interface GoogleIamBindingsEnsureInput {
   org_id?: Scalar;
   /** The same as organization. */
   organization_id?: Scalar;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   role?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   member?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
   condition?: {
     /** Required. */
@@ -5769,9 +5769,9 @@ interface GoogleIamBindingsEnsureInput {
     expression?: Scalar;
   } | Open;
   authoritative?: 'roles' | 'policy' | Open;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   roles?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
-  /** `role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
+  /** `role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants). */
   members?: Scalar | List<Scalar> | Mapping<Scalar | List<Scalar>>;
 }
 

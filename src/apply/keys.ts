@@ -97,7 +97,7 @@ function completeIssue(issue: Issue, versions: readonly StepRun[]): Promise<Step
   const missing = versions.filter((version) => !version.endedAs('changed')).map(({ address }) => address);
   if (versions.length > 0 && missing.length === 0) return recordStored(issue);
   const cause =
-    versions.length === 0 ? "the cloud's answer lacks its secret" : `${shortList(missing)} did not store its secret`;
+    versions.length === 0 ? "the cloud's response lacks its secret" : `${shortList(missing)} did not store its secret`;
   const mayBeInUse = versions.some((version) => version.endedAs('changed', 'uncertain', 'pending'));
   if (!mayBeInUse) return withdraw(issue, cause);
   const detail = `The key ${issue.made.resource_id} was made, but ${cause} for certain. A version may hold it, so no key was deleted.`;

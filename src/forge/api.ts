@@ -50,7 +50,7 @@ export class ForgeApi {
   async get(path: string): Promise<JsonObject> {
     const answer = jsonOrNull(await this.#send({ method: 'GET', url: this.#settings.base + path }));
     if (isJsonObject(answer)) return answer;
-    throw this.#failed(`GET ${path}`, 'the answer is not a JSON object');
+    throw this.#failed(`GET ${path}`, 'the response is not a JSON object');
   }
 
   async list(path: string, filter: Filter = {}): Promise<readonly JsonObject[]> {
@@ -58,7 +58,7 @@ export class ForgeApi {
     for (let page = 1; page <= MOST_PAGES; page++) {
       const result = await this.#send(this.#pageCall(path, filter, page));
       const answer = jsonOrNull(result);
-      if (!Array.isArray(answer)) throw this.#failed(`GET ${path}`, 'the answer is not a JSON list');
+      if (!Array.isArray(answer)) throw this.#failed(`GET ${path}`, 'the response is not a JSON list');
       items.push(...answer.filter(isJsonObject));
       // A short page need not be the last: GitLab drops hidden notes after it has cut the page.
       if (answer.length < PAGE_SIZE && !result.headers['x-next-page']) return items;
@@ -112,7 +112,7 @@ export class ForgeApi {
       if (seconds === null || attempt === ATTEMPTS || waited + seconds > PATIENCE_S) return result;
       await this.#clock.wait(
         seconds,
-        limit === null ? `${name} gave no usable answer` : `${name}'s rate limit is reached`,
+        limit === null ? `${name} gave no usable response` : `${name}'s rate limit is reached`,
       );
       waited += seconds;
     }
@@ -123,7 +123,7 @@ export class ForgeApi {
     const call = `${method} ${new URL(url).pathname}`;
     if (result.kind !== 'answered') throw this.#failed(call, result.trouble.text, result.trouble.hint);
     if (result.status < 300) return result;
-    const answered = `${name} answered ${call} with HTTP ${result.status}`;
+    const answered = `${name} returned HTTP ${result.status} for ${call}`;
     const pause = rateLimitPause(result, this.#clock.now());
     if (pause !== null) {
       const hint = `run the job again in ${Math.max(1, Math.ceil(pause / 60))} min or later`;

@@ -141,7 +141,7 @@ function exchange(agent: Dispatcher, request: Dispatcher.DispatchOptions, limits
       started?.abort(new Error(trouble.text));
     };
     const interrupt = () => giveUp(isTimeUp(signal) ? TIME_UP : INTERRUPTED);
-    const expire = () => giveUp({ kind: 'timeout', text: `no answer within ${limits.requestMs} ms` });
+    const expire = () => giveUp({ kind: 'timeout', text: `no response within ${limits.requestMs} ms` });
     const timer = setTimeout(expire, limits.requestMs);
     signal?.addEventListener('abort', interrupt, { once: true });
     // A signal that aborted while the pool opened fires no event any more.
@@ -159,7 +159,7 @@ function exchange(agent: Dispatcher, request: Dispatcher.DispatchOptions, limits
       onResponseData: (_controller, chunk) => {
         size += chunk.length;
         if (size <= limits.bodyBytes) chunks.push(chunk);
-        else giveUp({ kind: 'invalid', text: `the answer is longer than ${limits.bodyBytes} bytes` });
+        else giveUp({ kind: 'invalid', text: `the response is longer than ${limits.bodyBytes} bytes` });
       },
       onResponseEnd: () => finish({ kind: 'answered', body: Buffer.concat(chunks), ...head }),
       onResponseError: (_controller, error) => fail(troubleOf(error)),
@@ -174,7 +174,7 @@ const KNOWN_CAUSES: Readonly<Record<string, string>> = {
   ECONNRESET: 'the connection was reset',
   ENOTFOUND: 'the host name is not known (DNS)',
   EAI_AGAIN: 'the host name could not be resolved (DNS)',
-  UND_ERR_SOCKET: 'the connection was closed before the answer was complete',
+  UND_ERR_SOCKET: 'the connection was closed before the response was complete',
   EPIPE: 'the connection was closed while sending',
 };
 

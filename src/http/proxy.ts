@@ -49,7 +49,7 @@ export class ProxyError extends Error {
   readonly status: number | null;
 
   constructor(proxy: URL, status: number | null, cause?: unknown) {
-    super(`the proxy ${proxy.host} ${status === null ? 'did not answer' : `answered HTTP ${status}`}`, { cause });
+    super(`the proxy ${proxy.host} ${status === null ? 'did not respond' : `returned HTTP ${status}`}`, { cause });
     this.status = status;
   }
 }

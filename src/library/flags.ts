@@ -160,7 +160,7 @@ export const FLAGS = {
   ),
   leaveOut: repeated(
     '--leave-out <member>',
-    "members whose grants to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+    "members whose grants to leave out instead of Google's service agents; # is a number, * any string (repeatable)",
   ),
   fromTerraform: single(
     '--from-terraform <file>',
@@ -198,7 +198,7 @@ export const FLAGS = {
     '--seed <file>',
     'JSON or YAML: organizations, billingAccounts, folders, projects, policies, callers; for yc: folders, images, profiles, knobs',
   ),
-  latencyMs: single('--latency <ms>', 'wait this long before each answer', wholeNumber(0, 60_000)),
+  latencyMs: single('--latency <ms>', 'wait this long before each response', wholeNumber(0, 60_000)),
   realistic: toggle('--realistic', "with Google's delays, quotas and organisation policies"),
   services: repeated('--service <service>', 'also describe every kind of this Google service (repeatable)'),
   apiVersion: single('--api-version <version>', 'the API version of a kind (default: the newest stable one)'),
@@ -281,7 +281,7 @@ const WATCH_FLAGS = [
   'grants',
   reworded(
     'leaveOut',
-    "with --grants: members to leave out instead of Google's service agents; # is a number, * any text (repeatable)",
+    "with --grants: members to leave out instead of Google's service agents; # is a number, * any string (repeatable)",
   ),
 ] as const;
 const REPORT_FLAGS = [

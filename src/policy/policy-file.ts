@@ -30,9 +30,9 @@ export interface Policy {
 const LONGEST_CONDITION = 10_000;
 const DEEPEST_NESTING = 32;
 
-const textUpTo = (length: number) => valueType('a text', () => someText().check(z.maxLength(length)));
+const textUpTo = (length: number) => valueType('a string', () => someText().check(z.maxLength(length)));
 const choice = <const Word extends string>(...words: Word[]) => valueType(words.join(' or '), () => z.enum(words));
-const REMARK = valueType('a text', () => z.string().check(z.maxLength(2000)));
+const REMARK = valueType('a string', () => z.string().check(z.maxLength(2000)));
 const TYPES = valueType('a list', () => z.array(textUpTo(200).schema()).check(z.minLength(1), z.maxLength(100)));
 const METHODS = valueType('a list', () =>
   z.array(z.enum(['CREATE', 'UPDATE', 'DELETE', 'REMOVE_GRANT', 'GOVERN_TAGS'])).check(z.minLength(1)),
@@ -135,7 +135,8 @@ function entriesOf(map: MapNode, findings: Findings): ReadonlyMap<string, Entry>
     if (key === undefined) {
       const hint = didYouMean(entry.key, SPELLINGS.keys());
       findings.add('POLICY_INVALID', `A policy has no key ${JSON.stringify(entry.key.slice(0, 60))}.`, entry, { hint });
-    } else if (entries.has(key)) findings.add('POLICY_INVALID', `The policy has ${key} in both spellings.`, entry);
+    } else if (entries.has(key))
+      findings.add('POLICY_INVALID', `The policy has ${key} under both of its names.`, entry);
     else entries.set(key, entry);
   }
   return entries;

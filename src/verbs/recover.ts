@@ -136,7 +136,7 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   const { urn, address, operation_id, operation } = open.intent;
   const [settlement, evidence, provider] = await settleByReading(recovering, open);
   const head = { urn, address, operation_id, ...lastSeen(settlement, evidence) };
-  const hints = open.answer === undefined ? [] : [`The cloud answered ${open.answer}.`];
+  const hints = open.answer === undefined ? [] : [`The cloud returned ${open.answer}.`];
   const readiness = evidence.seen.kind === 'present' && operation !== 'delete' ? evidence.seen.readiness : undefined;
   const warnings = readinessWarnings(readiness).map((warning) => ({ ...warning, address, urn }));
   if (isCertain(settlement)) {
@@ -153,7 +153,7 @@ async function inspect(recovering: Recovering, open: OpenIntent): Promise<Inspec
   }
   const answer = evidence.finding ?? evidence.seen;
   if (settlement.verdict === 'hidden')
-    hints.push('An apply sends the create again, and the answer shows whether the resource exists.');
+    hints.push('An apply sends the create again, and the response shows whether the resource exists.');
   if (evidence.operationState === 'running')
     hints.push('Its operation is still running, and the next apply waits for it.');
   if (answer.kind === 'conflict') hints.push(answer.why.detail);

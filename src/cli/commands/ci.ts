@@ -11,11 +11,11 @@ import { runJob } from './ci/jobs.ts';
 export const command: CommandSpec = {
   operands: [
     [
-      '<verb>',
+      '<command>',
       'comment on the pull request, apply its digest, keep a drift issue, or apply or destroy its preview',
       ['plan', 'apply', 'drift', 'preview', 'destroy'],
     ],
-    ['[argument...]', "after --, the verb's playbooks and flags"],
+    ['[argument...]', "after --, the command's playbooks and flags"],
   ],
   flags: [
     reworded('stack', 'a stack of infra.yaml, which also names the comment and the issue'),

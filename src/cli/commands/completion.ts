@@ -46,7 +46,7 @@ async function complete(call: Invocation, verbs: readonly Verb[]): Promise<ExitC
   if (load === undefined)
     throw failure(
       'USAGE',
-      `There is no verb "${verb}" to complete.`,
+      `There is no command "${verb}" to complete.`,
       advice`run ${finished(`infra completion ${shell}`)}`,
     );
   const { command } = await load();

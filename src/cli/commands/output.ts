@@ -10,7 +10,7 @@ import { calling, type MethodRun } from '../run-method.ts';
 export const command: CommandSpec = {
   operands: [
     ['[playbook]', "the playbook (default: the stack's in infra.yaml)"],
-    ['[name]', 'print only this output, as bare text'],
+    ['[name]', 'print only this output, as a bare string'],
   ],
   flags: [...METHOD_FLAGS.output, ...OUTPUT_FLAGS, 'out'],
   examples: [

@@ -3,7 +3,7 @@ import { type CodeEntry, entry, warn } from './entry.ts';
 export const COMMAND_LINE = {
   FLAG_UNUSED: warn(
     'A flag has no effect',
-    'The verb, the playbook or the stored plan does not use this flag, or the same flag is given again later. The run goes on without the flag.',
+    'The command, the playbook or the stored plan does not use this flag, or the same flag is given again later. The run goes on without the flag.',
   ),
   LISTENER_FAILED: warn(
     'The listener of events failed',
@@ -22,7 +22,7 @@ export const COMMAND_LINE = {
   USAGE: entry(
     'usage',
     'The command line is not valid',
-    'The verb does not accept a flag, an argument or their combination. `infra <verb> --help` lists the valid flags and arguments.',
+    'The command does not accept a flag, an argument or their combination. `infra <command> --help` lists the valid flags and arguments.',
   ),
   CONFIG_INVALID: entry(
     'usage',
@@ -51,11 +51,11 @@ export const COMMAND_LINE = {
   FORGE_FAILED: entry(
     'provider',
     'A request to the forge failed',
-    "GitHub or GitLab gave no usable answer, or the job has reached their rate limit. The error's hint says whether to run the job again.",
+    "GitHub or GitLab gave no usable response, or the job has reached their rate limit. The error's hint says whether to run the job again.",
   ),
   NOT_RECORDED: entry(
     'usage',
-    'The recording lacks an answer',
+    'The recording lacks a response',
     'Under `--replay`, the plan needs a read that the recording does not contain. The playbook, the flags or the version of infra differ from those of the recorded plan.',
   ),
 } as const satisfies Record<string, CodeEntry>;

@@ -14,7 +14,7 @@ export const CREDENTIALS = {
   PERMISSION_DENIED: entry(
     'auth',
     'Permission denied',
-    'The cloud refused the call for your identity. Google gives the same answer for some resources that do not exist.',
+    'The cloud refused the call for your identity. Google gives the same response for some resources that do not exist.',
   ),
   QUOTA_PROJECT: entry(
     'auth',

@@ -180,11 +180,11 @@ export const GOOGLE = {
     "Google's documents list the fields that an update can change, and this field is not among them. Such lists are often out of date, so the plan only warns, and `apply` tries the update.",
   ),
   FIELD_MAY_BE_FIXED: warn(
-    'A changed field may be fixed',
+    'A changed field may be immutable',
     "Terraform's provider replaces the resource to change this field, so Google may refuse an update. The provider is often only cautious, so the plan only warns, and `apply` tries the update.",
   ),
   FIXED_FIELD_UNKNOWN: warn(
-    'A fixed field gets a value that is not known yet',
+    'An immutable field gets a value that is not known yet',
     "A field that can't be changed in place gets its value from a step that has not run yet. That value may turn out to equal the live value, so the plan only warns. If the value differs, `apply` refuses the step.",
   ),
   EMPTY_NOT_SENT: warn(
@@ -220,8 +220,8 @@ export const GOOGLE = {
     'Google can neither read nor change the users and databases of a stopped Cloud SQL instance. If such a step has not been edited since its last apply, the plan leaves it unchecked and warns. A new or edited step is blocked until the instance runs.',
   ),
   SPELLING_LEARNED: warn(
-    'Google spells a value differently',
-    'The write succeeded, and Google returns the value in another spelling, such as `1024Mi` for `1Gi`. infra records both spellings in the log, and later plans see no difference between them.',
+    'Google normalises a value',
+    'The write succeeded, and Google returns the value in a normalised form, such as `1024Mi` for `1Gi`. infra records both forms in the log, and later plans see no difference between them.',
   ),
   DOUBTFUL_MATCH: entry(
     'refused',
@@ -235,6 +235,6 @@ export const GOOGLE = {
   VALUE_NOT_KEPT: entry(
     'provider',
     'Google did not keep a declared value',
-    'The write succeeded, but the resource now has another value than the declared one. Google ignores the field, or changes the value in a way that infra does not know as a mere spelling.',
+    'The write succeeded, but the resource now has another value than the declared one. Google ignores the field, or changes the value in a way that infra does not know as a normalisation.',
   ),
 } as const satisfies Record<string, CodeEntry>;

@@ -33,11 +33,11 @@ export const LOG = {
   LEASE_LOST: entry(
     'refused',
     'The run lost its lease',
-    "This run no longer holds the lock on its stacks, so it starts no further write. Its lease expired and another run took over, or somebody ran `infra unlock --force`. The next apply finds out what the run's unanswered requests did.",
+    "This run no longer holds the lock on its stacks, so it starts no further write. Its lease expired and another run took over, or somebody ran `infra unlock --force`. The next apply finds out the outcome of the run's requests that got no response.",
   ),
   LEASE_EXPIRED: warn(
     'A lease has expired',
-    "A run locked the stack and did not renew its lease, because the run died, its machine slept, or it lost the network. The next apply of the stack takes over the lock, and finds out what that run's unanswered requests did.",
+    "A run locked the stack and did not renew its lease, because the run died, its machine slept, or it lost the network. The next apply of the stack takes over the lock, and finds out the outcome of that run's requests that got no response.",
   ),
   LOG_SKIPPED: note(
     'The shared log was skipped',

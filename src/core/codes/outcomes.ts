@@ -20,7 +20,7 @@ export const OUTCOMES = {
   OUTCOME_UNKNOWN: entry(
     'uncertain',
     'It is not known whether the write happened',
-    'infra sent the request, and either got no answer, or got an error after which the write may still have happened. The next apply, or `infra recover`, reads the resource to find out.',
+    'infra sent the request, and either got no response, or got an error after which the write may still have happened. The next apply, or `infra recover`, reads the resource to find out.',
   ),
   NOT_APPLIED: entry(
     'provider',

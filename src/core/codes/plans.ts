@@ -22,7 +22,7 @@ export const PLANS = {
     "An authoritative step removes the grants that no step declares. This plan can't list those grants, because it did not read the IAM policy, or the resource does not exist yet. A later plan may remove grants.",
   ),
   GRANT_SPARED: note(
-    'The grant may be that of a late member',
+    'The grant may be for a member that is unknown until apply',
     'The plan removes this grant, but another step grants the role to a member that is known only after apply. If that member turns out to be the member of this grant, `apply` leaves the grant in place.',
   ),
   DELETES_FIRST: warn(

@@ -116,7 +116,7 @@ export const PLAYBOOK = {
   ),
   INPUT_CONFLICT: entry(
     'usage',
-    'Two spellings of one input differ',
+    'Two names of one input have different values',
     'The step sets one input under two of its names, such as `role` and `roles`, with different values.',
   ),
   SECRET_MISPLACED: entry(
@@ -158,7 +158,7 @@ export const PLAYBOOK = {
   ),
   ID_AS_LINK: warn(
     'A Compute id stands where a link is wanted',
-    "In Google's answer, the `id` of a Compute resource is a number; in Terraform it is the path. Use `selfLink`, or the resource's full name.",
+    "In Google's response, the `id` of a Compute resource is a number; in Terraform it is the path. Use `selfLink`, or the resource's full name.",
   ),
   FORMAT_WARNING: warn(
     'Google would refuse this value',

@@ -2,13 +2,13 @@ import { type CodeEntry, entry, warn } from './entry.ts';
 
 /** Codes that all providers share. */
 export const PROVIDERS = {
-  NOT_FOUND: entry('provider', 'Not found', 'The cloud answered that the resource does not exist.'),
+  NOT_FOUND: entry('provider', 'Not found', 'The cloud reported that the resource does not exist.'),
   NOT_VISIBLE: entry(
     'auth',
     'Not visible',
-    'The cloud answered a read with 403. That can mean that the resource does not exist, or that you have no permission to see it.',
+    'The cloud returned 403 for a read. That can mean that the resource does not exist, or that you have no permission to see it.',
   ),
-  TIMEOUT: entry('provider', 'The call timed out', 'The cloud did not answer before the timeout.'),
+  TIMEOUT: entry('provider', 'The call timed out', 'The cloud did not respond before the timeout.'),
   THROTTLED: entry(
     'provider',
     'The cloud is rate limiting requests',
@@ -22,8 +22,8 @@ export const PROVIDERS = {
   COMMAND_FAILED: entry('provider', 'The command failed', "Yandex Cloud's command-line tool `yc` ended with an error."),
   INVALID_RESPONSE: entry(
     'provider',
-    'The answer is not valid',
-    "The cloud's answer does not have the form that the cloud's documents describe.",
+    'The response is not valid',
+    "The cloud's response does not have the form that the cloud's documents describe.",
   ),
   INCOMPLETE_INVENTORY: entry(
     'provider',
@@ -48,18 +48,18 @@ export const PROVIDERS = {
   ),
   SCOPE_MISMATCH: entry(
     'provider',
-    'The answer belongs to another scope',
+    'The response belongs to another scope',
     'The cloud returned a resource of another folder, project or provider than infra asked for.',
   ),
   UNAVAILABLE: entry(
     'provider',
     'The cloud is not available',
-    "infra could not reach the cloud's API, or the API answered with a server error.",
+    "infra could not reach the cloud's API, or the API returned a server error.",
   ),
   UNSUPPORTED: entry(
     'provider',
     'Not supported',
-    'The cloud or infra has no way to do what the step asks, such as changing a fixed field in place.',
+    'The cloud or infra has no way to do what the step asks, such as changing an immutable field in place.',
   ),
   NOT_EMPTY: entry(
     'provider',

@@ -97,7 +97,7 @@ export const REFUSALS = {
   POLICY_DOWNGRADED: entry(
     'refused',
     'The policy was read without its conditions',
-    "Google returned the IAM policy with a role named `*_withcond_*`, which means that the policy's conditions are missing from the answer. Writing that policy back would erase the conditions.",
+    "Google returned the IAM policy with a role named `*_withcond_*`, which means that the policy's conditions are missing from the response. Writing that policy back would erase the conditions.",
   ),
   LOCK_HELD: entry(
     'refused',

@@ -96,7 +96,7 @@ function checkSeed(seed: EmulatorSeed): void {
   if (!isState(trial.state)) throw new Error('the seed has a missing field, or one of the wrong type');
 }
 
-const KNOB_TYPE_NAMES = { boolean: 'true or false', number: 'a number', texts: 'a list of texts' } as const;
+const KNOB_TYPE_NAMES = { boolean: 'true or false', number: 'a number', texts: 'a list of strings' } as const;
 
 function checkKnob(name: string, value: unknown): void {
   const type = ownEntry(KNOBS, name);

@@ -31,9 +31,8 @@ export function readPage(exchange: Exchange, server: EhdbServer): Page {
   const { status, headers, body } = exchange;
   const json = isUtf8(body) ? tryParse(new TextDecoder().decode(body)) : null;
   if (status !== 200) throw httpRefusal(server, status, isLosslessObject(json) ? json : {});
-  if (json == null)
-    throw logError(server, `answered with ${describeBody(body, headers['content-type'])}, not with JSON`);
-  if (!isLosslessObject(json)) throw logError(server, 'answered with JSON that is not a reply of the tier');
+  if (json == null) throw logError(server, `returned ${describeBody(body, headers['content-type'])}, not with JSON`);
+  if (!isLosslessObject(json)) throw logError(server, 'returned JSON that is not a reply of the tier');
   const { outcome } = json;
   if (outcome !== undefined && !isAnswer(outcome))
     throw logError(server, `refused: its outcome is ${quoted(outcome, server.token)}${reasonIn(json, server.token)}`);
@@ -61,12 +60,12 @@ function wholeRecords(server: EhdbServer, reply: LosslessObject): Page['records'
   const { outcome } = reply;
   const records = recordsIn(reply);
   if (records === null && outcome === 'absent') return [];
-  if (records === null) throw logError(server, 'answered without records: that is another protocol, not an empty log');
+  if (records === null) throw logError(server, 'responded without records: that is another protocol, not an empty log');
   if (outcome === undefined && !Array.isArray(reply['records']))
-    throw logError(server, 'answered with records and without an outcome: it may be a refusal');
+    throw logError(server, 'returned records and without an outcome: it may be a refusal');
   const returned = countIn(reply, 'returned');
   if (returned === null || returned === records.length) return records;
-  const what = `says that it returned ${returned} rows and has ${records.length}: the answer was cut`;
+  const what = `says that it returned ${returned} rows and has ${records.length}: the response was cut`;
   throw logError(server, what, { retryable: true });
 }
 

@@ -68,7 +68,7 @@ async function getOnce(
   if (signal?.aborted === true) return interruptedBy(signal);
   const { kind, text, isPermanent } = answer.trouble;
   if (kind === 'timeout' && answer.kind === 'lost')
-    return lost(`no whole answer came within ${limits.requestMs} ms`, false);
+    return lost(`no whole response came within ${limits.requestMs} ms`, false);
   return lost(text, kind !== 'invalid' && !isPermanent);
 }
 

@@ -21,7 +21,7 @@ const FACT_AS_TEXT = /^\s*[[{].*"provider_fact"/s;
 /** The only warning about a row that loses no fact. */
 export const NO_STACK = `a fact has no stack, so it counts for ${UNSCOPED}`;
 const SEVERAL_FACTS = 'the row lists several facts, and only the first is read. Export one event a line';
-const INSIDE_TEXT = 'a provider_fact inside a text is ignored. Export that field as JSON';
+const INSIDE_TEXT = 'a provider_fact inside a string is ignored. Export that field as JSON';
 
 /** Translates another tool's URN and `desired` to ours. `onDropped` gets each unknown field. */
 export type ForeignMap = (fact: ProviderFact, onDropped: (key: string) => void) => ProviderFact;
@@ -32,7 +32,8 @@ export function foreignEntry(row: LosslessJson, mapForeign: ForeignMap = (fact) 
   const { payload, target, recorded_at: time } = row;
   // A decoded event has `event_type`. A raw tier row has its event in `payload`.
   const isRaw = 'payload' in row && 'global_sequence' in row && 'transaction_id' in row && !('event_type' in row);
-  if (isRaw && typeof payload !== 'string' && !isLosslessObject(payload)) throw new Error('its payload is not a text');
+  if (isRaw && typeof payload !== 'string' && !isLosslessObject(payload))
+    throw new Error('its payload is not a string');
   const { fact, warning } = factIn(row);
   const dropped: string[] = [];
   const ours = fact === null ? null : mapForeign(fact, (key) => dropped.push(key));

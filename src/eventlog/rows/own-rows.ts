@@ -96,7 +96,7 @@ function stackRow(type: StackRow['type'], row: LosslessObject): StackRow {
 
 function requiredText(row: LosslessObject, key: string): string {
   const found = row[key];
-  if (typeof found !== 'string') throw new Error(`its ${key} is not a text`);
+  if (typeof found !== 'string') throw new Error(`its ${key} is not a string`);
   return found;
 }
 

@@ -102,7 +102,7 @@ export class RetryingStore {
     const timer = setTimeout(abort, limitMs);
     deadline?.addEventListener('abort', abort);
     const silence = new Promise<TryAgain>((resolve) =>
-      controller.signal.addEventListener('abort', () => resolve(new TryAgain('no answer came in time'))),
+      controller.signal.addEventListener('abort', () => resolve(new TryAgain('no response came in time'))),
     );
     try {
       return await Promise.race([silence, call(controller.signal)]);

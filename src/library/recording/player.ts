@@ -22,7 +22,7 @@ export class Player implements Tape {
     const isSame = (exchange: Exchange) => jsonEquals(this.#restore(exchange.request), request);
     const answer = candidates.find(isSame)?.answer;
     if (answer !== undefined && shape.safeParse(answer).success) return this.#restore(answer) as unknown as Answer;
-    const detail = `The recording has ${answer === undefined ? 'no' : 'a damaged'} answer to ${words}.`;
+    const detail = `The recording has ${answer === undefined ? 'no' : 'a damaged'} response to ${words}.`;
     const hint = 'replay with the playbook, flags and version of infra that made the recording';
     return unanswered(diagnostic('NOT_RECORDED', detail, { hint }));
   }

@@ -115,7 +115,7 @@ async function openClient(
     readOnly,
     userAgent: AGENT,
     onWait: (service, ms, quota) => {
-      const why = quota === null ? 'no usable answer' : `the cloud limits the rate (${quota})`;
+      const why = quota === null ? 'no usable response' : `the cloud limits the rate (${quota})`;
       call.listener.note(`${service}: ${why}, trying again in ${Math.max(1, Math.round(ms / 1000))} s`);
     },
     ...timingOf(call.host),

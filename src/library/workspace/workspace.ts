@@ -105,7 +105,7 @@ export function eventlogSource(url: string, base: string, mustWrite: boolean): L
 
 function readOnly(source: LogSource, what: string, mustWrite: boolean): LogSource {
   if (!mustWrite) return source;
-  throw failure('LOG_READ_ONLY', `An event log on ${what} can only be read, and this verb has to write.`);
+  throw failure('LOG_READ_ONLY', `An event log on ${what} can only be read, and this command has to write.`);
 }
 
 function filePath(url: string, scheme: string | undefined, base: string): string {

@@ -618,7 +618,7 @@ const NOTHING_TO_ADOPT = diagnostic(
 );
 
 function notVisible({ retryable }: Diagnostic, consequence: string): Diagnostic {
-  const detail = `It does not exist, or this identity may not see it: the cloud answers both alike. ${consequence}`;
+  const detail = `It does not exist, or this identity may not see it: the cloud returns the same error for both. ${consequence}`;
   return diagnostic('NOT_VISIBLE', detail, { severity: 'note', retryable });
 }
 

@@ -64,7 +64,7 @@ export function whyNotStored({ verb, steps }: Prepared, { item, address }: StepR
   const issued = item.spec.secrets?.issued;
   if (issued === undefined) return [];
   const refusal = (reason: string, hint: string) => [
-    diagnostic('KEY_NOT_STORED', `The cloud answers the secret of a new key only once, and ${reason}.`, { hint }),
+    diagnostic('KEY_NOT_STORED', `The cloud returns the secret of a new key only once, and ${reason}.`, { hint }),
   ];
   if (storedBy.length === 0)
     return refusal(
@@ -108,6 +108,6 @@ function whyOldKeyStays(run: StepRun): readonly Diagnostic[] {
 }
 
 function secretIsGone(key: string): Diagnostic {
-  const detail = `The step would add a version, but the step ${JSON.stringify(key)} makes no new key in this plan. The cloud does not answer the secret of a key again.`;
+  const detail = `The step would add a version, but the step ${JSON.stringify(key)} makes no new key in this plan. The cloud does not return the secret of a key again.`;
   return diagnostic('KEY_NOT_STORED', detail, { hint: `Change the "revision" of ${key} to make a new key.` });
 }

@@ -104,7 +104,7 @@ export function changedEarlyRead({ step }: PreparedStep, results: Results): Diag
     addresses.includes(address) ? results(address) : undefined,
   );
   if (jsonEquals(display(now), display(answered))) return null;
-  const detail = `${addresses.join(', ')} now answers another value than the plan had. The resource was not touched.`;
+  const detail = `${addresses.join(', ')} now returns another value than the plan had. The resource was not touched.`;
   return diagnostic('STALE', detail, { hint: 'Plan again and review what changed.' });
 }
 

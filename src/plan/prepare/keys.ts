@@ -48,7 +48,7 @@ function misuse({ spec }: LinkedItem, key: LinkedItem, count: number): Diagnosti
     });
   const isVersion = spec.secrets?.inputs?.includes('data') === true && spec.provider === key.spec.provider;
   if (isVersion) return null;
-  const detail = `steps.${key.step.address}.${key.spec.secrets?.issued} is answered only once, so it goes into a secret version and nowhere else.`;
+  const detail = `steps.${key.step.address}.${key.spec.secrets?.issued} is returned only once, so it goes into a secret version and nowhere else.`;
   return diagnostic('SECRET_MISPLACED', detail, {
     hint: 'make it the "data" of a version step, and use steps.<that step>.value here',
   });

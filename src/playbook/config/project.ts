@@ -96,7 +96,7 @@ async function requireSameOwner(path: string, { cwd, playbook }: ProjectConfigRe
   throw failure('CONFIG_INVALID', detail, 'pass it with --config if you trust it');
 }
 
-const TEXT = valueType('a text', someText);
+const TEXT = valueType('a string', someText);
 const PARALLELISM = valueType('a whole number', () => z.int().check(z.gte(1), z.lte(1000)));
 const exception = () => {
   const date = textThat((text) => readTime(text) !== null, 'must be a date such as 2030-12-31 that the calendar has');

@@ -65,7 +65,7 @@ export function chooseAction(
 function staticText(node: TreeNode, key: string, renderer: Renderer): string | null {
   const value = renderer.static(node, key);
   if (value === undefined) return null;
-  return typeof value === 'string' && value !== '' ? value : renderer.findings.mustBe(key, 'a text', node);
+  return typeof value === 'string' && value !== '' ? value : renderer.findings.mustBe(key, 'a string', node);
 }
 
 function providerProblem(

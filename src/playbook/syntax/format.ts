@@ -25,7 +25,7 @@ export function formatPlaybook(text: string, path: string, findings: Findings): 
   if (before === null) return null;
   const formatted = rewriteFully(text);
   if (formatted === null) {
-    const hint = 'give each key a value, and write each quoted text on one line';
+    const hint = 'give each key a value, and write each quoted string on one line';
     return findings.add('YAML_INVALID', "The file has a form that fmt can't write, so it is left as it is.", before, {
       hint,
     });

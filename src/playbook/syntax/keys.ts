@@ -192,7 +192,7 @@ export const TOOL_KEYS = {
   ),
   revision: optional(
     TEXT,
-    'Any text or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key.',
+    'Any string or number. A new value makes `apply` resend the write-only fields, such as a password, or make a new secret version or key.',
   ),
   input: optional(MAPPING, 'The fields of the resource, or the other input of the action: `{ project_id: acme-web }`.'),
 } satisfies KeyTable;

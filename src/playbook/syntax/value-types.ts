@@ -20,8 +20,8 @@ export function choice<const Values extends readonly string[]>(...values: Values
 
 export const ANYTHING = valueType('a value', () => z.unknown());
 export const BOOLEAN = valueType('true or false', () => z.boolean());
-export const TEXT = valueType('a text', () => scalar(z.minLength(1)));
-export const TEXTS = valueType('a list of texts', () => z.array(TEXT.schema()));
+export const TEXT = valueType('a string', () => scalar(z.minLength(1)));
+export const TEXTS = valueType('a list of strings', () => z.array(TEXT.schema()));
 export const MAPPING = valueType('a mapping', () =>
   z.custom<JsonObject>(isJsonObject).check(z.meta({ type: 'object' })),
 );
@@ -30,7 +30,7 @@ export const METADATA = valueType('a mapping', () => z.looseObject({ name: TEXT.
 export const PATHS_BY_NAME = valueType('a mapping', () => z.record(z.string(), oneOrMany(z.string())));
 
 const MAX_NAME = 300;
-export const NAME = valueType('a text of one line', () => scalar(z.refine((text) => isOneLine(text, MAX_NAME))));
+export const NAME = valueType('a string of one line', () => scalar(z.refine((text) => isOneLine(text, MAX_NAME))));
 
 /** Names appear in addresses and plans, so they have no brackets and no invisible characters. */
 export const STEP_NAME = valueType('1 to 200 characters, no brackets and no control characters', () =>

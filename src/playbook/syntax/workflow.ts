@@ -202,5 +202,5 @@ function readTask(task: TreeNode, step: string, findings: Findings): StepTool | 
     return findings.invalid(`There is no tool kind "${kind}".`, node, 'did you mean "provider"?');
   }
   if (task.kind !== 'map') return findings.mustBe('tool', 'a mapping with `kind: provider`', task);
-  return kind === 'provider' ? { kind, node: task } : findings.mustBe('tool.kind', 'a text such as provider', node);
+  return kind === 'provider' ? { kind, node: task } : findings.mustBe('tool.kind', 'a string such as provider', node);
 }

@@ -33,7 +33,7 @@ export function isPosition(key: string): boolean {
 export function textArgument(value: Known | undefined, what: string): string {
   const text = asWritten(value);
   if (typeof text === 'string') return text;
-  throw invalid(`${what} needs a text, not ${value === undefined ? 'nothing' : typeName(value)}.`);
+  throw invalid(`${what} needs a string, not ${value === undefined ? 'nothing' : typeName(value)}.`);
 }
 
 /** Without a fallback, the argument is required. */

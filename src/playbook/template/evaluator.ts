@@ -190,7 +190,7 @@ function mapLiteral(entries: Of<'map'>['entries'], scope: Scope): Rendered {
   const pairs = entries.flatMap(([key, value]) => {
     const name = keyOf(key, scope);
     if (typeof name !== 'string' || name === '__proto__')
-      throw invalid('A key of a map is a text (and not `__proto__`).');
+      throw invalid('A key of a map is a string (and not `__proto__`).');
     const item = writtenMember(value, scope);
     return item === OMIT ? [] : [[name, defined(item)] as const];
   });
@@ -203,7 +203,7 @@ export function member(expression: Expression, scope: Scope): Operand {
   for (; root.kind === 'member'; root = root.object) {
     const key = keyOf(root.property, scope);
     if (typeof key === 'string' || typeof key === 'number') path.unshift(key);
-    else throw invalid(`A key in brackets is a text or a number, not ${typeName(key)}.`);
+    else throw invalid(`A key in brackets is a string or a number, not ${typeName(key)}.`);
   }
   if (root.kind === 'name' && root.name === 'omit' && path.length === 0) return OMIT;
   if (root.kind === 'name') return withPaidHint(scope.lookup(root.name, path), scope.budget);
@@ -237,7 +237,7 @@ function binary(expression: Of<'binary'>, scope: Scope): Operand {
 /** Joins values into a text. References become parts of an unknown text. */
 function concatenate(values: readonly Rendered[], budget: Budget): Rendered {
   if (values.some(holdsSecret))
-    return derive('Joining text', values.map(known), budget, (...plain) =>
+    return derive('Joining strings', values.map(known), budget, (...plain) =>
       plain.map((part) => toText(part, budget)).join(''),
     );
   const parts: (string | Reference)[] = [];

@@ -204,7 +204,7 @@ function replace(value: Known, args: Arguments, budget: Budget): Known {
   const text = textArgument(value, 'replace');
   const old = textArgument(args.get('old'), 'replace');
   const by = textArgument(args.get('new'), 'replace');
-  if (old === '') throw invalid('replace needs a text to look for.');
+  if (old === '') throw invalid('replace needs a string to look for.');
   budget.output(text.length);
   const pieces = splitAtMost(text, old, integerArgument(args.get('count'), -1, 'replace'));
   budget.output((pieces.length - 1) * by.length);

@@ -135,7 +135,7 @@ function extreme(value: Known, args: Arguments, budget: Budget, filter: string, 
 
 export function join(value: Known, args: Arguments, budget: Budget): Known {
   const separator = args.has('d') ? asWritten(args.get('d')) : '';
-  if (typeof separator !== 'string') throw invalid('join needs a text as its separator.');
+  if (typeof separator !== 'string') throw invalid('join needs a string as its separator.');
   const list = listOf(value, 'join');
   budget.steps(list.length);
   budget.output(separator.length * list.length);

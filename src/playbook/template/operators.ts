@@ -11,7 +11,7 @@ export function typeName(value: Known): string {
   if (Array.isArray(value)) return 'a list';
   if (typeof asNumber(value) === 'number') return 'a number';
   if (typeof value === 'object') return 'a map';
-  return typeof value === 'string' ? 'a text' : 'a boolean';
+  return typeof value === 'string' ? 'a string' : 'a boolean';
 }
 
 /** A text, a number or a boolean. */
@@ -33,7 +33,7 @@ export function conditionHolds(value: Known): boolean {
 
 /** Refuses none, which would silently give a name such as "web-null". */
 export function toText(value: Known, budget: Budget): string {
-  if (value === null) throw invalid("None can't be part of a text.", 'use `| default(..., true)`');
+  if (value === null) throw invalid("None can't be part of a string.", 'use `| default(..., true)`');
   if (isCollection(value)) {
     budget.readWhole(value);
     return budget.text(shortestText(value), () => jsonText(value));
@@ -87,7 +87,7 @@ function equal(a: Known, b: Known, budget: Budget): boolean {
   budget.read(Math.min(textLength(a), textLength(b)));
   // Jinja says false, but whoever compares `version: 1.10` with '1.10' expects true.
   if (typeof a !== typeof b && typeof asWritten(a) === 'string' && asWritten(a) === asWritten(b))
-    throw invalid(`The number ${a} is compared with the text "${b}".`, 'quote it where it is set, or use `| string`');
+    throw invalid(`The number ${a} is compared with the string "${b}".`, 'quote it where it is set, or use `| string`');
   return comparable(a) === comparable(b);
 }
 
@@ -118,14 +118,14 @@ function contains(item: Known, container: Known, budget: Budget): boolean {
   }
   budget.read(textLength(item));
   if (isKnownMap(container) && !Array.isArray(item) && !isKnownMap(item)) return hasKey(container, part);
-  throw invalid(`\`in\` looks into lists, maps and texts, not for ${typeName(item)} in ${typeName(container)}.`);
+  throw invalid(`\`in\` looks into lists, maps and strings, not for ${typeName(item)} in ${typeName(container)}.`);
 }
 
 /** YAML's key `80` and its key `"80"` are one text here, and Jinja finds the number 80 only in the first. */
 function hasKey(map: KnownMap, key: Known): boolean {
   const isThere = Object.hasOwn(map, String(key));
   if (typeof key === 'string' || !isThere) return isThere;
-  throw invalid(`The keys of a map are texts, and ${key} is ${typeName(key)}.`, 'write `(value | string) in map`');
+  throw invalid(`The keys of a map are strings, and ${key} is ${typeName(key)}.`, 'write `(value | string) in map`');
 }
 
 type Operator = (left: Known, right: Known, budget: Budget) => Known;
@@ -173,7 +173,7 @@ function modulo(a: number, b: number): number {
 }
 
 function arithmetic(operator: string, compute: (left: number, right: number) => number): Operator {
-  const joinHint = '`~` joins anything into a text, and binds tighter than a sum: write (n + 1) ~ text';
+  const joinHint = '`~` joins anything into a string, and binds tighter than a sum: write (n + 1) ~ name';
   const hint = operator === '+' ? joinHint : 'use `| int` or `| float`';
   return (a, b) => {
     const [left, right] = [asNumber(a), asNumber(b)];
@@ -193,6 +193,6 @@ export function numberOf(value: Known, what: string): number {
 /** Refuses a number that a double can't represent exactly. */
 export function exact(value: number): number {
   const fits = Number.isFinite(value) && (!Number.isInteger(value) || Number.isSafeInteger(value));
-  if (!fits) throw invalid("A number above 2^53 can't be kept exact.", 'keep large numbers as texts');
+  if (!fits) throw invalid("A number above 2^53 can't be kept exact.", 'keep large numbers as strings');
   return Object.is(value, -0) ? 0 : value;
 }

@@ -14,7 +14,7 @@ export const dict: Apply = (value, args, budget) => {
   budget.steps(pairs.length);
   budget.keys(pairs.length);
   if (pairs.every(isPair)) return Object.fromEntries(pairs);
-  throw invalid('dict needs pairs of a text and a value.', "dict([['a', 1], ['b', 2]])");
+  throw invalid('dict needs pairs of a string and a value.', "dict([['a', 1], ['b', 2]])");
 };
 
 function isPair(pair: Known): pair is [string, Known] {
@@ -46,7 +46,7 @@ export const itemsToDict: Apply = (value, args, budget) => {
   budget.steps(pairs.length);
   budget.keys(pairs.length);
   if (pairs.every(isPair)) return Object.fromEntries(pairs);
-  throw invalid(`items2dict needs a text that is no secret as each item's "${names[0]}".`);
+  throw invalid(`items2dict needs a string that is no secret as each item's "${names[0]}".`);
 };
 
 function memberNames(args: Arguments, filter: string): readonly [string, string] {

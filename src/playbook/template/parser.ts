@@ -154,7 +154,7 @@ type Convert = (node: JinjaNode) => Expression;
 /** Jinja prints `1.0` with its zero. */
 function numberOf({ type, value }: JinjaNode): number | Decimal {
   if (typeof value !== 'number' || Math.abs(value) > Number.MAX_SAFE_INTEGER)
-    throw invalid("A number above 2^53 can't be kept exact.", 'write it as a text in quotes');
+    throw invalid("A number above 2^53 can't be kept exact.", 'write it as a string in quotes');
   return type === 'FloatLiteral' && Number.isInteger(value) ? new Decimal(`${value}.0`, value || 0) : value || 0;
 }
 

@@ -106,7 +106,7 @@ const MAX_POSITION = 1000;
 
 function characterAt(text: string, position: number): string | undefined {
   if (Math.abs(position) > MAX_POSITION)
-    throw invalid(`A position in a text is at most ${MAX_POSITION}.`, 'use a slice');
+    throw invalid(`A position in a string is at most ${MAX_POSITION}.`, 'use a slice');
   const near = position < 0 ? text.slice(2 * position) : text.slice(0, 2 * position + 2);
   return (SURROGATE.test(near) ? [...near] : near).at(position);
 }
@@ -115,7 +115,7 @@ function characterAt(text: string, position: number): string | undefined {
 export function itemOf(value: Known | undefined, key: Segment): Known | undefined {
   const item = childOf(value, key);
   if (item === undefined || typeof key === 'number' || !Array.isArray(value)) return item;
-  throw invalid(`A position in a list is a number, not the text ${JSON.stringify(key)}.`, 'use `| int`');
+  throw invalid(`A position in a list is a number, not the string ${JSON.stringify(key)}.`, 'use `| int`');
 }
 
 export function descendantOf(value: Known, path: Path): Known | undefined {

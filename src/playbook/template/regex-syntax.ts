@@ -91,12 +91,12 @@ const BEYOND_ASCII: Readonly<Record<string, string>> = {
 /** Throws TemplateError if Python would search this text differently. */
 export function checkText(text: string, { source, hasDollar, escapes }: Pattern, isMultiline: boolean): void {
   if (hasDollar && !isMultiline && text.endsWith('\n'))
-    throw invalid('`$` is ambiguous in a text that ends with a line break.', 'use `| trim`, multiline=true or \\Z');
-  if (text === '' && source.includes('\\B')) throw invalid('`\\B` is ambiguous in an empty text.');
+    throw invalid('`$` is ambiguous in a string that ends with a line break.', 'use `| trim`, multiline=true or \\Z');
+  if (text === '' && source.includes('\\B')) throw invalid('`\\B` is ambiguous in an empty string.');
   for (const [letter, characters] of Object.entries(BEYOND_ASCII))
     if (escapes.has(letter) && new RegExp(characters, 'u').test(text))
       throw invalid(
-        `\\${letter} knows only plain ASCII, and the text has more.`,
+        `\\${letter} knows only plain ASCII, and the string has more.`,
         'list the characters, as in [a-z0-9]',
       );
 }

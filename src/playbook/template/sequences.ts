@@ -19,7 +19,7 @@ export const range: Apply = (value, _args, budget) => {
 export const slice: Apply = (given, args, budget) => {
   const value = asWritten(given);
   if (typeof value !== 'string' && !Array.isArray(value))
-    throw invalid(`A slice needs a text or a list, not ${typeName(value)}.`);
+    throw invalid(`A slice needs a string or a list, not ${typeName(value)}.`);
   const items: readonly Known[] = typeof value === 'string' ? [...toText(value, budget)] : value;
   const step = integerArgument(args.get('step') ?? undefined, 1, 'A slice');
   const [lowest, highest] = step < 0 ? [-1, items.length - 1] : [0, items.length];

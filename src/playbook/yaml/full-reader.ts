@@ -79,7 +79,7 @@ export class FullReader {
     const [first, second] = documents;
     if (first === undefined || reported.size > 0) return null;
     if (first.directives.yaml.version !== '1.2') {
-      const detail = `%YAML ${first.directives.yaml.version} is not supported: under YAML 1.2, \`no\` is a text and 0123 is not an octal number.`;
+      const detail = `%YAML ${first.directives.yaml.version} is not supported: under YAML 1.2, \`no\` is a string and 0123 is not an octal number.`;
       return this.#invalid(detail, this.#at(0));
     }
     if (second === undefined) return first.contents ?? this.#invalid('The file has no content.', this.#at(0));
@@ -142,7 +142,7 @@ export class FullReader {
   #keyOf({ key, value }: Pair, place: SourceLocation): string | null {
     if (isMap(key) && value === null) return this.#unquotedTemplate(place);
     if (!isScalar(key) || typeof key.value === 'object')
-      return this.#invalid('A key must be a plain text or number.', place);
+      return this.#invalid('A key must be a plain string or number.', place);
     const text = typeof key.value === 'string' ? key.value : (key.source ?? String(key.value));
     return isRefusedKey(text) ? refuseKey(text, place, this.#findings) : text;
   }
@@ -182,7 +182,7 @@ export class FullReader {
 }
 
 function quoteHint(sign: string): string {
-  return `put a text that starts with ${sign} in quotes`;
+  return `put a string that starts with ${sign} in quotes`;
 }
 
 function scalarValue(value: unknown, source = String(value)): ScalarNode['value'] | Decimal {

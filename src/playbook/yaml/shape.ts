@@ -80,7 +80,7 @@ function keysAt(schema: z.core.$ZodType | undefined, path: readonly string[]): r
 }
 
 const TYPES: Readonly<Record<string, string>> = {
-  string: 'a text',
+  string: 'a string',
   number: 'a number',
   int: 'a whole number',
   boolean: 'true or false',
@@ -124,7 +124,7 @@ export function asMap(node: TreeNode | null, what: string, findings: Findings, c
 /** Numbers and booleans become their text. Null: an error was reported. */
 export function literalText(node: TreeNode, what: string, findings: Findings): string | null {
   if (node.kind === 'scalar' && node.value !== null && node.value !== '') return String(node.value);
-  return findings.mustBe(what, 'a text', node);
+  return findings.mustBe(what, 'a string', node);
 }
 
 /** A node's value, with templates left as text. */

@@ -127,7 +127,7 @@ export function describeValue(value: Json): string {
   if (value === null) return 'nothing';
   if (typeof value === 'object') return Array.isArray(value) ? 'a list' : 'a mapping';
   if (typeof value !== 'string') return String(value);
-  return `the text ${JSON.stringify(value.length <= 60 ? value : `${value.slice(0, 60)}...`)}`;
+  return `the string ${JSON.stringify(value.length <= 60 ? value : `${value.slice(0, 60)}...`)}`;
 }
 
 export function mayOmit(node: TreeNode): boolean {

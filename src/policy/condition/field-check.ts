@@ -17,7 +17,7 @@ export const STEP_SHAPE = shapeOf({
 
 const VARIABLES = ['resource', 'oldResource', 'step'];
 const PLAIN_TYPES = ['string', 'boolean', 'bigint', 'number'];
-const TEXT = { types: ['string'], words: 'a text' };
+const TEXT = { types: ['string'], words: 'a string' };
 const NUMBER = { types: ['bigint', 'number'], words: 'a number' };
 /** The literals that can equal a field, by its type. */
 const LITERALS: Partial<Record<FieldShape['type'], typeof TEXT>> = {

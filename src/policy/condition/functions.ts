@@ -174,7 +174,7 @@ export class Functions {
     // A call takes far longer than a step, above all one that fails.
     this.#budget.spend(10 + cost.work(args));
     const length = cost.length(args);
-    if (length > LONGEST_TEXT) throw new OverBudget('it makes a text of more than 1 MiB.');
+    if (length > LONGEST_TEXT) throw new OverBudget('it makes a string of more than 1 MiB.');
     this.#budget.spendOnText(length);
     const call = () => (isMethod ? group.call(0, given[0], given.slice(1)) : group.call(0, undefined, given));
     const result = inLibrary()(call);

@@ -93,7 +93,7 @@ function readField(field: InputField, input: ValueObject): Reading | null {
   const reading = read(first);
   const other = others.find((key) => !jsonEquals(comparable(read(key).value), comparable(reading.value)));
   if (other === undefined) return reading;
-  const detail = `"${first}" and "${other}" are two spellings of one input and differ.`;
+  const detail = `"${first}" and "${other}" are two names of one input and differ.`;
   return { value: null, problems: [problem([other], detail, 'INPUT_CONFLICT', 'Keep one of them.')] };
 }
 
@@ -212,7 +212,7 @@ function asText({ normalize, format }: TextOptions): Pick<Definition<string>, 'c
 export function textField(key: string, options: TextOptions = {}): InputField {
   const { rule } = options;
   const schema = rule === undefined ? anyText : lazily(() => textObeying(rule));
-  return field(key, options, { schema, expected: 'text', ...asText(options) });
+  return field(key, options, { schema, expected: 'a string', ...asText(options) });
 }
 
 export function choiceField(key: string, choices: readonly string[], options: TextOptions = {}): InputField {

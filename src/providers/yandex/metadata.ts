@@ -56,6 +56,6 @@ export async function withMetadata(live: Live, { desired, history, checksUndecla
   const read = await discovery(() => readDocument(yc, [...getWords(definition, id), '--full'], subject));
   const found = read.kind === 'failed' ? undefined : fullView.safeParse(read.found).data;
   if (found?.id === id) return { ...live, metadata: outlineOf(found.metadata) };
-  const detail = read.kind === 'failed' ? read.why.detail : `${subject}: the answer has an unknown shape.`;
+  const detail = read.kind === 'failed' ? read.why.detail : `${subject}: the response has an unknown shape.`;
   return { ...live, ...presumed, warnings: [...live.warnings, diagnostic('METADATA_UNCHECKED', detail)] };
 }

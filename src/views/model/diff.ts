@@ -65,13 +65,13 @@ function changedSources(from: Json, to: Json): readonly string[] {
 
 export function spellingTexts(spellings: readonly Spelling[] = []): readonly string[] {
   return spellings.map(
-    ({ path, sent, answered }) => `${fieldName(path)}: Google spells ${valueText(sent)} as ${valueText(answered)}`,
+    ({ path, sent, answered }) => `${fieldName(path)}: Google normalises ${valueText(sent)} to ${valueText(answered)}`,
   );
 }
 
 export function spellingCount(items: readonly { readonly spellings?: readonly Spelling[] | undefined }[]): string[] {
   const total = items.reduce((sum, { spellings = [] }) => sum + spellings.length, 0);
-  return total === 0 ? [] : [`${count(total, 'learned spelling')} in use (-v lists them).`];
+  return total === 0 ? [] : [`${count(total, 'normalised value')} in use (-v lists them).`];
 }
 
 function sidesText(from: Json, to: Json, style: DiffStyle): string {

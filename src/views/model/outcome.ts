@@ -48,7 +48,7 @@ export function doneWords(step: AppliedStep): string {
   if (isNotStarted(step)) return 'not started';
   if (isUnrecorded(step)) return 'uncertain: sent, but not recorded';
   if (step.outcome === 'uncertain' && step.diagnostics.some(({ answer }) => answer !== undefined))
-    return 'uncertain: answered with an error';
+    return 'uncertain: returned an error';
   if (step.outcome === 'noop' && staysForOthers(step)) return 'left to another stack';
   const doubt = step.outcome === 'noop' ? doubtAbout(step) : null;
   if (doubt !== null) return doubt;

@@ -13,7 +13,7 @@ test('a write that Google answers with 500 is told so, and the printed recover s
   cloud.emulator.addFault({ method: 'PUT', path: '/topics/', action: { kind: 'respond', status: 500, body } });
   const applied = await cloud.run(['apply', '--eventlog', 'own.jsonl', '--confirm', digest ?? '']);
   expectExit(applied, 7);
-  expect(applied.stdout).toContain('uncertain: answered with an error');
+  expect(applied.stdout).toContain('uncertain: returned an error');
   cloud.emulator.clearFaults();
   expect((await cloud.plan(...FLAGS)).stdout).toContain('an earlier run got the error HTTP 500');
 

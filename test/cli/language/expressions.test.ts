@@ -31,7 +31,7 @@ describe('the console', () => {
     const input = "workload.a\r\n\nlipsum(3)\n[1] + 'a'\ndict([1])\n{{ workload.a | length }}";
     const ended = await runInfra(['console', 'playbook.yaml'], { cwd, input });
     expect(ended).toMatchObject({ code: 3, stdout: '[1]\n1\n' });
-    expect(ended.stderr).toMatch(/Calls are not accepted.*a list and a text.*dict needs pairs/s);
+    expect(ended.stderr).toMatch(/Calls are not accepted.*a list and a string.*dict needs pairs/s);
   });
 
   test("hides a step's token", async () => {

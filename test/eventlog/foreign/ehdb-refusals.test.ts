@@ -144,7 +144,7 @@ test('an answer that does not come, and one that does not end, are bounded', asy
   const server = await startEhdbServer();
   server.faults.push(() => undefined);
   const slow = openServerLog(server.origin, { limits: { requestMs: 50 } });
-  expect((await refusalOf(slow.log.read('cloud'))).detail).toContain('no whole answer came within 50 ms');
+  expect((await refusalOf(slow.log.read('cloud'))).detail).toContain('no whole response came within 50 ms');
   server.faults.push((_, response) => {
     response.writeHead(200, { 'content-type': 'application/json' });
     response.write(' '.repeat(5000));
@@ -234,7 +234,7 @@ test('a row without a payload is reported as broken, or counted on request', asy
   const row = { ...made(1), payload: null };
   const page = () => json(200, tier('served', { result: { records: [row] } }));
   const { read } = await readWith([page()]);
-  expect(await refusalOf(read())).toMatchObject({ detail: expect.stringContaining('its payload is not a text') });
+  expect(await refusalOf(read())).toMatchObject({ detail: expect.stringContaining('its payload is not a string') });
   const server = await startEhdbServer();
   server.faults.push(page());
   const { diagnostics } = await openServerLog(server.origin, { skipInvalid: true }).log.read('cloud');

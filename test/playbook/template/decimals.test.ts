@@ -14,7 +14,7 @@ describe('a decimal such as 0.50', () => {
   });
 
   it.each(["workload.version == '1.10'", "workload.version in ['1.9', '1.10']"])('is refused in %s', async (text) => {
-    expect(await error(noting(`{{ ${text} }}`))).toContain('The number 1.10 is compared with the text "1.10"');
+    expect(await error(noting(`{{ ${text} }}`))).toContain('The number 1.10 is compared with the string "1.10"');
   });
 
   it.each([

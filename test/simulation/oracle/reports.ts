@@ -24,7 +24,7 @@ import {
 const WITHOUT_WRITE: readonly string[] = ['noop', 'adopted', 'held', 'skipped'];
 /** The warnings by which a step without a change says that its resource is missing or differs. */
 export const NOT_AS_DECLARED = ['ENTRY_LOST', 'ENTRY_TAKEN'];
-const SAYS_LOST = /no answer|not answered|without an answer|lost (its )?answer|answer (was|is) lost/i;
+const SAYS_LOST = /no response|not respond|without a response|lost (its )?response|response (was|is) lost/i;
 
 export function judgeReport(ledger: Ledger, run: Confirmed, things: Things, history: readonly Exchange[]): void {
   judgeCodes(run);

@@ -55,7 +55,7 @@ _infra() {
     compadd -- ${ROOT_FLAGS}
   elif [[ $CURRENT == 2 || $words[2] == help ]]; then
     known=(${described(verbs)})
-    _describe verb known
+    _describe command known
   elif [[ $PREFIX == -* && $PREFIX != *=* ]]; then
     case $words[2] in
 ${cases.join('\n')}

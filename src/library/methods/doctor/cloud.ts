@@ -45,7 +45,7 @@ async function checkGoogle(probe: Probe): Promise<readonly Finding[]> {
     return [failed(what, diagnostic(code, `Google's APIs: ${identityReason(code)}`, { hint: available.hint ?? null }))];
   }
   const who = await identityOf('google', opened.provider);
-  return [ok(what, "Google's APIs answer."), who, ...(await checkGoogleAccess(probe))];
+  return [ok(what, "Google's APIs respond."), who, ...(await checkGoogleAccess(probe))];
 }
 
 /** Checks the `yc` program even without a credential. */
@@ -118,11 +118,11 @@ const IDENTITY_REASONS: Partial<Record<Code, string>> = {
   AUTHENTICATION: 'the credentials are not accepted.',
   PERMISSION_DENIED: 'these credentials may not read it, or it is not there.',
   NOT_FOUND: 'it is not there.',
-  CONFLICT: 'it answers, but is not active: it is being deleted or blocked.',
-  TIMEOUT: 'no answer came in time.',
+  CONFLICT: 'it exists, but is not active: it is being deleted or blocked.',
+  TIMEOUT: 'no response came in time.',
   THROTTLED: 'a rate limit is reached.',
-  SCOPE_MISMATCH: 'the answer is about a different resource.',
-  INVALID_RESPONSE: 'the answer has an unexpected shape.',
+  SCOPE_MISMATCH: 'the response is about a different resource.',
+  INVALID_RESPONSE: 'the response has an unexpected shape.',
   COMMAND_FAILED: 'the command ended with an error that infra does not recognise.',
 };
 

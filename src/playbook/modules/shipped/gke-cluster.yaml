@@ -85,7 +85,7 @@ workflow:
       shieldedNodes: { enabled: true }
       workloadIdentityConfig: { workloadPool: "{{ workload.project }}.svc.id.goog" }
       controlPlaneEndpointsConfig:
-        dnsEndpointConfig: { allowExternalTraffic: true } # IAM guards this endpoint.
+        dnsEndpointConfig: { allowExternalTraffic: true } # IAM protects this endpoint.
         ipEndpointsConfig:
           enabled: true
           authorizedNetworksConfig:

@@ -86,7 +86,7 @@ inputs:
     type: array
     items: { type: string }
     default: []
-    description: The notification channels that get an alert when the service gives more than one 5xx answer a second.
+    description: The notification channels that get an alert when the service gives more than one 5xx response a second.
 workload:
   parent: projects/{{ workload.project }}
   service: "{{ workload.parent }}/locations/{{ workload.region }}/services/{{ workload.name }}"

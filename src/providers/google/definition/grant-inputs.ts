@@ -71,7 +71,7 @@ export function removalProblems(values: ValueObject): readonly LinkProblem[] {
 export const GRANT_LISTS: ListInputs = {
   keys: ['role', 'roles', 'member', 'members'],
   description:
-    '`role` (or `roles`) and `member` (or `members`) each take a text, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants).',
+    '`role` (or `roles`) and `member` (or `members`) each take a string, a list or a map. `infra` makes one step for each pair of a role and a member: see [grants](playbook.md#grants).',
   split: splitGrants,
 };
 
@@ -91,7 +91,7 @@ function splitGrants(input: ValueObject): Expansion | null {
   const [role, member] = [sideOf(input, 'role'), sideOf(input, 'member')];
   for (const { name, key, value } of [role, member]) {
     if (key === name || jsonEquals(display(input[name] ?? value), display(value))) continue;
-    const detail = `"${name}" and "${key}" are two spellings of one input and differ.`;
+    const detail = `"${name}" and "${key}" are two names of one input and differ.`;
     return badList([key], detail, 'Keep one of them.', 'INPUT_CONFLICT');
   }
   const map = [role, member].find(({ value }) => isMap(value));

@@ -14,7 +14,7 @@ import { serviceNames } from '../tables/tables.ts';
 import EXAMPLES_TEXT from './examples.yaml?raw';
 import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields.ts';
 
-const IN_DEPTH = 'This kind is known in depth: infra has rules for its fixed fields and spellings.';
+const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =
   "This kind rests on general rules from Google's API description. Google may refuse a planned update.";
 const NOT_RUN_LIVE = 'No kind was run against the live cloud.';

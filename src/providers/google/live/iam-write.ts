@@ -211,7 +211,7 @@ async function writeRound(progress: Progress, policy: JsonObject): Promise<void>
   progress.accepted = { before, sent: next, answer };
   progress.strays = undefined;
   if (openEntries(progress).length > 0)
-    await afterConflict(progress, `The policy of ${resource} was written, and the answer does not show the change.`);
+    await afterConflict(progress, `The policy of ${resource} was written, and the response does not show the change.`);
 }
 
 async function whileUnset({ resource, writing }: Progress, request: ApiRequest): Promise<ApiRequest | Diagnostic> {

@@ -37,7 +37,7 @@ async function ask(client: GoogleClient, resource: string, permissions: readonly
     const { permissions: held = [], kind: _, ...others } = answer.body;
     if (Array.isArray(held) && (held.length > 0 || Object.keys(others).length === 0))
       return permissions.map((one) => [one, held.includes(one)]);
-    return unanswered(diagnostic('INVALID_RESPONSE', 'The answer is not that of testIamPermissions.'));
+    return unanswered(diagnostic('INVALID_RESPONSE', 'The response is not that of testIamPermissions.'));
   }
   if (answer.kind !== 'refused') return unanswered(answer.diagnostic);
   const { status, message, diagnostic: why } = answer.failure;

@@ -64,7 +64,7 @@ export class Reads {
       const answer = await this.#send(request);
       const wrong = answer.kind === 'ok' ? invalidMember(answer.value, shape) : undefined;
       if (wrong === undefined) return answer;
-      return badAnswer('INVALID_RESPONSE', `The answer to ${request.path} is malformed: it has no valid "${wrong}".`);
+      return badAnswer('INVALID_RESPONSE', `The response to ${request.path} is malformed: it has no valid "${wrong}".`);
     });
   }
 

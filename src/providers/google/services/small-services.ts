@@ -22,7 +22,7 @@ export interface SmallService extends ServiceRules {
 
 const PARAMETER_VERSION = {
   rename: { parameter_data: 'payload.data' },
-  explained: { notes: ['payload.data takes the text in base64.'] },
+  explained: { notes: ['payload.data takes the value in base64.'] },
 };
 
 /** Google refuses the delete while these collections have items, unless the request has the option `force`. */

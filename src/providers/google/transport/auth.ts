@@ -225,7 +225,7 @@ class OutOfTime extends Error {}
 async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const expiry = new Promise<never>((_resolve, reject) => {
-    timer = setTimeout(() => reject(new OutOfTime(`no answer within ${ms} ms`)), ms);
+    timer = setTimeout(() => reject(new OutOfTime(`no response within ${ms} ms`)), ms);
   });
   try {
     return await Promise.race([promise, expiry]);

@@ -75,7 +75,7 @@ const THROTTLED: Meaning = {
 const DENIED: Meaning = {
   code: 'PERMISSION_DENIED',
   cause: (details) =>
-    `${deniedPermission(details) ?? 'A permission (not named)'} is missing on ${deniedResource(details) ?? 'the resource'}, or the resource does not exist: Google answers both alike.`,
+    `${deniedPermission(details) ?? 'A permission (not named)'} is missing on ${deniedResource(details) ?? 'the resource'}, or the resource does not exist: Google returns the same error for both.`,
   hint: missingGrant,
 };
 
@@ -256,7 +256,7 @@ const TABLE: readonly FailureRule[] = [
   {
     when: [{ status: 500 }, { status: 502 }, { status: 503 }],
     code: 'UNAVAILABLE',
-    cause: 'The service answered with a server error.',
+    cause: 'The service returned a server error.',
   },
 ];
 

@@ -216,7 +216,7 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
   }
   if (status >= 300 && status < 400) {
     // Following it would take the credential, and a body, elsewhere.
-    const detail = `HTTP ${status}: the address answers with a redirect, which is never followed.`;
+    const detail = `HTTP ${status}: the address returns a redirect, which is never followed.`;
     const why = diagnostic('INVALID_RESPONSE', detail, { retryable: false });
     return { kind: 'refused', failure: { ...failureOf(status, { message: 'a redirect' }, context), diagnostic: why } };
   }
@@ -225,10 +225,10 @@ function readAnswer({ status, headers, body }: JsonAnswer, context: FailureConte
   const decoded = decodeFailure(status, body, withPause);
   if (decoded === null && status < 500 && ![401, 408, 429].includes(status)) {
     // An error page from a proxy or a wrong host must not be read as "the resource does not exist".
-    const text = `HTTP ${status} whose body is not a Google error: a proxy or another server answered`;
+    const text = `HTTP ${status} whose body is not a Google error: a proxy or another server responded`;
     return { kind: 'lost', trouble: { kind: 'invalid', text } };
   }
-  const failure = decoded ?? failureOf(status, { message: 'the answer is not a Google error' }, withPause);
+  const failure = decoded ?? failureOf(status, { message: 'the response is not a Google error' }, withPause);
   return { kind: 'refused', failure };
 }
 

@@ -109,16 +109,16 @@ export class Retries {
 
   #explain({ kind, trouble }: Unanswered): Diagnostic {
     if (trouble.kind === 'interrupted') {
-      const when = kind === 'lost' ? 'while it waited for an answer' : 'before the request was sent';
+      const when = kind === 'lost' ? 'while it waited for a response' : 'before the request was sent';
       return isTimeUp(this.#call.signal)
-        ? diagnostic('TIMEOUT', 'The time given by --timeout was over before the answer came.', { retryable: true })
+        ? diagnostic('TIMEOUT', 'The time given by --timeout was over before the response came.', { retryable: true })
         : diagnostic('INTERRUPTED', `The run was interrupted ${when}.`);
     }
     if (kind === 'unsent') {
       const detail = `The service can't be reached: ${trouble.text}. Nothing was sent.`;
       return diagnostic('UNAVAILABLE', detail, { hint: trouble.hint ?? null, retryable: !trouble.isPermanent });
     }
-    const detail = `No usable answer: ${trouble.text}.`;
+    const detail = `No usable response: ${trouble.text}.`;
     if (trouble.kind === 'timeout') return diagnostic('TIMEOUT', detail, { retryable: true });
     if (trouble.kind === 'connection') return diagnostic('UNAVAILABLE', detail, { retryable: true });
     return diagnostic('INVALID_RESPONSE', detail, { retryable: false });

@@ -156,7 +156,7 @@ async function readOperations(yc: Yc, parent: Omit<Parent, 'field'>): Promise<re
 
 /** The profile may lack the right to it, and an old `yc` the command. */
 function readOrNull(yc: Yc, words: readonly string[]): Promise<unknown> {
-  return readDocument(yc, words, `The answer of "yc ${words.join(' ')}"`).catch((error: unknown) => {
+  return readDocument(yc, words, `The response of "yc ${words.join(' ')}"`).catch((error: unknown) => {
     if (error instanceof YcError) return null;
     throw error;
   });

@@ -150,7 +150,7 @@ async function send(write: Write, definition: ChildKind, commands: ChildCommands
   for (const [index, command] of commands.entries()) {
     if (index > 0) await checkAdded(write, definition);
     const secret = 'stdin' in command ? await command.stdin({ secrets, answer, itemsOf }) : undefined;
-    if (secret === null) throw write.uncertain('the answer lacks the new secret (INVALID_RESPONSE).');
+    if (secret === null) throw write.uncertain('the response lacks the new secret (INVALID_RESPONSE).');
     answer = await write.send(argvOfCommand(command), secret);
   }
 }
@@ -166,6 +166,6 @@ async function checkAdded(write: Write, definition: ChildKind): Promise<void> {
   );
   if (without(listAt(desired, field), listAt(now?.observation.actual ?? {}, field)).length > 0)
     throw write.uncertain(
-      `a read does not show the declared ${field}, so no value was deleted. Use the cloud's spelling.`,
+      `a read does not show the declared ${field}, so no value was deleted. Use the cloud's normalised value.`,
     );
 }

@@ -31,7 +31,7 @@ function readSetting(name: string, value: Value, path: InputPath): Reading {
   if (isUnknown(value)) return accepted(value);
   const written = scalar(value) ?? '';
   if (!/^[^"\p{Cc}]{1,1024}$/u.test(written))
-    return refuse('must be a number, a boolean, or a text without double quotes');
+    return refuse('must be a number, a boolean, or a string without double quotes');
   if (/^\d+ ?([kMGT]?B|ms|s|min|h|d)$/.test(written)) return refuse('takes no unit: write bytes or milliseconds');
   const setting = Object.hasOwn(SETTINGS, name) ? SETTINGS[name] : undefined;
   const text = setting?.type === 'string' ? written : normalised(written);
@@ -49,7 +49,7 @@ function normalised(text: string): string {
 
 /** The cloud may have settings that are newer than the table. */
 function expectedOfNewer(text: string): string | null {
-  return /^(on|off)$/.test(text) ? 'true or false, or a choice as the API spells it' : null;
+  return /^(on|off)$/.test(text) ? 'true or false, or a choice as the API writes it' : null;
 }
 
 /** Null if the value fits. */

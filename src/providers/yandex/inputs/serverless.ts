@@ -75,7 +75,7 @@ function readEnvironment(given: ValueObject, path: InputPath): Reading {
   );
   const problems = entries.flatMap(([name, value]) => {
     const at = [...path, name];
-    if (value === null) return problem(at, `The variable ${name} must be a text, a number or a boolean.`);
+    if (value === null) return problem(at, `The variable ${name} must be a string, a number or a boolean.`);
     if (typeof value === 'string' && isSecretLeaf(value, { environment: given }, ['environment', name])) {
       return problem(
         at,

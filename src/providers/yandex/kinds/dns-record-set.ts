@@ -140,7 +140,7 @@ function checkData(values: ValueObject) {
     return [problem(['data'], `${quoted(wrong)} is no address for a record of the type ${type}.`)];
   const meanings = texts.map((text) => meaningOf(type, text));
   const twice = texts.find((_, at) => meanings.indexOf(meanings[at] ?? '') < at);
-  return twice === undefined ? [] : [problem(['data'], `${quoted(twice)} is another spelling of a value before it.`)];
+  return twice === undefined ? [] : [problem(['data'], `${quoted(twice)} is another form of a value before it.`)];
 }
 
 function misfit({ zone }: ValueObject, { name, type }: ValueObject): string | null {

@@ -172,7 +172,7 @@ export const kubernetesNodeGroup = defineKind({
 
 function otherScaling(_desired: Json, actual: Json): string | null {
   return actual === ''
-    ? "can't be set, because a group's type of scaling is fixed: keep it, or plan with --replace"
+    ? "can't be set, because a group's type of scaling is immutable: keep it, or plan with --replace"
     : null;
 }
 

@@ -224,7 +224,8 @@ function readVariables(given: ValueObject, path: InputPath): Reading {
     ([name, value]) => [name, isUnknown(value) ? value : scalar(value)] as const,
   );
   const problems = entries.flatMap(([name, value]) => {
-    if (value === null) return problem([...path, name], `The variable ${name} must be a text, a number or a boolean.`);
+    if (value === null)
+      return problem([...path, name], `The variable ${name} must be a string, a number or a boolean.`);
     const wrong = wordRule(name) ?? (typeof value === 'string' ? listItemRule(value) : null);
     return wrong === null ? [] : problem([...path, name], wrong);
   });

@@ -79,7 +79,7 @@ async function createOnce(write: Write, userDataPath: string | null): Promise<Li
   const isInZone =
     !definition.answersWithResource || desired['zone_id'] === undefined || live.zoneId === desired['zone_id'];
   if (live.name === desired['name'] && isInZone && hasLabels(live.labels, labels)) return live;
-  throw write.uncertain('the answer describes another resource (SCOPE_MISMATCH).');
+  throw write.uncertain('the response describes another resource (SCOPE_MISMATCH).');
 }
 
 /** The answer may lack the labels or be no resource at all, so a read confirms the create. */

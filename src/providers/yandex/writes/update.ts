@@ -119,7 +119,7 @@ async function sendAll(
     const [remaining, later] = [commandsFrom(live), commands.slice(index + 1)];
     const isExpected = (words: Words) => later.some((one) => jsonEquals(one, words));
     if (remaining.length > later.length || remaining.some((words) => repeats(words, sent) && !isExpected(words)))
-      throw write.uncertain('the answer does not show the requested change (INVALID_RESPONSE).');
+      throw write.uncertain('the response does not show the requested change (INVALID_RESPONSE).');
   }
   return live;
 }
@@ -127,7 +127,7 @@ async function sendAll(
 async function sendOne(write: Write, words: Words, id: string): Promise<Live> {
   if (write.definition.answersWithResource) {
     const answer = await write.sendForResource(words, 'an update');
-    if (answer.id !== id) throw write.uncertain('the answer is about another resource (SCOPE_MISMATCH).');
+    if (answer.id !== id) throw write.uncertain('the response is about another resource (SCOPE_MISMATCH).');
     return answer;
   }
   await write.send(words);

@@ -149,7 +149,7 @@ export class Write {
     const answer = oneDocument(text);
     if (!this.definition.isSlow) return answer;
     const started = operationOf(answer);
-    if (started === null) throw this.uncertain('the answer is no operation (INVALID_RESPONSE).');
+    if (started === null) throw this.uncertain('the response is no operation (INVALID_RESPONSE).');
     await this.#hooks.logOperation?.(this.operation.declaration.address, started.id);
     return await this.#await(started.id);
   }
@@ -183,7 +183,7 @@ export class Write {
       isUntouched && mayBlock(this.definition, change)
         ? NEXT_STEP[operation === null ? 'abandon' : 'replan'](declaration.urn ?? SOME_URN)
         : this.#nextStep();
-    const detail = `yc answered ${answer} to the ${this.#subject()}. It may still have had an effect, so nothing is sent again.`;
+    const detail = `yc returned ${answer} for the ${this.#subject()}. It may still have had an effect, so nothing is sent again.`;
     const cause = this.#whyHeld(reason) ?? reason.hint;
     const hint = advice`${cause ? `${cause.replace(/\.?$/, '.')} ` : ''}To look: ${this.#lookup(operation)}.${remedy} ${next}`;
     return new DiagnosticError([diagnostic('OUTCOME_UNKNOWN', detail, { hint, operation, answer })]);
@@ -250,7 +250,7 @@ export class Write {
     const live = this.definition.parse(answer);
     if (live?.folderId === this.yc.settings.folderId) return live;
     const flaw = live === null ? `does not fit ${what} (INVALID_RESPONSE)` : 'is about another folder (SCOPE_MISMATCH)';
-    throw this.uncertain(`the answer ${flaw}.`, operationInAnswer(answer));
+    throw this.uncertain(`the response ${flaw}.`, operationInAnswer(answer));
   }
 
   /** Awaits the read that confirms the write. If it fails, the write is uncertain for this reason. */

@@ -179,7 +179,7 @@ function notSent(reason: string): YcFailure {
 
 function exitFailure(result: CommandResult, words: Words): YcFailure {
   if (result.isSuccess)
-    return { code: 'INVALID_RESPONSE', detail: 'the answer of yc is not one JSON document of the expected shape.' };
+    return { code: 'INVALID_RESPONSE', detail: 'the response of yc is not one JSON document of the expected shape.' };
   const refusal = parserRefusal(result, words);
   if (refusal !== null) return refusal;
   const stderr = result.stderr.slice(0, MAX_SEARCHED);

@@ -58,7 +58,7 @@ export async function otherContents(yc: Yc): Promise<readonly string[]> {
 }
 
 async function contentsOf(yc: Yc, { command, isRetiring }: OtherService): Promise<readonly string[]> {
-  const subject = `The answer of "yc ${command.join(' ')} list"`;
+  const subject = `The response of "yc ${command.join(' ')} list"`;
   const answer = await readDocument(yc, [...command, 'list'], subject).catch((error: unknown) => {
     if (isRetiring && error instanceof YcError && error.failure.code === 'UNSUPPORTED') return null;
     throw error;

@@ -47,7 +47,7 @@ export async function withCloud(yc: Yc, words: Words, folder = () => readFolder(
   const at = words.findIndex((word, index) => word === CLOUD && words[index - 1] === '--cloud-id');
   if (at < 0) return words;
   const { cloud_id: cloudId } = await folder();
-  if (!isId(cloudId)) throw badAnswer(`The folder ${yc.settings.folderId}`, 'the answer names no cloud.');
+  if (!isId(cloudId)) throw badAnswer(`The folder ${yc.settings.folderId}`, 'the response names no cloud.');
   return words.with(at, cloudId);
 }
 
@@ -76,13 +76,13 @@ function badAnswer(subject: string, detail: string, code: Code = 'INVALID_RESPON
 /** `yc` finds an id in any folder, so the folder is checked. */
 function parseLive({ settings }: Yc, definition: KindDefinition, row: unknown, subject: string): Live {
   const live = definition.parse(row);
-  if (live === null) throw badAnswer(subject, `the answer is no ${definition.kind} of the known shape.`);
+  if (live === null) throw badAnswer(subject, `the response is no ${definition.kind} of the known shape.`);
   if (live.folderId === settings.folderId) return live;
   // A list has only the rows of its scope, and `readOne` checks the scope of a single one.
   if (definition.scope !== undefined) return { ...live, folderId: settings.folderId };
   throw new YcError(subject, {
     code: 'SCOPE_MISMATCH',
-    detail: `the answer is ${withArticle(definition)} of another folder.`,
+    detail: `the response is ${withArticle(definition)} of another folder.`,
     hint: `If it belongs there, give its step settings: { folder_id: ${live.folderId} }.`,
     folderId: live.folderId,
   });
@@ -105,8 +105,8 @@ export async function readFolder(yc: Yc): Promise<z.infer<typeof folderRow>> {
   const command = ['resource-manager', 'folder', 'get', '--id', folderId];
   const row = await readDocument(yc, command, subject, { kind: 'folder', by: 'id', value: folderId });
   const folder = folderRow.safeParse(row).data;
-  if (folder === undefined) throw badAnswer(subject, 'the answer is not a folder.');
-  if (folder.id !== folderId) throw badAnswer(subject, 'the answer is about another folder.', 'SCOPE_MISMATCH');
+  if (folder === undefined) throw badAnswer(subject, 'the response is not a folder.');
+  if (folder.id !== folderId) throw badAnswer(subject, 'the response is about another folder.', 'SCOPE_MISMATCH');
   return folder;
 }
 
@@ -131,7 +131,7 @@ export async function readOne(
     },
   );
   const live = parseLive(yc, definition, row, subject);
-  if (live[by] !== value) throw badAnswer(subject, 'the answer is about another resource.');
+  if (live[by] !== value) throw badAnswer(subject, 'the response is about another resource.');
   await checkScope(yc, definition, live, subject);
   return live;
 }
@@ -147,7 +147,7 @@ async function withDetails(yc: Yc, { details, noun }: KindDefinition, live: Live
   const limit = details.isSingle ? [] : ['--limit', String(API_LIMIT)];
   const rows = (await readDocument(yc, [...details.words(live.id), ...limit], subject)) ?? [];
   const more = details.read(rows, live.folderId);
-  if (more === null) throw badAnswer(subject, 'the answer is no list of the known shape.');
+  if (more === null) throw badAnswer(subject, 'the response is no list of the known shape.');
   return { ...live, ...more, fields: { ...live.fields, ...more.fields } };
 }
 
@@ -157,7 +157,7 @@ async function readItems(yc: Yc, { child, plural }: ChildKind, parent: Parent): 
   const answer = (await readDocument(yc, [...child.list(parent), ...limitFlags(yc.settings)], subject)) ?? [];
   const isEmpty = isJsonObject(answer) && Object.keys(answer).length === 0;
   const rows = isJsonObject(answer) ? (answer[child.listKey] ?? (isEmpty ? [] : null)) : answer;
-  if (!Array.isArray(rows)) throw badAnswer(subject, 'the answer is not a list.');
+  if (!Array.isArray(rows)) throw badAnswer(subject, 'the response is not a list.');
   if (rows.length >= listLimit(yc.settings) || (isJsonObject(answer) && answer['next_page_token']))
     throw badAnswer(subject, `it has more than the ${rows.length} rows that were read.`, 'INCOMPLETE_INVENTORY');
   return rows.flatMap((row) => {
@@ -194,7 +194,7 @@ async function readList(
 ): Promise<Listing> {
   const subject = `The list of ${definition.plural}`;
   const rows = (await readDocument(yc, await withCloud(yc, listWords(definition, yc.settings), folder), subject)) ?? [];
-  if (!Array.isArray(rows)) throw badAnswer(subject, 'the answer is not a list.');
+  if (!Array.isArray(rows)) throw badAnswer(subject, 'the response is not a list.');
   const found = rows.map((row) => parseLive(yc, definition, row, subject)).sort(byId);
   if (new Set(found.map((live) => live.id)).size < found.length) throw badAnswer(subject, 'the list has an id twice.');
   if (found.length < listLimit(yc.settings)) return { found, cutOff: null };

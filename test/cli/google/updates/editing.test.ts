@@ -52,7 +52,7 @@ it("learns Google's spelling of a text, and warns once", async () => {
   expect(stepAt(report, 'it')).toMatchObject({ outcome: 'changed', diagnostics: [{ code: 'SPELLING_LEARNED' }] });
   for (const ended of [await plan(cloud, '--detailed-exitcode', '-v'), await drift(cloud, '-v')]) {
     expectExit(ended, 0);
-    expect(ended.stdout).toMatch(/Google spells Key as key[\s\S]*1 learned spelling/);
+    expect(ended.stdout).toMatch(/Google normalises Key to key[\s\S]*1 normalised value/);
   }
   declare(cloud, topic({ kmsKeyName: 'other' }));
   expect(stepAt((await cloud.plan()).plan, 'it').change).toBe('update');

@@ -98,7 +98,7 @@ describe('an edit that the plan sends nothing for', () => {
     cloud.writeText('infra/config.yaml', 'expose_env: [DB_PASSWORD]\n');
     const env = { DB_PASSWORD: 'hunter-2', XDG_CONFIG_HOME: cloud.folder };
     const { stdout } = await cloud.run(['plan', 'playbook.yaml'], env);
-    expect(stdout).toContain('rootPassword: Google does not answer the value');
+    expect(stdout).toContain('rootPassword: Google does not return the value');
     expect(stdout).not.toContain('hunter');
   });
 });

@@ -121,7 +121,7 @@ test('a node group gets another type of scaling only by a replacement', async ()
   const cloud = await withKubernetes();
   const scaled = (max: number) => ({ nodes: { fixed_size: undefined, auto_scale: { min: 0, max, initial: 1 } } });
   declare(cloud, edited(KUBERNETES, scaled(3)));
-  expect(await planned(cloud, 'nodes')).toMatch(/^blocked.*type of scaling is fixed/s);
+  expect(await planned(cloud, 'nodes')).toMatch(/^blocked.*type of scaling is immutable/s);
   await applied(cloud, '--replace', 'nodes');
   declare(cloud, edited(KUBERNETES, scaled(5)));
   await settled(cloud);

@@ -59,10 +59,10 @@ test.each([
   declare(cloud, NETWORK);
   const report = await failing(cloud, 'vpc subnet create', refusal(code));
   const later = [await cloud.run(['plan', 'playbook.yaml']), await cloud.run(['recover', 'playbook.yaml'])];
-  expect(report).toContain('uncertain: answered with an error');
+  expect(report).toContain('uncertain: returned an error');
   for (const text of [report, ...later.map(({ stdout }) => stdout)]) {
     expect(oneLine(text)).toContain(told);
-    expect(oneLine(text)).not.toMatch(/no answer|not answer|interrupted/);
+    expect(oneLine(text)).not.toMatch(/no response|not respond|interrupted/);
     expect(text + everythingIn(cloud.folder)).not.toContain(CANARY);
   }
   expect(await changes(cloud)).toEqual({ sub: 'blocked' });
@@ -81,7 +81,7 @@ test('a failed operation is told by the name of its code', async () => {
   const cloud = await openCloud({ services: { failingOperation: 'managed-postgresql cluster create' } });
   declare(cloud, { ...NETWORK, ...only(EVERYTHING, 'pg') });
   const report = await failing(cloud, 'no command', refusal('Internal'));
-  expect(oneLine(report)).toMatch(/yc answered [A-Z_]+ \(.+?\) to the create of the/);
+  expect(oneLine(report)).toMatch(/yc returned [A-Z_]+ \(.+?\) for the create of the/);
   expectExit(await cloud.run(printedRecover(report)), 0);
   expect(await changes(cloud)).toEqual({ pg: 'create' });
 });

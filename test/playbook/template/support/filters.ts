@@ -49,7 +49,7 @@ export const VALUES: readonly [string, unknown][] = [
 
 /** With a part of the error's text. */
 export const REFUSALS: readonly [string, string][] = [
-  ['1 | lower', 'lower needs a text, not a number'],
+  ['1 | lower', 'lower needs a string, not a number'],
   ["'a' | abs", 'abs needs a number'],
   ["'a' | items", 'items needs a map'],
   ['1 | length', 'length needs a map'],
@@ -62,7 +62,7 @@ export const REFUSALS: readonly [string, string][] = [
   ['1 | lst', 'There is no filter "lst"'],
   ["[1] | map('nope')", 'There is no filter "nope"'],
   ["[1] | map('default', 1)", 'There is no filter "default" that can be used here'],
-  ['[1] | join(1)', 'join needs a text as its separator'],
+  ['[1] | join(1)', 'join needs a string as its separator'],
   ['[none] | join', "None can't be part"],
   ["[1] | select('==')", 'needs a value to compare with'],
   ['[1] | selectattr([1])', 'An attribute must be a name'],
@@ -82,9 +82,9 @@ export const REFUSALS: readonly [string, string][] = [
   ['1 % 0', 'Division by zero'],
   ['1 // 0', 'Division by zero'],
   ['[1] + 2', '`+` needs two numbers'],
-  ['{1: 2}', 'A key of a map is a text'],
-  ['[1][none]', 'A key in brackets is a text or a number'],
-  ["'a'[1]", 'is a text and has no 1'],
+  ['{1: 2}', 'A key of a map is a string'],
+  ['[1][none]', 'A key in brackets is a string or a number'],
+  ["'a'[1]", 'is a string and has no 1'],
   ['1 if 2 is nope', 'There is no test "nope"'],
   ['1 | 2', "can't be read"],
 ];

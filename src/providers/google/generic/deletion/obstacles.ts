@@ -198,7 +198,7 @@ function isFixed(path: string): Diagnostic {
 
 /** One cautious source is no reason to delete a resource, so the path is not among those that `replace: true` heeds. */
 function cannotBeConfirmed(path: string): Diagnostic {
-  const detail = `Terraform's provider sets ${path} only at creation. Google does not answer the field, so no read could confirm an update.`;
+  const detail = `Terraform's provider sets ${path} only at creation. Google does not return the field, so no read could confirm an update.`;
   const hint = "Put the last applied value back, or list the field under create_only and use Google's own tools.";
   return diagnostic('UNSUPPORTED', detail, { hint });
 }

@@ -96,7 +96,7 @@ function readModifiers(kind: ApiKind, modifiers: ValueObject, validator: Validat
     validator.report('INVALID_VALUE', ['..', key], `"${key}" must be ${expected}.`);
   if (options != null && !isMap(options)) refuse('options', 'a map of query parameters');
   if (allowRestart != null && typeof allowRestart !== 'boolean') refuse('allow_restart', 'true or false');
-  if (revision != null && scalar(revision) === null) refuse('revision', 'a number or text');
+  if (revision != null && scalar(revision) === null) refuse('revision', 'a number or a string');
   if (createOnly != null && !(Array.isArray(createOnly) && createOnly.every((path) => typeof path === 'string')))
     refuse('create_only', 'a list of field paths, such as [settings.tier]');
   if (version != null && (typeof version !== 'string' || kind.collections(version).length === 0))

@@ -11,7 +11,7 @@ type Path = readonly string[];
 
 const WHOLE_NUMBER = { form: /^-?\d+$/, expected: 'a whole number' };
 export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonly expected: string }>> = {
-  text: { form: /^/, expected: 'text' },
+  text: { form: /^/, expected: 'a string' },
   integer: WHOLE_NUMBER,
   int64: WHOLE_NUMBER,
   number: { form: /^-?(\d+\.?\d*|\.\d+)(e[+-]?\d{1,2})?$/i, expected: 'a number' },
@@ -21,7 +21,7 @@ export const SCALARS: Partial<Record<FieldType, { readonly form: RegExp; readonl
     form: /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d))?$/,
     expected: 'a time such as 2030-01-31T12:00:00Z',
   },
-  bytes: { form: /^[\w+/-]*={0,2}$/, expected: 'base64 text' },
+  bytes: { form: /^[\w+/-]*={0,2}$/, expected: 'a base64 string' },
 };
 
 /** Checks declared values against their fields, gives them the fields' JSON types, and collects the problems. */

@@ -148,7 +148,7 @@ function keysThatGo(names: readonly string[], makesNew: boolean, { id, memory }:
   const deletion = makesNew
     ? `The step makes a new key. Once that is stored and its users are updated, it deletes ${names.join(', ')}.`
     : `The step deletes its older keys: ${names.join(', ')}.`;
-  const doubt = ` ${id} counts as the step's own, because it appeared just after a create that got no answer.`;
+  const doubt = ` ${id} counts as the step's own, because it appeared just after a create that got no response.`;
   return [diagnostic('KEY_GOES', memory?.before === undefined ? deletion : deletion + doubt)];
 }
 

@@ -60,7 +60,7 @@ function byFields(resource: Resource, target: Target, alike: readonly Live[]): O
 }
 
 function unproven(urn: string, keys: readonly Live[]): Diagnostic {
-  const detail = `An earlier create got no answer, and these keys are new since then: ${shortList(namesOf(keys))}. Nothing shows whether it made one of them.`;
+  const detail = `An earlier create got no response, and these keys are new since then: ${shortList(namesOf(keys))}. Nothing shows whether it made one of them.`;
   const hint = advice`Nobody has the secret of such a key. Look at ${shortList(namesOf(keys))}, and delete the key that nobody uses, if there is one. Then: ${infra('recover', '--abandon', urn)}`;
   return diagnostic('OUTCOME_UNKNOWN', detail, { hint });
 }

@@ -59,7 +59,7 @@ async function issue(resource: Resource, issued: IssuedSecret, { operation, writ
   const body = omit(partAt(issued.resourceIn), [issued.field]);
   const id = resource.name || nameOfKey(resource, body);
   if (id === '')
-    return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', "Google's answer does not name the new key."));
+    return uncertain(operation, diagnostic('OUTCOME_UNKNOWN', "Google's response does not name the new key."));
   const secret = textAt(partAt(issued.secretIn), issued.field);
   return {
     kind: 'done',

@@ -113,11 +113,11 @@ function mayBeDefault({ node }: Changed): boolean {
 }
 
 function learnedWarning({ path, sent, answered }: Spelling): Diagnostic {
-  const detail = `${path}: Google answers ${JSON.stringify(answered)} for ${JSON.stringify(sent)}. From now on the two count as equal.`;
+  const detail = `${path}: Google returns ${JSON.stringify(answered)} for ${JSON.stringify(sent)}. From now on the two count as equal.`;
   return diagnostic('SPELLING_LEARNED', detail, { hint: 'Check that they mean the same.' });
 }
 
 function defaultWarning(path: string): Diagnostic {
-  const detail = `${path} was cleared, and Google still answers the same value, probably its default. infra no longer manages the field.`;
+  const detail = `${path} was cleared, and Google still returns the same value, probably its default. infra no longer manages the field.`;
   return diagnostic('VALUE_NOT_KEPT', detail, { severity: 'warning' });
 }

@@ -28,7 +28,7 @@ const ANY_VALUE: Unsent = {
   remedy: 'To clear a field, declare it as null.',
 };
 const UNANSWERED: Unsent = {
-  reason: 'Google does not answer the value, so the plan sees no difference to send.',
+  reason: 'Google does not return the value, so the plan sees no difference to send.',
   remedy: 'To send it, change "revision" beside "input".',
 };
 

@@ -249,7 +249,7 @@ function isNameLost({ name, isFoundByFact }: Resource, target: Target): boolean 
 function nameLost({ urn, isOfRevision }: Resource): Diagnostic {
   const hint = advice`Look for it in the console. If it exists, give the step its "name". Then: ${infra('recover', '--abandon', urn ?? SOME_URN)}`;
   const reason = isOfRevision ? 'nothing tells its resource from the others' : 'Google has no list of this kind';
-  return diagnostic('OUTCOME_UNKNOWN', `An earlier create got no answer, and ${reason}.`, { hint });
+  return diagnostic('OUTCOME_UNKNOWN', `An earlier create got no response, and ${reason}.`, { hint });
 }
 
 export function canRestore(resource: Resource): boolean {

@@ -45,7 +45,7 @@ export function writeOnlyNotes(
 const WAYS_TO_CLEAR: Readonly<Record<Stay, string>> = {
   'not pruning': '--prune clears it.',
   'old fact': '--prune keeps it, because infra 0.2.0 applied it. Declare it as null to clear it.',
-  safeguard: '--prune keeps it, because it guards data or access. Declare it as null to clear it.',
+  safeguard: '--prune keeps it, because it protects data or access. Declare it as null to clear it.',
   fixed: 'No update can clear it.',
 };
 

@@ -81,8 +81,9 @@ export function changedMeanwhile(departure: Departure): Diagnostic {
 }
 
 export function notKept(fields: readonly string[]): Diagnostic {
-  const detail = `Google accepted the request, but answers another value for ${fields.join(', ')}.`;
-  const hint = 'Plan again to see the live value. Declare it as Google spells it, or list the field under create_only.';
+  const detail = `Google accepted the request, but returns another value for ${fields.join(', ')}.`;
+  const hint =
+    'Plan again to see the live value. Declare it as Google returns it, or list the field under create_only.';
   return diagnostic('VALUE_NOT_KEPT', detail, { hint });
 }
 

@@ -104,7 +104,7 @@ const perimeter = refine(PERIMETER, {
   dangers: {
     'status.resources': [
       protectsEach,
-      guardsUntilDeleted('it no longer guards its projects', (had) => 'status' in had),
+      guardsUntilDeleted('it no longer protects its projects', (had) => 'status' in had),
     ],
     'status.restrictedServices': protectsEach,
     'status.accessLevels': exempts,

@@ -347,7 +347,7 @@ const member = elementKind('resources', RESOURCE_FIELD, [], {
   example: { perimeter: EXAMPLE, resource: 'projects/acme-web' },
   // A deleted project stays in the list, and a kept one must stay guarded.
   traits: { isElement: true, isUpkeep: true, endsWithContainer: false },
-  dangers: { resource: guardsUntilDeleted('the perimeter no longer guards it', isEnforced) },
+  dangers: { resource: guardsUntilDeleted('the perimeter no longer protects it', isEnforced) },
   linkSteps: (desired, stepAt) => linkProject(linkName('perimeter', PERIMETER)(desired, stepAt), stepAt),
   places: (desired) => ({ perimeter: desired['perimeter'], resource: projectOf(desired) }),
   containers: (_urn, desired) => [perimeterOf(desired), projectUrn(projectOf(desired).slice('projects/'.length))],

@@ -65,7 +65,7 @@ export const kind: ResourceDefinition = {
   answerProblem: ({ change, desired }, resource) => {
     const wanted = change === 'delete' ? '' : accountIn(desired);
     if (accountOf(resource) === wanted) return null;
-    return `The link was written, and the answer shows "${accountOf(resource)}" instead of "${wanted}".`;
+    return `The link was written, and the response shows "${accountOf(resource)}" instead of "${wanted}".`;
   },
   answerWarnings: ({ change, declaration }, resource) =>
     change === 'delete' || resource['billingEnabled'] === true ? [] : [billingDisabled(resource, declaration.address)],

@@ -158,7 +158,7 @@ export const kind: ResourceDefinition = {
   answerProblem: ({ desired }, resource) =>
     isProject(resource, projectIdIn(desired))
       ? null
-      : `The answer is about "${textAt(resource, 'projectId')}", not about ${projectIdIn(desired)}.`,
+      : `The response is about "${textAt(resource, 'projectId')}", not about ${projectIdIn(desired)}.`,
 };
 
 /** Why Google creates no project with this id, although an existing project may have it. */
@@ -191,7 +191,7 @@ function readLabels(written: ValueObject, path: InputPath): Reading {
     if (isUnknown(value)) return [];
     const hint = "Write '' for an empty value, or add | default('') to the template.";
     if (value === null) return problem([...path, key], `The label "${key}" has no value.`, 'INVALID_VALUE', hint);
-    if (typeof value !== 'string') return problem([...path, key], `The label "${key}" must be text.`);
+    if (typeof value !== 'string') return problem([...path, key], `The label "${key}" must be a string.`);
     const wrong = labelFormat(value, key);
     return wrong === null ? [] : formatProblem([...path, key], wrong);
   });

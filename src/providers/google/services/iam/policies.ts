@@ -12,7 +12,7 @@ export const ANY_GRANT = 'google.iam.bindings';
 function anyOf(test: (text: string, other: string) => boolean): PolicyFunction {
   return (text, others) => {
     if (typeof text !== 'string' || !Array.isArray(others) || others.some((other) => typeof other !== 'string'))
-      throw new Error('it takes a text and a list of texts.');
+      throw new Error('it takes a string and a list of strings.');
     return others.some((other) => test(text, String(other)));
   };
 }
