@@ -4,6 +4,7 @@ import { stringify } from 'yaml';
 export const KIND_EXPORTS = `
 export { explain as explainGoogle } from './src/providers/google/describe/explain.ts';
 export { explainYandex } from './src/providers/yandex/explain.ts';
+export { fieldInWords } from './src/views/human/explanation.ts';
 export { googleCatalogue } from './src/providers/google/catalogue.ts';
 export { yandexCatalogue } from './src/providers/yandex/catalogue.ts';
 export { googleDictionary } from './src/providers/google/terraform/words.ts';
@@ -31,7 +32,8 @@ export function kindPages(code) {
       if (ensure === undefined) return [];
       const title = ensure.words?.title ?? ensure.words?.noun;
       const facts = { result: catalogue.resultOf(ensure), types: types.get(ensure.name) ?? [] };
-      return { kind, text: pageOf(kind, title, explanation, facts) };
+      const fields = explanation.fields.map(code.fieldInWords);
+      return { kind, text: pageOf(kind, title, { ...explanation, fields }, facts) };
     });
   });
 }

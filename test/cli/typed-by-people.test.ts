@@ -44,10 +44,10 @@ test('other alphabets and comments are left alone', async () => {
 });
 
 test.each([
-  ['stack:', 'stack: expected a text, not nothing'],
+  ['stack:', 'stack: expected a string, not nothing'],
   ['playbooks: org.yaml', 'expected a list'],
   ['parallelism: 0', 'expected at least 1'],
-  ['ignore: [{ urn: a }]', 'reason: expected a text, but it is missing'],
+  ['ignore: [{ urn: a }]', 'reason: expected a string, but it is missing'],
   ['ignore: [{ urn: a, reason: b, until: 2027-02-30 }]', 'must be a date'],
 ])('infra.yaml says what it expects of %j', async (text, words) => {
   expect(await plan({ 'infra.yaml': text })).toMatchObject({ code: 3, stderr: expect.stringContaining(words) });

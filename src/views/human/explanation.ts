@@ -1,6 +1,19 @@
 import type { Explanation } from '../../core/documents/reports.ts';
 
+type FieldRow = Explanation['fields'][number];
+
 const MAX_LINE = 80;
+
+/** JSON keeps the released words, because scripts read them. People get the words of the manual. */
+const TRAIT_WORDS: Readonly<Record<string, string>> = {
+  fixed: 'immutable',
+  'some changes are fixed': 'immutable for some changes',
+  'not answered': 'not returned',
+};
+
+export function fieldInWords({ name, type, traits }: FieldRow): FieldRow {
+  return { name, type: type.replace(/(^|of )text$/, '$1string'), traits: traits.map((one) => TRAIT_WORDS[one] ?? one) };
+}
 
 /** `stepsYaml` is its `example_steps` as YAML. */
 export function explanationText({ name, facts, fields, example_steps: steps }: Explanation, stepsYaml: string): string {
@@ -10,8 +23,9 @@ export function explanationText({ name, facts, fields, example_steps: steps }: E
     if (values.length === 0) return [];
     return line.length <= MAX_LINE ? line : [`${heading}:`, ...values].join('\n  ');
   });
-  const width = (column: 'name' | 'type') => Math.max(...fields.map((field) => field[column].length));
-  const rows = fields.map((field) =>
+  const shown = fields.map(fieldInWords);
+  const width = (column: 'name' | 'type') => Math.max(...shown.map((field) => field[column].length));
+  const rows = shown.map((field) =>
     `  ${field.name.padEnd(width('name'))}  ${field.type.padEnd(width('type'))}  ${field.traits.join(', ')}`.trimEnd(),
   );
   const example = stepsYaml.trimEnd().replace(/^/gm, '  ');

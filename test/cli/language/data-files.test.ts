@@ -48,7 +48,7 @@ test.each([
   ['d/a.*', 'two files with the name "a"'],
   ['d/*.txt', 'not a .yaml'],
   ['{{ workload.x }}.yaml', "can't be a template"],
-  [[], 'must be a text'],
+  [[], 'must be a string'],
 ])('data: %j is refused', async (p, expected) => {
   expect(await errorsOf({ data: { p }, files: { 'd/a.yaml': '1', 'd/a.json': '1', 'd/b.txt': '1' } })).toContain(
     expected,

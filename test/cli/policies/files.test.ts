@@ -54,7 +54,7 @@ it.each([
   [policy('a', 'yandex.vpc.subnet', "resource.zone == ''"), 'no field "zone"'],
   [policy('a', '*', 'true', { actionType: 'deny' }), 'actionType'],
   [policy('a', '*', 'true', { severty: 'warning' }), 'did you mean "severity"'],
-  [policy('a', '*', 'true', { action_type: 'ALLOW' }), 'both spellings'],
+  [policy('a', '*', 'true', { action_type: 'ALLOW' }), 'both of its names'],
   [policy('a', '*', `${'('.repeat(40)}true${')'.repeat(40)}`), 'nest more than'],
   [policy('a', '*', `${'true || '.repeat(2000)}true`), 'condition'],
   [`${EU_ONLY}# ${'x'.repeat(1024 * 1024)}`, 'larger than 1 MiB'],

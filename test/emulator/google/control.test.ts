@@ -104,7 +104,7 @@ describe('the control endpoints', () => {
   it.each([
     [{ strictDisabel: true }, 'there is no knob \\"strictDisabel\\"'],
     [{ projectQuota: '1' }, 'the knob \\"projectQuota\\" must be a number'],
-    [{ missingMembers: [1] }, 'the knob \\"missingMembers\\" must be a list of texts'],
+    [{ missingMembers: [1] }, 'the knob \\"missingMembers\\" must be a list of strings'],
   ])('refuse the knobs %j', async (knobs, expected) => {
     const client = await startEmulator();
     const answer = await client.post('/_emulator/knobs', knobs);

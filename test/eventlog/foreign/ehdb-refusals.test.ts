@@ -64,16 +64,16 @@ test.each<[string, Fault, string]>([
   ['404', json(404, {}), 'nothing is served at this address'],
   ['a redirect', json(307, {}, { location: 'http://127.0.0.1:9/' }), 'a redirect, which is not followed'],
   ['204', (_, response) => response.writeHead(204).end(), 'HTTP 204'],
-  ['HTML', raw(200, 'text/html; charset=utf-8', '<!doctype html><p>Sign in'), 'answered with text/html, not with JSON'],
+  ['HTML', raw(200, 'text/html; charset=utf-8', '<!doctype html><p>Sign in'), 'returned text/html, not with JSON'],
   ['half a body', raw(200, 'application/json', reply([JSON.stringify(made(1))]).slice(0, 150)), 'unfinished body'],
   ['an empty body', raw(200, 'application/json', ''), 'an empty body'],
   ['bytes that are no text', (_, response) => response.end(Buffer.from([0x22, 0xff, 0x22])), 'not with JSON'],
   ['a list', json(200, []), 'not a reply of the tier'],
-  ['no records', json(200, tier('served')), 'answered without records'],
-  ['no records inside', json(200, tier('served', { result: { record_count: 0 } })), 'answered without records'],
-  ['records of another type', json(200, tier('served', { records: {} })), 'answered without records'],
+  ['no records', json(200, tier('served')), 'responded without records'],
+  ['no records inside', json(200, tier('served', { result: { record_count: 0 } })), 'responded without records'],
+  ['records of another type', json(200, tier('served', { records: {} })), 'responded without records'],
   ['an outcome of another type', json(200, { outcome: 0, records: [] }), 'its outcome is "of another type"'],
-  ['an empty object', json(200, {}), 'answered without records'],
+  ['an empty object', json(200, {}), 'responded without records'],
 ])('%s is an error, never an empty log', async (_, fault, detail) => {
   const { read, server, slept } = await readWith([fault]);
   expect(await refusalOf(read())).toMatchObject({ code: 'LOG_INVALID', detail: expect.stringContaining(detail) });

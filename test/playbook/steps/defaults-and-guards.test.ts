@@ -132,7 +132,7 @@ describe('guards', () => {
     ['{ require_org: acme }', 'guard.require_org must be an organisation number'],
     ['{ require_org: folders/1 }', 'guard.require_org must be an organisation number'],
     ['{ require_billing_account: "a/b" }', 'guard.require_billing_account must be'],
-    ['{ require_org: }', 'guard.require_org must be a text, not nothing'],
+    ['{ require_org: }', 'guard.require_org must be a string, not nothing'],
     ['{ require_organization: 1 }', 'UNKNOWN_KEY: guard has no key'],
     ['[1]', 'guard must be a mapping'],
     ['"{{ workload.guard }}"', 'guard must be a mapping'],

@@ -94,8 +94,8 @@ describe("the tool's keys", () => {
     ['reconcile: [report]', 'reconcile must be report, enforce or adopt, not a list'],
     ['protect: maybe', 'protect must be true or false'],
     ['protect: ', 'protect must be true or false, not nothing'],
-    ['stack: [a]', 'stack must be a text'],
-    ['stack: "a\\nb"', 'stack must be a text of one line'],
+    ['stack: [a]', 'stack must be a string'],
+    ['stack: "a\\nb"', 'stack must be a string of one line'],
     ['poll: 3', 'poll'],
     ['poll: { max_attempts: 0 }', 'poll.max_attempts'],
     ['poll: { max_wait_secs: "1" }', 'poll.max_wait_secs'],
@@ -196,8 +196,8 @@ describe('provider and action', () => {
     ['provider: gogle, action: a.b', 'UNKNOWN_PROVIDER: There is no provider "gogle". (did you mean "google"?)'],
     ['provider: aws, action: a.b', 'PROVIDER_NOT_IMPLEMENTED'],
     ['action: azure.x.y.ensure', 'PROVIDER_NOT_IMPLEMENTED'],
-    ['provider: [google], action: a.b', 'INVALID_VALUE: provider must be a text'],
-    ['action: 12', 'INVALID_VALUE: action must be a text'],
+    ['provider: [google], action: a.b', 'INVALID_VALUE: provider must be a string'],
+    ['action: 12', 'INVALID_VALUE: action must be a string'],
   ])('%s: an error', async (keys, expected) => {
     expect(await error(written(keys))).toContain(expected);
   });
@@ -249,7 +249,7 @@ describe('a tool', () => {
 
   it.each([
     [`{ ${ENSURE} }`, 'MISSING_KEY: The tool of step "p" lacks the key "kind". (kind: provider)'],
-    ['{ kind: 1 }', 'tool.kind must be a text'],
+    ['{ kind: 1 }', 'tool.kind must be a string'],
     ['{ kind: provder }', 'did you mean "provider"?'],
     ['Provider', 'did you mean "provider"?'],
     ['provider', 'tool must be a mapping'],

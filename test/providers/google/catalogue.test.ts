@@ -466,7 +466,7 @@ describe('inputs', () => {
       'cloudresourcemanager.folders.ensure',
       { parent: ['organizations/1'], display_name: 'abc' },
       'INVALID_VALUE',
-      'must be text',
+      'must be a string',
     ],
     [
       'cloudresourcemanager.folders.ensure',
@@ -521,7 +521,7 @@ describe('inputs', () => {
       'cloudresourcemanager.projects.ensure',
       { project_id: 'acme-prod', parent: 'folders/1', labels: { ok: ['x'] } },
       'INVALID_VALUE',
-      'must be text',
+      'must be a string',
     ],
     [
       'cloudresourcemanager.projects.ensure',

@@ -16,7 +16,7 @@ import { immutableInputs, immutablePaths, isImmutable } from './immutable-fields
 
 const IN_DEPTH = 'This kind is known in depth: infra has rules for its immutable fields and normalised values.';
 const BY_GENERAL_RULES =
-  "This kind rests on general rules from Google's API description. Google may refuse a planned update.";
+  "This kind is generic: it rests on general rules from Google's API description. Google may refuse a planned update.";
 const NOT_RUN_LIVE = 'No kind was run against the live cloud.';
 
 const examples = examplesIn(EXAMPLES_TEXT);

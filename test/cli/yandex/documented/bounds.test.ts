@@ -26,7 +26,7 @@ test.each<[step: string, input: object, says: string]>([
   ['zone', { zone: 'com', visibility: 'both' }, 'top-level domain'],
   ['zone', { zone: '_tcp.shop.internal' }, 'only letters'],
   ['web', { data: ['shop.example.com.'] }, 'is no address'],
-  ['web', { type: 'AAAA', data: ['2001:db8::1', '2001:DB8:0:0:0:0:0:1'] }, 'another spelling'],
+  ['web', { type: 'AAAA', data: ['2001:db8::1', '2001:DB8:0:0:0:0:0:1'] }, 'another form'],
   ['text', { name: 'web.shop.internal', type: 'CNAME', data: ['a.example.'] }, 'has no other records'],
   ['web', { type: 'MX', data: ['nonsense'] }, 'such as 10 mail.example.com.'],
   ['web', { type: 'MX', data: ['65536 mail.example.com.'] }, 'such as 10 mail.example.com.'],

@@ -295,7 +295,7 @@ const CASES: readonly Case[] = [
       errorInfo('IAM_PERMISSION_DENIED', { permission: 'resourcemanager.projects.get', resource: 'projects/p1' }),
     ),
     code: 'NOT_VISIBLE',
-    says: ['resourcemanager.projects.get', 'projects/p1', 'both alike'],
+    says: ['resourcemanager.projects.get', 'projects/p1', 'the same error for both'],
     hint: 'gcloud projects add-iam-policy-binding p1 --member=MEMBER --role=roles/browser',
   },
   {
